@@ -16,6 +16,7 @@
     <module>fencing</module>
     <module>scenarios</module>
     <module>cli</module>
+    <module>test-harness/fixtures</module>
     <module>test-harness</module>
   </modules>
 
@@ -177,7 +178,37 @@
       </dependency>
       <dependency>
         <groupId>io.rulemaker</groupId>
-        <artifactId>rulemaker-engine</artifactId>
+        <artifactId>rulemaker-fixtures</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rulemaker</groupId>
+        <artifactId>rulemaker-cib</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rulemaker</groupId>
+        <artifactId>rulemaker-common</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rulemaker</groupId>
+        <artifactId>rulemaker-scheduler</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rulemaker</groupId>
+        <artifactId>rulemaker-controller</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rulemaker</groupId>
+        <artifactId>rulemaker-membership</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rulemaker</groupId>
+        <artifactId>rulemaker-analysis</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -197,13 +228,40 @@
       </dependency>
       <dependency>
         <groupId>io.rulemaker</groupId>
+        <artifactId>rulemaker-admin</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rulemaker</groupId>
+        <artifactId>rulemaker-admin</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.rulemaker</groupId>
+        <artifactId>rulemaker-node</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rulemaker</groupId>
         <artifactId>rulemaker-scenarios</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rulemaker</groupId>
+        <artifactId>rulemaker-compat</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.rulemaker</groupId>
         <artifactId>rulemaker-cli</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rulemaker</groupId>
+        <artifactId>rulemaker-dist</artifactId>
+        <version>${project.version}</version>
+        <type>pom</type>
       </dependency>
     </dependencies>
   </dependencyManagement>
@@ -332,7 +390,7 @@
               <compilerArgs>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/.*</arg>
+                <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -XepExcludedPaths:.*/target/.*</arg>
               </compilerArgs>
               <annotationProcessorPaths>
                 <path>

@@ -12,7 +12,7 @@
   <dependencies>
     <dependency>
       <groupId>io.rulemaker</groupId>
-      <artifactId>rulemaker-engine</artifactId>
+      <artifactId>rulemaker-controller</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

@@ -6,30 +6,18 @@
     <artifactId>rulemaker</artifactId>
     <version>0.1.0-SNAPSHOT</version>
   </parent>
-  <artifactId>rulemaker-engine</artifactId>
+  <artifactId>rulemaker-engine-modules</artifactId>
+  <packaging>pom</packaging>
   <name>Rulemaker engine</name>
 
-  <dependencies>
-    <dependency>
-      <groupId>io.rulemaker</groupId>
-      <artifactId>rulemaker-rules</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-api</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.google.re2j</groupId>
-      <artifactId>re2j</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-compress</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>ch.qos.logback</groupId>
-      <artifactId>logback-classic</artifactId>
-      <scope>test</scope>
-    </dependency>
-  </dependencies>
+  <modules>
+    <module>cib</module>
+    <module>common</module>
+    <module>scheduler</module>
+    <module>controller</module>
+    <module>membership</module>
+    <module>analysis</module>
+    <module>admin</module>
+    <module>node</module>
+  </modules>
 </project>

@@ -12,7 +12,7 @@
   <dependencies>
     <dependency>
       <groupId>io.rulemaker</groupId>
-      <artifactId>rulemaker-engine</artifactId>
+      <artifactId>rulemaker-membership</artifactId>
     </dependency>
     <dependency>
       <groupId>io.rulemaker</groupId>

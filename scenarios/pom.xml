@@ -12,15 +12,11 @@
   <dependencies>
     <dependency>
       <groupId>io.rulemaker</groupId>
-      <artifactId>rulemaker-engine</artifactId>
+      <artifactId>rulemaker-analysis</artifactId>
     </dependency>
     <dependency>
       <groupId>io.rulemaker</groupId>
       <artifactId>rulemaker-transport</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.rulemaker</groupId>
-      <artifactId>rulemaker-agents</artifactId>
     </dependency>
     <dependency>
       <groupId>io.rulemaker</groupId>

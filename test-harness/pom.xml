@@ -14,10 +14,20 @@
   </properties>
 
   <dependencies>
-    <!-- The whole program; what it uses is the class path of this one, too. -->
+    <dependency>
+      <groupId>io.rulemaker</groupId>
+      <artifactId>rulemaker-fixtures</artifactId>
+    </dependency>
     <dependency>
       <groupId>io.rulemaker</groupId>
       <artifactId>rulemaker-cli</artifactId>
+    </dependency>
+    <!-- The lab tests run the launcher, which needs its class path file. -->
+    <dependency>
+      <groupId>io.rulemaker</groupId>
+      <artifactId>rulemaker-dist</artifactId>
+      <type>pom</type>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>

@@ -16,7 +16,16 @@
   <dependencies>
     <dependency>
       <groupId>io.rulemaker</groupId>
-      <artifactId>rulemaker-engine</artifactId>
+      <artifactId>rulemaker-common</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.rulemaker</groupId>
+      <artifactId>rulemaker-membership</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.rulemaker</groupId>
+      <artifactId>rulemaker-fixtures</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.apache.camel</groupId>
@@ -60,10 +69,6 @@
     <dependency>
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcpkix-jdk18on</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.dataformat</groupId>
-      <artifactId>jackson-dataformat-yaml</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

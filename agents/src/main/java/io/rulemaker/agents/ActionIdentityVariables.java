@@ -1,7 +1,7 @@
 package io.rulemaker.agents;
 
-import io.rulemaker.engine.control.Effect.PerformOperation;
-import io.rulemaker.engine.port.OperationRequest;
+import io.rulemaker.controller.Effect.PerformOperation;
+import io.rulemaker.controller.port.OperationRequest;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -1,6 +1,6 @@
 package io.rulemaker.agents;
 
-import io.rulemaker.engine.port.OperationRequest;
+import io.rulemaker.controller.port.OperationRequest;
 import java.util.Map;
 import java.util.TreeMap;
 

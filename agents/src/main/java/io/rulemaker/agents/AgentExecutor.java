@@ -1,15 +1,15 @@
 package io.rulemaker.agents;
 
 import io.rulemaker.agents.process.ProcessRunner;
-import io.rulemaker.engine.port.AgentId;
-import io.rulemaker.engine.port.AgentParameterTraits;
-import io.rulemaker.engine.port.ExecutionStatus;
-import io.rulemaker.engine.port.Executor;
-import io.rulemaker.engine.port.ExitCode;
-import io.rulemaker.engine.port.OperationRequest;
-import io.rulemaker.engine.port.OperationResult;
-import io.rulemaker.engine.port.TaskTimer;
-import io.rulemaker.engine.value.Task;
+import io.rulemaker.cib.value.AgentId;
+import io.rulemaker.cib.value.ExecutionStatus;
+import io.rulemaker.cib.value.ExitCode;
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.controller.port.AgentParameterTraits;
+import io.rulemaker.controller.port.Executor;
+import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.controller.port.OperationResult;
+import io.rulemaker.controller.port.TaskTimer;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;

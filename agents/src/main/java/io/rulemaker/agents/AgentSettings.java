@@ -1,6 +1,6 @@
 package io.rulemaker.agents;
 
-import io.rulemaker.engine.port.AgentId;
+import io.rulemaker.cib.value.AgentId;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;

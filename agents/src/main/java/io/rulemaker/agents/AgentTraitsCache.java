@@ -2,8 +2,8 @@ package io.rulemaker.agents;
 
 import io.rulemaker.agents.metadata.AgentMetadata;
 import io.rulemaker.agents.metadata.AgentMetadata.Parameter;
-import io.rulemaker.engine.port.AgentId;
-import io.rulemaker.engine.port.AgentParameterTraits;
+import io.rulemaker.cib.value.AgentId;
+import io.rulemaker.controller.port.AgentParameterTraits;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

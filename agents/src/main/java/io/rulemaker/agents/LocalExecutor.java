@@ -1,15 +1,15 @@
 package io.rulemaker.agents;
 
-import io.rulemaker.engine.control.Effect.PerformOperation;
-import io.rulemaker.engine.control.Event.OperationFinished;
-import io.rulemaker.engine.port.ExecutionStatus;
-import io.rulemaker.engine.port.Executor;
-import io.rulemaker.engine.port.ExitCode;
-import io.rulemaker.engine.port.OperationRequest;
-import io.rulemaker.engine.port.OperationResult;
-import io.rulemaker.engine.port.TaskTimer;
-import io.rulemaker.engine.port.TransitionKey;
-import io.rulemaker.engine.value.Task;
+import io.rulemaker.cib.value.ExecutionStatus;
+import io.rulemaker.cib.value.ExitCode;
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.cib.value.TransitionKey;
+import io.rulemaker.controller.Effect.PerformOperation;
+import io.rulemaker.controller.Event.OperationFinished;
+import io.rulemaker.controller.port.Executor;
+import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.controller.port.OperationResult;
+import io.rulemaker.controller.port.TaskTimer;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.Map;

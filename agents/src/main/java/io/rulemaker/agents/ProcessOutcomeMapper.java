@@ -1,10 +1,10 @@
 package io.rulemaker.agents;
 
 import io.rulemaker.agents.process.ProcessOutcome;
-import io.rulemaker.engine.port.ExecutionStatus;
-import io.rulemaker.engine.port.ExitCode;
-import io.rulemaker.engine.port.OperationRequest;
-import io.rulemaker.engine.port.OperationResult;
+import io.rulemaker.cib.value.ExecutionStatus;
+import io.rulemaker.cib.value.ExitCode;
+import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.controller.port.OperationResult;
 import java.util.List;
 
 /** Converts the outcome of an agent process into an operation result. */

@@ -1,12 +1,12 @@
 package io.rulemaker.agents;
 
-import io.rulemaker.engine.control.Effect.PerformOperation;
-import io.rulemaker.engine.port.ExecutionStatus;
-import io.rulemaker.engine.port.ExitCode;
-import io.rulemaker.engine.port.OperationRequest;
-import io.rulemaker.engine.port.OperationResult;
-import io.rulemaker.engine.port.TaskTimer;
-import io.rulemaker.engine.transition.GraphAction;
+import io.rulemaker.cib.value.ExecutionStatus;
+import io.rulemaker.cib.value.ExitCode;
+import io.rulemaker.controller.Effect.PerformOperation;
+import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.controller.port.OperationResult;
+import io.rulemaker.controller.port.TaskTimer;
+import io.rulemaker.scheduler.transition.GraphAction;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.List;

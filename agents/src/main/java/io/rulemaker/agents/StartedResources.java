@@ -1,10 +1,10 @@
 package io.rulemaker.agents;
 
-import io.rulemaker.engine.port.ExecutionStatus;
-import io.rulemaker.engine.port.ExitCode;
-import io.rulemaker.engine.port.OperationRequest;
-import io.rulemaker.engine.port.OperationResult;
-import io.rulemaker.engine.value.Task;
+import io.rulemaker.cib.value.ExecutionStatus;
+import io.rulemaker.cib.value.ExitCode;
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.controller.port.OperationResult;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

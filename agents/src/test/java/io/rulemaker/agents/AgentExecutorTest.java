@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.rulemaker.engine.port.ExecutionStatus;
-import io.rulemaker.engine.port.OperationResult;
+import io.rulemaker.cib.value.ExecutionStatus;
+import io.rulemaker.controller.port.OperationResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,10 +3,10 @@ package io.rulemaker.agents;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rulemaker.agents.process.ProcessRunner;
-import io.rulemaker.engine.port.AgentId;
-import io.rulemaker.engine.port.OperationRequest;
-import io.rulemaker.engine.port.OperationResult;
-import io.rulemaker.engine.port.TaskTimer;
+import io.rulemaker.cib.value.AgentId;
+import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.controller.port.OperationResult;
+import io.rulemaker.controller.port.TaskTimer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URISyntaxException;

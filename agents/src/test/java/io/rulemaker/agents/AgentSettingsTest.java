@@ -3,7 +3,7 @@ package io.rulemaker.agents;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.rulemaker.engine.port.AgentId;
+import io.rulemaker.cib.value.AgentId;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.agents.metadata.AgentMetadata;
-import io.rulemaker.engine.port.AgentId;
-import io.rulemaker.engine.port.AgentParameterTraits;
-import io.rulemaker.engine.port.ExecutionStatus;
+import io.rulemaker.cib.value.AgentId;
+import io.rulemaker.cib.value.ExecutionStatus;
+import io.rulemaker.controller.port.AgentParameterTraits;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;

@@ -2,14 +2,14 @@ package io.rulemaker.agents;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.rulemaker.engine.control.Effect.PerformOperation;
-import io.rulemaker.engine.control.Event.OperationFinished;
-import io.rulemaker.engine.port.AgentId;
-import io.rulemaker.engine.port.Executor;
-import io.rulemaker.engine.port.ExitCode;
-import io.rulemaker.engine.port.OperationRequest;
-import io.rulemaker.engine.port.OperationResult;
-import io.rulemaker.engine.port.TransitionKey;
+import io.rulemaker.cib.value.AgentId;
+import io.rulemaker.cib.value.ExitCode;
+import io.rulemaker.cib.value.TransitionKey;
+import io.rulemaker.controller.Effect.PerformOperation;
+import io.rulemaker.controller.Event.OperationFinished;
+import io.rulemaker.controller.port.Executor;
+import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.controller.port.OperationResult;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

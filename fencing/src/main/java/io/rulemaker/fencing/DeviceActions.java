@@ -2,7 +2,7 @@ package io.rulemaker.fencing;
 
 import io.rulemaker.agents.metadata.AgentMetadata;
 import io.rulemaker.agents.process.ProcessOutcome;
-import io.rulemaker.engine.port.Clock;
+import io.rulemaker.controller.port.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.rulemaker.fencing;
 
-import io.rulemaker.engine.fence.FencingLevel;
-import io.rulemaker.engine.port.Clock;
+import io.rulemaker.controller.port.Clock;
 import io.rulemaker.fencing.DeviceActions.Power;
+import io.rulemaker.scheduler.fence.FencingLevel;
 import java.util.ArrayList;
 import java.util.List;
 

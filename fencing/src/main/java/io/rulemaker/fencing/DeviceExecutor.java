@@ -1,11 +1,11 @@
 package io.rulemaker.fencing;
 
-import io.rulemaker.engine.fence.DeviceResources;
-import io.rulemaker.engine.port.ExecutionStatus;
-import io.rulemaker.engine.port.Executor;
-import io.rulemaker.engine.port.ExitCode;
-import io.rulemaker.engine.port.OperationRequest;
-import io.rulemaker.engine.port.OperationResult;
+import io.rulemaker.cib.value.ExecutionStatus;
+import io.rulemaker.cib.value.ExitCode;
+import io.rulemaker.controller.port.Executor;
+import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.controller.port.OperationResult;
+import io.rulemaker.scheduler.fence.DeviceResources;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;

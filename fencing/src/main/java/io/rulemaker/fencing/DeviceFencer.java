@@ -1,11 +1,11 @@
 package io.rulemaker.fencing;
 
-import io.rulemaker.engine.cib.Element;
-import io.rulemaker.engine.fence.FencingLevel;
-import io.rulemaker.engine.port.FencingRequest;
-import io.rulemaker.engine.port.FencingResult;
-import io.rulemaker.engine.port.FencingResult.Outcome;
-import io.rulemaker.engine.port.TaskTimer;
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.port.FencingRequest;
+import io.rulemaker.controller.port.FencingResult;
+import io.rulemaker.controller.port.FencingResult.Outcome;
+import io.rulemaker.controller.port.TaskTimer;
+import io.rulemaker.scheduler.fence.FencingLevel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

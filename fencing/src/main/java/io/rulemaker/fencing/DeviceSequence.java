@@ -1,9 +1,9 @@
 package io.rulemaker.fencing;
 
-import io.rulemaker.engine.port.FencingRequest;
-import io.rulemaker.engine.port.FencingResult;
-import io.rulemaker.engine.port.FencingResult.Outcome;
-import io.rulemaker.engine.port.TaskTimer;
+import io.rulemaker.controller.port.FencingRequest;
+import io.rulemaker.controller.port.FencingResult;
+import io.rulemaker.controller.port.FencingResult.Outcome;
+import io.rulemaker.controller.port.TaskTimer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.DoubleSupplier;

@@ -1,6 +1,6 @@
 package io.rulemaker.fencing;
 
-import io.rulemaker.engine.port.Clock;
+import io.rulemaker.controller.port.Clock;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.rulemaker.fencing;
 
-import io.rulemaker.engine.fence.HostMap;
-import io.rulemaker.engine.value.Durations;
+import io.rulemaker.cib.value.Durations;
+import io.rulemaker.scheduler.fence.HostMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package io.rulemaker.fencing;
 
-import io.rulemaker.engine.cib.Element;
-import io.rulemaker.engine.control.Effect.FenceNode;
-import io.rulemaker.engine.control.Event.FencingFinished;
-import io.rulemaker.engine.port.FencingResult;
-import io.rulemaker.engine.port.TaskTimer;
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.Effect.FenceNode;
+import io.rulemaker.controller.Event.FencingFinished;
+import io.rulemaker.controller.port.FencingResult;
+import io.rulemaker.controller.port.TaskTimer;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;

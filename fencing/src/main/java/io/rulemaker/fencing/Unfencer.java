@@ -1,8 +1,8 @@
 package io.rulemaker.fencing;
 
-import io.rulemaker.engine.port.FencingRequest;
-import io.rulemaker.engine.port.FencingResult;
-import io.rulemaker.engine.port.FencingResult.Outcome;
+import io.rulemaker.controller.port.FencingRequest;
+import io.rulemaker.controller.port.FencingResult;
+import io.rulemaker.controller.port.FencingResult.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -2,8 +2,8 @@ package io.rulemaker.fencing;
 
 import io.rulemaker.agents.process.ProcessOutcome;
 import io.rulemaker.agents.process.ProcessSpec;
-import io.rulemaker.engine.cib.CibException;
-import io.rulemaker.engine.text.ClusterReader;
+import io.rulemaker.cib.CibException;
+import io.rulemaker.cib.text.ClusterReader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rulemaker.agents.process.ProcessRunner;
-import io.rulemaker.engine.port.FencingRequest;
-import io.rulemaker.engine.port.FencingResult;
+import io.rulemaker.controller.port.FencingRequest;
+import io.rulemaker.controller.port.FencingResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,11 +3,11 @@ package io.rulemaker.scenarios;
 import static io.rulemaker.scenarios.ActionReader.ms;
 
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
+import io.rulemaker.common.yaml.YamlException;
+import io.rulemaker.common.yaml.YamlFile;
 import io.rulemaker.scenarios.Scenario.Quorum;
 import io.rulemaker.scenarios.Scenario.Step;
 import io.rulemaker.scenarios.Scenario.Times;
-import io.rulemaker.transport.yaml.YamlException;
-import io.rulemaker.transport.yaml.YamlFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

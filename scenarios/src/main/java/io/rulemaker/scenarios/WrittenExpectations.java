@@ -1,5 +1,7 @@
 package io.rulemaker.scenarios;
 
+import io.rulemaker.common.yaml.YamlException;
+import io.rulemaker.common.yaml.YamlFile;
 import io.rulemaker.scenarios.Expectation.Because;
 import io.rulemaker.scenarios.Expectation.Believed;
 import io.rulemaker.scenarios.Expectation.Done;
@@ -14,8 +16,6 @@ import io.rulemaker.scenarios.Expectation.Promoted;
 import io.rulemaker.scenarios.Expectation.Quorum;
 import io.rulemaker.scenarios.Expectation.Running;
 import io.rulemaker.scenarios.Expectation.Unpromoted;
-import io.rulemaker.transport.yaml.YamlException;
-import io.rulemaker.transport.yaml.YamlFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package io.rulemaker.harness;
 
 import io.rulemaker.admin.common.EffectivePolicies;
-import io.rulemaker.cli.console.CommandFailure;
+import io.rulemaker.cib.CibException;
 import io.rulemaker.cli.console.Console;
-import io.rulemaker.cli.console.ExitCodes;
-import io.rulemaker.engine.cib.CibException;
-import io.rulemaker.engine.port.ClusterLink.LinkException;
+import io.rulemaker.common.command.CommandFailure;
+import io.rulemaker.common.command.ExitCodes;
+import io.rulemaker.controller.port.ClusterLink.LinkException;
 import io.rulemaker.harness.bench.BusBench;
 import io.rulemaker.harness.bench.SchedulerBench;
 import io.rulemaker.harness.bench.SchedulerBench.Size;

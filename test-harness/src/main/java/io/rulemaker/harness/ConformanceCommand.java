@@ -1,15 +1,15 @@
 package io.rulemaker.harness;
 
-import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.Console;
-import io.rulemaker.cli.console.ExitCodes;
-import io.rulemaker.engine.Scheduler;
+import io.rulemaker.common.command.CommandFailure;
+import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.harness.corpus.CaseResult;
 import io.rulemaker.harness.corpus.Corpus;
 import io.rulemaker.harness.corpus.CorpusCase;
 import io.rulemaker.harness.corpus.CorpusReport;
 import io.rulemaker.harness.corpus.CorpusRun;
 import io.rulemaker.rules.PolicySet;
+import io.rulemaker.scheduler.Scheduler;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

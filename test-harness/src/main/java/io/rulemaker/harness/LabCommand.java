@@ -1,8 +1,8 @@
 package io.rulemaker.harness;
 
-import io.rulemaker.cli.console.CommandFailure;
 import io.rulemaker.cli.console.Console;
-import io.rulemaker.cli.console.ExitCodes;
+import io.rulemaker.common.command.CommandFailure;
+import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.harness.lab.GuestImage;
 import io.rulemaker.harness.lab.Lab;
 import io.rulemaker.harness.lab.LabException;

@@ -19,7 +19,7 @@ public final class Main {
 
   private Main() {}
 
-  /** Runs a command; the exit codes are those of {@link io.rulemaker.cli.console.ExitCodes}. */
+  /** Runs a command; the exit codes are those of {@link io.rulemaker.common.command.ExitCodes}. */
   public static void main(String[] args) {
     System.exit(io.rulemaker.cli.Main.run(args, Console.standard(), COMMANDS));
   }

@@ -1,10 +1,10 @@
 package io.rulemaker.harness;
 
-import io.rulemaker.cli.console.CommandFailure;
+import io.rulemaker.cib.CibException;
 import io.rulemaker.cli.console.Console;
-import io.rulemaker.cli.console.ExitCodes;
-import io.rulemaker.engine.cib.CibException;
-import io.rulemaker.engine.port.ClusterLink.LinkException;
+import io.rulemaker.common.command.CommandFailure;
+import io.rulemaker.common.command.ExitCodes;
+import io.rulemaker.controller.port.ClusterLink.LinkException;
 import io.rulemaker.harness.bench.ExecutorBench;
 import io.rulemaker.harness.differential.DifferentialRun;
 import io.rulemaker.harness.fuzz.FuzzRun;

@@ -5,7 +5,6 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPac
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -16,25 +15,24 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
-import io.rulemaker.engine.model.Cluster;
-import io.rulemaker.engine.model.Colocation;
-import io.rulemaker.engine.model.LocationPreference;
-import io.rulemaker.engine.model.NodeTable;
-import io.rulemaker.engine.model.Observation;
-import io.rulemaker.engine.model.Placement;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Colocation;
+import io.rulemaker.scheduler.model.LocationPreference;
+import io.rulemaker.scheduler.model.NodeTable;
+import io.rulemaker.scheduler.model.Observation;
+import io.rulemaker.scheduler.model.Placement;
 import java.time.Instant;
-import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Verifies that the code matches the diagram in ARCHITECTURE.md.
+ * Verifies the rules of ARCHITECTURE.md that the module boundaries cannot enforce.
  *
  * <p>The rules are written as ordinary tests because Surefire ignores failures from ArchUnit's own
  * test engine.
@@ -44,12 +42,11 @@ class ArchitectureTest {
   /** The location of the thousands of small classes that Drools generates from the DRL files. */
   private static final String GENERATED_FROM_RULES = "/io/rulemaker/policies/";
 
-  /**
-   * The modules in the order of the diagram. Each module's classes are under a package of the same
-   * name.
-   */
-  private static final List<String> MODULES =
-      List.of("rules", "engine", "transport", "agents", "fencing", "scenarios", "cli", "harness");
+  /** The modules that are deterministic: no clocks, randomness, threads, sockets or processes. */
+  private static final String[] DETERMINISTIC =
+      Stream.of("rules", "cib", "scheduler", "controller", "membership", "analysis")
+          .map(module -> "io.rulemaker." + module + "..")
+          .toArray(String[]::new);
 
   /** The classes that may write files directly. */
   private static final Set<String> DIRECT_WRITERS =
@@ -74,9 +71,7 @@ class ArchitectureTest {
           "Editor",
           "HostReport",
           "HostReports",
-          "LocalBroker",
           "ReportCommand",
-          "UploadedFiles",
           "WarmUpCommand");
 
   private static JavaClasses product;
@@ -92,36 +87,19 @@ class ArchitectureTest {
 
   @Test
   void importsClassesOfAllModules() {
-    for (String module : MODULES) {
-      assertTrue(
-          product.stream().anyMatch(c -> c.getPackageName().startsWith("io.rulemaker." + module)),
-          module);
+    for (String module : DETERMINISTIC) {
+      assertTrue(product.stream().anyMatch(resideInAPackage(module)), module);
     }
   }
 
+  /** The compiler enforces the other module boundaries. */
   @Test
-  void modulesDependInward() {
-    LayeredArchitecture architecture = layeredArchitecture().consideringOnlyDependenciesInLayers();
-    for (String module : MODULES) {
-      architecture = architecture.layer(module).definedBy("io.rulemaker." + module + "..");
-    }
-    architecture
-        .whereLayer("harness")
-        .mayNotBeAccessedByAnyLayer()
-        .whereLayer("cli")
-        .mayOnlyBeAccessedByLayers("harness")
-        .whereLayer("scenarios")
-        .mayOnlyBeAccessedByLayers("cli", "harness")
-        .whereLayer("transport")
-        .mayOnlyBeAccessedByLayers("scenarios", "cli", "harness")
-        .whereLayer("fencing")
-        .mayOnlyBeAccessedByLayers("scenarios", "cli", "harness")
-        .whereLayer("agents")
-        .mayOnlyBeAccessedByLayers("fencing", "scenarios", "cli", "harness")
-        .whereLayer("engine")
-        .mayOnlyAccessLayers("rules")
-        .whereLayer("rules")
-        .mayNotAccessAnyLayer()
+  void productDoesNotUseTestFixtures() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackages("io.rulemaker.harness..", "io.rulemaker.fixtures..")
+        .should()
+        .dependOnClassesThat(resideInAPackage("io.rulemaker.fixtures.."))
         .check(product);
   }
 
@@ -144,7 +122,7 @@ class ArchitectureTest {
 
           @Override
           public SliceIdentifier getIdentifierOf(JavaClass one) {
-            return one.getPackageName().startsWith("io.rulemaker.engine.member.leader")
+            return one.getPackageName().startsWith("io.rulemaker.membership.leader")
                 ? SliceIdentifier.of(one.getName().replaceFirst("\\$.*", ""))
                 : SliceIdentifier.ignore();
           }
@@ -156,7 +134,8 @@ class ArchitectureTest {
   void onlyConfigAndStatusPackagesModifyObservations() {
     noClasses()
         .that()
-        .resideOutsideOfPackages("io.rulemaker.engine.config..", "io.rulemaker.engine.status..")
+        .resideOutsideOfPackages(
+            "io.rulemaker.scheduler.config..", "io.rulemaker.scheduler.status..")
         .should()
         .callMethodWhere(changes(type(Observation.class)))
         .because("what the status says of a resource is no decision")
@@ -168,10 +147,10 @@ class ArchitectureTest {
     noClasses()
         .that()
         .resideOutsideOfPackages(
-            "io.rulemaker.engine.config..",
-            "io.rulemaker.engine.status..",
-            "io.rulemaker.engine.place..",
-            "io.rulemaker.engine.model..")
+            "io.rulemaker.scheduler.config..",
+            "io.rulemaker.scheduler.status..",
+            "io.rulemaker.scheduler.place..",
+            "io.rulemaker.scheduler.model..")
         .should()
         .callMethodWhere(changes(type(Placement.class).or(type(NodeTable.class))))
         .orShould()
@@ -187,13 +166,13 @@ class ArchitectureTest {
     noClasses()
         .that()
         .resideInAnyPackage(
-            "io.rulemaker.engine.graph..",
-            "io.rulemaker.engine.report..",
-            "io.rulemaker.engine.explain..",
-            "io.rulemaker.engine.simulate..",
-            "io.rulemaker.engine.survive..")
+            "io.rulemaker.scheduler.graph..",
+            "io.rulemaker.analysis.report..",
+            "io.rulemaker.analysis.explain..",
+            "io.rulemaker.analysis.simulate..",
+            "io.rulemaker.analysis.survive..")
         .should()
-        .callMethodWhere(changes(resideInAPackage("io.rulemaker.engine.model..")))
+        .callMethodWhere(changes(resideInAPackage("io.rulemaker.scheduler.model..")))
         .because("code that writes or explains a decision must not change it")
         .check(product);
   }
@@ -212,7 +191,7 @@ class ArchitectureTest {
   void persistentFilesAreWrittenDurably() {
     noClasses()
         .that()
-        .resideOutsideOfPackage("io.rulemaker.harness..")
+        .resideOutsideOfPackages("io.rulemaker.harness..", "io.rulemaker.fixtures..")
         .and(DescribedPredicate.describe("are not exempt", ArchitectureTest::mustWriteDurably))
         .should()
         .callCodeUnitWhere(DescribedPredicate.describe("writes a file", ArchitectureTest::writes))
@@ -250,7 +229,7 @@ class ArchitectureTest {
   void engineDoesNotDependOnMessagingOrProcesses() {
     noClasses()
         .that()
-        .resideInAPackage("io.rulemaker.engine..")
+        .resideInAnyPackage(DETERMINISTIC)
         .should()
         .dependOnClassesThat(
             resideInAnyPackage(
@@ -263,7 +242,7 @@ class ArchitectureTest {
   void engineAndRulesDoNotUseClocksRandomnessOrThreads() {
     noClasses()
         .that()
-        .resideInAnyPackage("io.rulemaker.engine..", "io.rulemaker.rules..")
+        .resideInAnyPackage(DETERMINISTIC)
         .should()
         .callMethod(System.class, "currentTimeMillis")
         .orShould()

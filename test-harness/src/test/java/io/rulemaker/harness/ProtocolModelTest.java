@@ -3,7 +3,7 @@ package io.rulemaker.harness;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import io.rulemaker.cli.console.ExitCodes;
+import io.rulemaker.common.command.ExitCodes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

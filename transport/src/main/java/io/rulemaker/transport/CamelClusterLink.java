@@ -1,7 +1,7 @@
 package io.rulemaker.transport;
 
-import io.rulemaker.engine.port.ClusterLink;
-import io.rulemaker.engine.port.Message;
+import io.rulemaker.controller.port.ClusterLink;
+import io.rulemaker.controller.port.Message;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;

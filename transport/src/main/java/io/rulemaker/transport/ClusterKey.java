@@ -1,7 +1,8 @@
 package io.rulemaker.transport;
 
-import io.rulemaker.engine.port.ClusterLink.LinkException;
-import io.rulemaker.transport.DurableFile.Access;
+import io.rulemaker.common.DurableFile;
+import io.rulemaker.common.DurableFile.Access;
+import io.rulemaker.controller.port.ClusterLink.LinkException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,6 +1,6 @@
 package io.rulemaker.transport;
 
-import io.rulemaker.engine.port.Message;
+import io.rulemaker.controller.port.Message;
 
 /**
  * A message with the metadata that accompanies it between processes.

@@ -1,5 +1,6 @@
 package io.rulemaker.transport;
 
+import io.rulemaker.common.DaemonThread;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

@@ -1,7 +1,7 @@
 package io.rulemaker.transport;
 
-import io.rulemaker.engine.port.ClusterLink.Listener;
-import io.rulemaker.engine.port.Message;
+import io.rulemaker.controller.port.ClusterLink.Listener;
+import io.rulemaker.controller.port.Message;
 import io.rulemaker.transport.MemberChannel.Arrival;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

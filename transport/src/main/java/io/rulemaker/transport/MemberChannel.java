@@ -1,9 +1,9 @@
 package io.rulemaker.transport;
 
-import io.rulemaker.engine.port.ClusterLink;
-import io.rulemaker.engine.port.ClusterLink.LinkException;
-import io.rulemaker.engine.port.ClusterView;
-import io.rulemaker.engine.port.PeerLink;
+import io.rulemaker.controller.port.ClusterLink;
+import io.rulemaker.controller.port.ClusterLink.LinkException;
+import io.rulemaker.controller.port.ClusterView;
+import io.rulemaker.controller.port.PeerLink;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;

@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.rulemaker.engine.control.Effect;
-import io.rulemaker.engine.port.ClusterLink;
-import io.rulemaker.engine.port.ClusterLink.LinkException;
-import io.rulemaker.engine.port.ClusterView;
-import io.rulemaker.engine.port.Message;
+import io.rulemaker.controller.Effect;
+import io.rulemaker.controller.port.ClusterLink;
+import io.rulemaker.controller.port.ClusterLink.LinkException;
+import io.rulemaker.controller.port.ClusterView;
+import io.rulemaker.controller.port.Message;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

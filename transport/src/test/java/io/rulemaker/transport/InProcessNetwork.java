@@ -1,7 +1,7 @@
 package io.rulemaker.transport;
 
-import io.rulemaker.engine.port.ClusterLink.LinkException;
-import io.rulemaker.engine.port.ClusterView;
+import io.rulemaker.controller.port.ClusterLink.LinkException;
+import io.rulemaker.controller.port.ClusterView;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

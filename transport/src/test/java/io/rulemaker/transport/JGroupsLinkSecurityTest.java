@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.rulemaker.engine.port.ClusterLink;
-import io.rulemaker.engine.port.ClusterLink.LinkException;
-import io.rulemaker.engine.port.ClusterView;
-import io.rulemaker.engine.port.Message;
+import io.rulemaker.controller.port.ClusterLink;
+import io.rulemaker.controller.port.ClusterLink.LinkException;
+import io.rulemaker.controller.port.ClusterView;
+import io.rulemaker.controller.port.Message;
 import io.rulemaker.transport.jgroups.JGroupsChannel;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;

@@ -1,5 +1,6 @@
 package io.rulemaker.transport;
 
+import io.rulemaker.fixtures.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

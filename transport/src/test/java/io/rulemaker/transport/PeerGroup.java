@@ -1,6 +1,6 @@
 package io.rulemaker.transport;
 
-import io.rulemaker.engine.port.ClusterLink.LinkException;
+import io.rulemaker.controller.port.ClusterLink.LinkException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

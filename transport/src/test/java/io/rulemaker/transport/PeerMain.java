@@ -1,10 +1,10 @@
 package io.rulemaker.transport;
 
-import io.rulemaker.engine.control.Effect;
-import io.rulemaker.engine.port.ClusterLink;
-import io.rulemaker.engine.port.ClusterView;
-import io.rulemaker.engine.port.Message;
-import io.rulemaker.engine.port.PeerLink;
+import io.rulemaker.controller.Effect;
+import io.rulemaker.controller.port.ClusterLink;
+import io.rulemaker.controller.port.ClusterView;
+import io.rulemaker.controller.port.Message;
+import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.transport.jgroups.JGroupsChannel;
 import io.rulemaker.transport.kafka.KafkaChannel;
 import io.rulemaker.transport.kafka.KafkaSettings;

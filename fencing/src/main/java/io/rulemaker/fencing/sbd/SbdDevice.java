@@ -1,12 +1,12 @@
 package io.rulemaker.fencing.sbd;
 
-import io.rulemaker.engine.cib.Element;
-import io.rulemaker.engine.config.Parameters;
-import io.rulemaker.engine.model.Cluster;
-import io.rulemaker.engine.model.Primitive;
-import io.rulemaker.engine.model.Role;
-import io.rulemaker.engine.value.Durations;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Durations;
 import io.rulemaker.fencing.FenceDevice;
+import io.rulemaker.scheduler.config.Parameters;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Role;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

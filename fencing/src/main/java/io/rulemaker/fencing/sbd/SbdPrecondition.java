@@ -1,13 +1,13 @@
 package io.rulemaker.fencing.sbd;
 
 import io.rulemaker.agents.process.ProcessRunner;
-import io.rulemaker.engine.cib.Element;
-import io.rulemaker.engine.model.Cluster;
-import io.rulemaker.engine.model.Node;
+import io.rulemaker.cib.Element;
 import io.rulemaker.fencing.FenceDevice;
 import io.rulemaker.fencing.FencingPrecondition;
 import io.rulemaker.fencing.sbd.SbdReport.Unprotected;
 import io.rulemaker.fencing.sbd.SbdReport.Watching;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Node;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -1,10 +1,10 @@
 package io.rulemaker.fencing.sbd;
 
-import io.rulemaker.engine.cib.Element;
-import io.rulemaker.engine.model.Cluster;
-import io.rulemaker.engine.model.Node;
+import io.rulemaker.cib.Element;
 import io.rulemaker.fencing.sbd.SbdReport.Unprotected;
 import io.rulemaker.fencing.sbd.SbdReport.Watching;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Node;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;

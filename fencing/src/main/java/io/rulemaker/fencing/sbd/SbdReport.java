@@ -1,7 +1,7 @@
 package io.rulemaker.fencing.sbd;
 
-import io.rulemaker.engine.cib.Element;
-import io.rulemaker.engine.control.PrivateAttributes;
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.PrivateAttributes;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;

@@ -2,10 +2,10 @@ package io.rulemaker.fencing.watchdog;
 
 import static io.rulemaker.fencing.watchdog.WatchdogState.NO_DEADLINE;
 
-import io.rulemaker.engine.config.FailureTimeout;
-import io.rulemaker.engine.member.SelfFencing;
-import io.rulemaker.engine.member.SelfFencing.Mode;
-import io.rulemaker.engine.member.SelfFencing.Standing;
+import io.rulemaker.membership.SelfFencing;
+import io.rulemaker.membership.SelfFencing.Mode;
+import io.rulemaker.membership.SelfFencing.Standing;
+import io.rulemaker.scheduler.config.FailureTimeout;
 import java.io.IOException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.rulemaker.engine.config.FailureTimeout;
-import io.rulemaker.engine.member.SelfFencing;
-import io.rulemaker.engine.member.SelfFencing.Mode;
-import io.rulemaker.engine.member.SelfFencing.Standing;
+import io.rulemaker.membership.SelfFencing;
+import io.rulemaker.membership.SelfFencing.Mode;
+import io.rulemaker.membership.SelfFencing.Standing;
+import io.rulemaker.scheduler.config.FailureTimeout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

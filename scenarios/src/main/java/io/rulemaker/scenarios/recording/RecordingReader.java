@@ -2,7 +2,7 @@ package io.rulemaker.scenarios.recording;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.rulemaker.engine.control.Recording;
+import io.rulemaker.controller.Recording;
 import io.rulemaker.transport.Envelope;
 import io.rulemaker.transport.WireFormat;
 import io.rulemaker.transport.WireFormat.WireException;

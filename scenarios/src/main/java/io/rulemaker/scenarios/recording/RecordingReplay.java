@@ -1,16 +1,16 @@
 package io.rulemaker.scenarios.recording;
 
-import io.rulemaker.engine.ClusterSnapshot;
-import io.rulemaker.engine.Decision;
-import io.rulemaker.engine.Scheduler;
-import io.rulemaker.engine.SchedulerSession;
-import io.rulemaker.engine.control.Controller;
-import io.rulemaker.engine.control.Recording;
-import io.rulemaker.engine.control.Recording.SegmentBegun;
-import io.rulemaker.engine.control.Recording.StepTaken;
-import io.rulemaker.engine.survive.DecisionDifference;
-import io.rulemaker.engine.transition.GraphXml;
+import io.rulemaker.analysis.survive.DecisionDifference;
+import io.rulemaker.controller.Controller;
+import io.rulemaker.controller.Recording;
+import io.rulemaker.controller.Recording.SegmentBegun;
+import io.rulemaker.controller.Recording.StepTaken;
 import io.rulemaker.rules.PolicySet;
+import io.rulemaker.scheduler.ClusterSnapshot;
+import io.rulemaker.scheduler.Decision;
+import io.rulemaker.scheduler.Scheduler;
+import io.rulemaker.scheduler.SchedulerSession;
+import io.rulemaker.scheduler.transition.GraphXml;
 import java.util.ArrayDeque;
 import java.util.Deque;
 

@@ -1,9 +1,9 @@
 package io.rulemaker.scenarios.recording;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.rulemaker.engine.control.Recording;
+import io.rulemaker.common.PrivateFiles;
+import io.rulemaker.controller.Recording;
 import io.rulemaker.transport.Envelope;
-import io.rulemaker.transport.PrivateFiles;
 import io.rulemaker.transport.WireFormat;
 import java.io.IOException;
 import java.io.OutputStream;

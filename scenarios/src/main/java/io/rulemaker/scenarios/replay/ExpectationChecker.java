@@ -1,7 +1,7 @@
 package io.rulemaker.scenarios.replay;
 
-import io.rulemaker.engine.cib.Element;
-import io.rulemaker.engine.explain.ExplainedEffect;
+import io.rulemaker.analysis.explain.ExplainedEffect;
+import io.rulemaker.cib.Element;
 import io.rulemaker.scenarios.Expectation;
 import io.rulemaker.scenarios.Expectation.Because;
 import io.rulemaker.scenarios.Expectation.Believed;

@@ -1,6 +1,6 @@
 package io.rulemaker.scenarios.replay;
 
-import io.rulemaker.engine.cib.Element;
+import io.rulemaker.cib.Element;
 import io.rulemaker.scenarios.virtual.ActualState;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.rulemaker.scenarios.replay;
 
-import io.rulemaker.engine.cib.Element;
-import io.rulemaker.engine.control.Effect.PerformOperation;
-import io.rulemaker.engine.port.AgentId;
-import io.rulemaker.engine.port.OperationRequest;
-import io.rulemaker.engine.port.TransitionKey;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.AgentId;
+import io.rulemaker.cib.value.TransitionKey;
+import io.rulemaker.controller.Effect.PerformOperation;
+import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.scenarios.virtual.ActualState;
 import io.rulemaker.scenarios.virtual.SimulatedService;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.rulemaker.scenarios.replay;
 
-import io.rulemaker.engine.control.Effect;
-import io.rulemaker.engine.explain.ExplainedEffect;
-import io.rulemaker.engine.port.Message;
+import io.rulemaker.analysis.explain.ExplainedEffect;
+import io.rulemaker.controller.Effect;
+import io.rulemaker.controller.port.Message;
 import io.rulemaker.scenarios.Scenario;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.rulemaker.scenarios.replay;
 
-import io.rulemaker.engine.control.Effect;
-import io.rulemaker.engine.explain.ExplainedEffect;
-import io.rulemaker.engine.transition.TransitionRun.Outcome;
+import io.rulemaker.analysis.explain.ExplainedEffect;
+import io.rulemaker.controller.Effect;
 import io.rulemaker.scenarios.Scenario;
+import io.rulemaker.scheduler.transition.TransitionRun.Outcome;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

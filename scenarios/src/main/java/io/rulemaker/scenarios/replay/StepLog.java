@@ -1,12 +1,12 @@
 package io.rulemaker.scenarios.replay;
 
-import io.rulemaker.engine.control.Effect;
-import io.rulemaker.engine.control.Event;
-import io.rulemaker.engine.explain.ExplainedEffect;
-import io.rulemaker.engine.port.ExecutionStatus;
-import io.rulemaker.engine.port.OperationRequest;
-import io.rulemaker.engine.port.OperationResult;
-import io.rulemaker.engine.report.ExitText;
+import io.rulemaker.analysis.explain.ExplainedEffect;
+import io.rulemaker.cib.value.ExecutionStatus;
+import io.rulemaker.cib.value.ExitText;
+import io.rulemaker.controller.Effect;
+import io.rulemaker.controller.Event;
+import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.controller.port.OperationResult;
 import java.util.ArrayList;
 import java.util.List;
 

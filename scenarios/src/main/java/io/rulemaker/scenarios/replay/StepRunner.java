@@ -1,12 +1,12 @@
 package io.rulemaker.scenarios.replay;
 
-import io.rulemaker.engine.admin.ConfigurationEdit;
-import io.rulemaker.engine.admin.EditException;
-import io.rulemaker.engine.admin.MoveTarget;
-import io.rulemaker.engine.cib.Element;
-import io.rulemaker.engine.control.Event;
-import io.rulemaker.engine.member.Command;
-import io.rulemaker.engine.port.MemberDocument;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.edit.ConfigurationEdit;
+import io.rulemaker.cib.edit.EditException;
+import io.rulemaker.cib.edit.MoveTarget;
+import io.rulemaker.controller.Event;
+import io.rulemaker.controller.port.MemberDocument;
+import io.rulemaker.membership.Command;
 import io.rulemaker.scenarios.ScenarioException;
 import io.rulemaker.scenarios.ScenarioReader;
 import io.rulemaker.scenarios.StepAction;

@@ -1,10 +1,10 @@
 package io.rulemaker.scenarios.virtual;
 
-import io.rulemaker.engine.port.ExecutionStatus;
-import io.rulemaker.engine.port.ExitCode;
-import io.rulemaker.engine.port.OperationRequest;
-import io.rulemaker.engine.port.OperationResult;
-import io.rulemaker.engine.value.Task;
+import io.rulemaker.cib.value.ExecutionStatus;
+import io.rulemaker.cib.value.ExitCode;
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.controller.port.OperationResult;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.rulemaker.scenarios.virtual;
 
-import io.rulemaker.engine.port.OperationRequest;
+import io.rulemaker.controller.port.OperationRequest;
 
 /**
  * A fault injected into a resource agent.

@@ -1,10 +1,10 @@
 package io.rulemaker.scenarios.virtual;
 
-import io.rulemaker.engine.admin.NameValueBlocks;
-import io.rulemaker.engine.cib.CibWriter;
-import io.rulemaker.engine.cib.Element;
-import io.rulemaker.engine.member.executor.ConnectionAgent;
-import io.rulemaker.engine.port.AgentId;
+import io.rulemaker.cib.CibWriter;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.edit.NameValueBlocks;
+import io.rulemaker.cib.value.AgentId;
+import io.rulemaker.membership.executor.ConnectionAgent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,11 +1,11 @@
 package io.rulemaker.scenarios.virtual;
 
-import io.rulemaker.engine.control.Effect;
-import io.rulemaker.engine.member.MemberInput;
-import io.rulemaker.engine.member.MemberOutput;
-import io.rulemaker.engine.port.Message;
-import io.rulemaker.engine.port.OperationRequest;
-import io.rulemaker.engine.port.OperationResult;
+import io.rulemaker.controller.Effect;
+import io.rulemaker.controller.port.Message;
+import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.controller.port.OperationResult;
+import io.rulemaker.membership.MemberInput;
+import io.rulemaker.membership.MemberOutput;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package io.rulemaker.scenarios.virtual;
 
-import io.rulemaker.engine.port.ExitCode;
-import io.rulemaker.engine.port.OperationRequest;
+import io.rulemaker.cib.value.ExitCode;
+import io.rulemaker.controller.port.OperationRequest;
 
 /** Sets the promotion score of an instance, as agents of promotable resources do. */
 @FunctionalInterface

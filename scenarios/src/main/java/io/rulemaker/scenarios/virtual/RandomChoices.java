@@ -1,6 +1,6 @@
 package io.rulemaker.scenarios.virtual;
 
-import io.rulemaker.engine.config.FailureTimeout;
+import io.rulemaker.scheduler.config.FailureTimeout;
 import java.util.List;
 import java.util.SplittableRandom;
 

@@ -1,11 +1,11 @@
 package io.rulemaker.scenarios.virtual;
 
-import io.rulemaker.engine.port.ConfigurationStore;
-import io.rulemaker.engine.port.ConfigurationStore.StoreException;
-import io.rulemaker.engine.port.MemberDocument;
-import io.rulemaker.engine.port.TaskTimer;
-import io.rulemaker.engine.store.FileConfigurationStore;
-import io.rulemaker.engine.store.StoreDirectory;
+import io.rulemaker.controller.port.ConfigurationStore;
+import io.rulemaker.controller.port.ConfigurationStore.StoreException;
+import io.rulemaker.controller.port.MemberDocument;
+import io.rulemaker.controller.port.TaskTimer;
+import io.rulemaker.membership.store.FileConfigurationStore;
+import io.rulemaker.membership.store.StoreDirectory;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;

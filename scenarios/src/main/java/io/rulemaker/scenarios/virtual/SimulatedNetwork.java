@@ -1,7 +1,7 @@
 package io.rulemaker.scenarios.virtual;
 
-import io.rulemaker.engine.port.ClusterView;
-import io.rulemaker.engine.port.Message;
+import io.rulemaker.controller.port.ClusterView;
+import io.rulemaker.controller.port.Message;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,9 +16,9 @@ import java.util.Set;
 
 /**
  * The simulated network between the services. It provides only the guarantees of {@link
- * io.rulemaker.engine.port.ClusterLink}: each sender's messages stay in order, but neither delivery
- * nor a common view is guaranteed. Each endpoint detects joins and failures independently and with
- * a delay.
+ * io.rulemaker.controller.port.ClusterLink}: each sender's messages stay in order, but neither
+ * delivery nor a common view is guaranteed. Each endpoint detects joins and failures independently
+ * and with a delay.
  */
 public final class SimulatedNetwork {
   /** The number of recent messages that are kept for tests. */

@@ -1,6 +1,6 @@
 package io.rulemaker.scenarios.virtual;
 
-import io.rulemaker.engine.port.TaskTimer;
+import io.rulemaker.controller.port.TaskTimer;
 import io.rulemaker.fencing.watchdog.WatchdogDevice;
 import io.rulemaker.fencing.watchdog.WatchdogFeeder;
 import io.rulemaker.fencing.watchdog.WatchdogState;

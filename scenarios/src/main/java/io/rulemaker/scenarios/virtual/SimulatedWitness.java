@@ -1,10 +1,10 @@
 package io.rulemaker.scenarios.virtual;
 
-import io.rulemaker.engine.control.Voters;
-import io.rulemaker.engine.member.WitnessMessage.WitnessVoteRequest;
-import io.rulemaker.engine.member.WitnessMessage.WitnessVoteResponse;
-import io.rulemaker.engine.member.voter.Witness;
-import io.rulemaker.engine.member.voter.Witness.WitnessState;
+import io.rulemaker.controller.Voters;
+import io.rulemaker.membership.WitnessMessage.WitnessVoteRequest;
+import io.rulemaker.membership.WitnessMessage.WitnessVoteResponse;
+import io.rulemaker.membership.voter.Witness;
+import io.rulemaker.membership.voter.Witness.WitnessState;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

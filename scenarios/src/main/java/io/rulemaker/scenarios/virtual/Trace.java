@@ -1,6 +1,6 @@
 package io.rulemaker.scenarios.virtual;
 
-import io.rulemaker.engine.port.Clock;
+import io.rulemaker.controller.port.Clock;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.Supplier;

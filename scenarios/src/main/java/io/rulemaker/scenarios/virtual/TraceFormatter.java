@@ -1,8 +1,8 @@
 package io.rulemaker.scenarios.virtual;
 
-import io.rulemaker.engine.Decision;
-import io.rulemaker.engine.cib.Element;
-import io.rulemaker.engine.port.MemberDocument;
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.port.MemberDocument;
+import io.rulemaker.scheduler.Decision;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;

@@ -1,13 +1,13 @@
 package io.rulemaker.scenarios.virtual;
 
-import io.rulemaker.engine.Scheduler;
-import io.rulemaker.engine.SchedulerSession;
-import io.rulemaker.engine.cib.Element;
-import io.rulemaker.engine.config.FailureTimeout;
-import io.rulemaker.engine.control.Controller;
-import io.rulemaker.engine.control.QuorumCounter;
-import io.rulemaker.engine.port.MemberDocument;
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.Controller;
+import io.rulemaker.controller.QuorumCounter;
+import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.rules.PolicySet;
+import io.rulemaker.scheduler.Scheduler;
+import io.rulemaker.scheduler.SchedulerSession;
+import io.rulemaker.scheduler.config.FailureTimeout;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

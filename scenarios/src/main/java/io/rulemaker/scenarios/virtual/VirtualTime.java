@@ -1,7 +1,7 @@
 package io.rulemaker.scenarios.virtual;
 
-import io.rulemaker.engine.port.Clock;
-import io.rulemaker.engine.port.TaskTimer;
+import io.rulemaker.controller.port.Clock;
+import io.rulemaker.controller.port.TaskTimer;
 import java.util.PriorityQueue;
 
 /** A discrete-event clock that jumps from one scheduled event to the next. */

@@ -3,8 +3,8 @@ package io.rulemaker.scenarios.policy;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.common.yaml.YamlException;
 import io.rulemaker.rules.PolicySet;
-import io.rulemaker.transport.yaml.YamlException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

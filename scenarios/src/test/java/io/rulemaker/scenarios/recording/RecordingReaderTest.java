@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.rulemaker.engine.control.Event;
-import io.rulemaker.engine.control.Recording;
-import io.rulemaker.engine.control.Recording.StepTaken;
+import io.rulemaker.controller.Event;
+import io.rulemaker.controller.Recording;
+import io.rulemaker.controller.Recording.StepTaken;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;

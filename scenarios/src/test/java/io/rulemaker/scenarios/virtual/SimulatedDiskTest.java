@@ -2,7 +2,7 @@ package io.rulemaker.scenarios.virtual;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.rulemaker.engine.port.MemberDocument;
+import io.rulemaker.controller.port.MemberDocument;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

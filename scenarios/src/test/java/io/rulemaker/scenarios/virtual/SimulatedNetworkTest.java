@@ -3,8 +3,8 @@ package io.rulemaker.scenarios.virtual;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.rulemaker.engine.port.ClusterView;
-import io.rulemaker.engine.port.Message;
+import io.rulemaker.controller.port.ClusterView;
+import io.rulemaker.controller.port.Message;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;

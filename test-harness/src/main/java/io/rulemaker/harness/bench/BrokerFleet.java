@@ -1,12 +1,12 @@
 package io.rulemaker.harness.bench;
 
-import io.rulemaker.engine.port.ClusterLink.LinkException;
+import io.rulemaker.common.PrivateFiles;
+import io.rulemaker.controller.port.ClusterLink.LinkException;
+import io.rulemaker.fixtures.LocalBroker;
 import io.rulemaker.transport.ClusterKey;
 import io.rulemaker.transport.MemberChannel;
-import io.rulemaker.transport.PrivateFiles;
 import io.rulemaker.transport.kafka.KafkaChannel;
 import io.rulemaker.transport.kafka.KafkaSettings;
-import io.rulemaker.transport.kafka.LocalBroker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

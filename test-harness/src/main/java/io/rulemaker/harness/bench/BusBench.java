@@ -1,13 +1,13 @@
 package io.rulemaker.harness.bench;
 
-import io.rulemaker.engine.control.Event;
-import io.rulemaker.engine.member.Command;
-import io.rulemaker.engine.member.Reply;
-import io.rulemaker.engine.port.ClusterLink.LinkException;
+import io.rulemaker.common.PrivateFiles;
+import io.rulemaker.controller.Event;
+import io.rulemaker.controller.port.ClusterLink.LinkException;
+import io.rulemaker.fixtures.FreePorts;
+import io.rulemaker.fixtures.LocalBroker;
+import io.rulemaker.membership.Command;
+import io.rulemaker.membership.Reply;
 import io.rulemaker.transport.ClusterKey;
-import io.rulemaker.transport.FreePorts;
-import io.rulemaker.transport.PrivateFiles;
-import io.rulemaker.transport.kafka.LocalBroker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package io.rulemaker.harness.bench;
 
-import io.rulemaker.engine.control.QuorumCounter;
-import io.rulemaker.engine.member.MemberSettings;
-import io.rulemaker.engine.member.voter.Member;
-import io.rulemaker.engine.port.ClusterLink.LinkException;
-import io.rulemaker.engine.port.MemberDocument;
+import io.rulemaker.controller.QuorumCounter;
+import io.rulemaker.controller.port.ClusterLink.LinkException;
+import io.rulemaker.controller.port.MemberDocument;
+import io.rulemaker.membership.MemberSettings;
+import io.rulemaker.membership.voter.Member;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.transport.LinkSettings;
 import io.rulemaker.transport.MemberChannel;

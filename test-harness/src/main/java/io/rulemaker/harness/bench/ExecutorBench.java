@@ -1,13 +1,13 @@
 package io.rulemaker.harness.bench;
 
-import io.rulemaker.engine.control.QuorumCounter;
-import io.rulemaker.engine.member.Command;
-import io.rulemaker.engine.member.MemberSettings;
-import io.rulemaker.engine.member.Participant;
-import io.rulemaker.engine.member.Reply;
-import io.rulemaker.engine.member.voter.Member;
-import io.rulemaker.engine.port.ClusterLink.LinkException;
-import io.rulemaker.engine.port.MemberDocument;
+import io.rulemaker.controller.QuorumCounter;
+import io.rulemaker.controller.port.ClusterLink.LinkException;
+import io.rulemaker.controller.port.MemberDocument;
+import io.rulemaker.membership.Command;
+import io.rulemaker.membership.MemberSettings;
+import io.rulemaker.membership.Participant;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.membership.voter.Member;
 import io.rulemaker.rules.PolicySet;
 import java.io.IOException;
 import java.nio.file.Files;

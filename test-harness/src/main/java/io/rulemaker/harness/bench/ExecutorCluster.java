@@ -1,9 +1,9 @@
 package io.rulemaker.harness.bench;
 
-import io.rulemaker.engine.cib.CibException;
-import io.rulemaker.engine.cib.CibReader;
-import io.rulemaker.engine.cib.Element;
-import io.rulemaker.engine.cib.SchemaUpgrade;
+import io.rulemaker.cib.CibException;
+import io.rulemaker.cib.CibReader;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.SchemaUpgrade;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Locale;

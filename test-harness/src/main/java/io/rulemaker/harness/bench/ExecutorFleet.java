@@ -1,7 +1,7 @@
 package io.rulemaker.harness.bench;
 
-import io.rulemaker.engine.member.executor.ExecutorNode;
-import io.rulemaker.engine.port.ClusterLink.LinkException;
+import io.rulemaker.controller.port.ClusterLink.LinkException;
+import io.rulemaker.membership.executor.ExecutorNode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.rulemaker.harness.bench;
 
-import io.rulemaker.engine.member.executor.ExecutorNode;
-import io.rulemaker.engine.port.ClusterLink.LinkException;
+import io.rulemaker.controller.port.ClusterLink.LinkException;
+import io.rulemaker.membership.executor.ExecutorNode;
 import io.rulemaker.transport.kafka.KafkaSettings;
 import java.io.IOException;
 import java.nio.file.Path;

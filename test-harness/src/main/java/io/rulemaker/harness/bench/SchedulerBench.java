@@ -1,17 +1,17 @@
 package io.rulemaker.harness.bench;
 
-import io.rulemaker.engine.ClusterSnapshot;
-import io.rulemaker.engine.Scheduler;
-import io.rulemaker.engine.SchedulerSession;
-import io.rulemaker.engine.cib.CibException;
-import io.rulemaker.engine.cib.CibReader;
-import io.rulemaker.engine.cib.CibWriter;
-import io.rulemaker.engine.cib.Element;
-import io.rulemaker.engine.cib.SchemaUpgrade;
-import io.rulemaker.engine.place.ScoreListener;
+import io.rulemaker.cib.CibException;
+import io.rulemaker.cib.CibReader;
+import io.rulemaker.cib.CibWriter;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.harness.generate.ScaleClusters;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.PolicySource;
+import io.rulemaker.scheduler.ClusterSnapshot;
+import io.rulemaker.scheduler.Scheduler;
+import io.rulemaker.scheduler.SchedulerSession;
+import io.rulemaker.scheduler.place.ScoreListener;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;

@@ -1,15 +1,15 @@
 package io.rulemaker.harness.corpus;
 
-import io.rulemaker.engine.Decision;
-import io.rulemaker.engine.Scheduler;
-import io.rulemaker.engine.cib.CibReader;
-import io.rulemaker.engine.cib.CibWriter;
-import io.rulemaker.engine.place.ScoreListener;
-import io.rulemaker.engine.report.ScoreFormatter;
-import io.rulemaker.engine.simulate.Simulation;
-import io.rulemaker.engine.simulate.SimulationPrinter;
-import io.rulemaker.engine.simulate.SimulationRequest;
-import io.rulemaker.engine.transition.GraphXml;
+import io.rulemaker.analysis.report.ScoreFormatter;
+import io.rulemaker.analysis.simulate.Simulation;
+import io.rulemaker.analysis.simulate.SimulationPrinter;
+import io.rulemaker.analysis.simulate.SimulationRequest;
+import io.rulemaker.cib.CibReader;
+import io.rulemaker.cib.CibWriter;
+import io.rulemaker.scheduler.Decision;
+import io.rulemaker.scheduler.Scheduler;
+import io.rulemaker.scheduler.place.ScoreListener;
+import io.rulemaker.scheduler.transition.GraphXml;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

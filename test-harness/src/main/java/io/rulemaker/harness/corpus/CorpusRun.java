@@ -1,7 +1,7 @@
 package io.rulemaker.harness.corpus;
 
-import io.rulemaker.engine.Scheduler;
-import io.rulemaker.transport.DaemonThread;
+import io.rulemaker.common.DaemonThread;
+import io.rulemaker.scheduler.Scheduler;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

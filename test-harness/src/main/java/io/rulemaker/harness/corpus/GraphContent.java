@@ -1,8 +1,8 @@
 package io.rulemaker.harness.corpus;
 
-import io.rulemaker.engine.cib.CibException;
-import io.rulemaker.engine.cib.CibReader;
-import io.rulemaker.engine.cib.Element;
+import io.rulemaker.cib.CibException;
+import io.rulemaker.cib.CibReader;
+import io.rulemaker.cib.Element;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.rulemaker.harness.corpus;
 
-import io.rulemaker.engine.cib.CibException;
+import io.rulemaker.cib.CibException;
 import io.rulemaker.harness.corpus.SummarySections.Section;
 import java.util.ArrayList;
 import java.util.Arrays;

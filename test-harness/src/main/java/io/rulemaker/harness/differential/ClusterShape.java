@@ -1,8 +1,8 @@
 package io.rulemaker.harness.differential;
 
-import io.rulemaker.engine.admin.NameValueBlocks;
-import io.rulemaker.engine.cib.Element;
-import io.rulemaker.engine.value.Score;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.edit.NameValueBlocks;
+import io.rulemaker.cib.value.Score;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -1,7 +1,7 @@
 package io.rulemaker.harness.differential;
 
-import io.rulemaker.engine.cib.Element;
-import io.rulemaker.engine.value.Score;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Score;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;

@@ -1,6 +1,6 @@
 package io.rulemaker.harness.differential;
 
-import io.rulemaker.engine.cib.CibException;
+import io.rulemaker.cib.CibException;
 import io.rulemaker.harness.corpus.GraphContent;
 import java.util.ArrayList;
 import java.util.Collections;

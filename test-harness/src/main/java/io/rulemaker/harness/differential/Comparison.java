@@ -1,7 +1,7 @@
 package io.rulemaker.harness.differential;
 
-import io.rulemaker.engine.cib.CibException;
-import io.rulemaker.engine.cib.Element;
+import io.rulemaker.cib.CibException;
+import io.rulemaker.cib.Element;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;

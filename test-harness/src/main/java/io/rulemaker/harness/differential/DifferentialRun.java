@@ -1,9 +1,9 @@
 package io.rulemaker.harness.differential;
 
-import io.rulemaker.engine.cib.CibException;
-import io.rulemaker.engine.cib.CibReader;
-import io.rulemaker.engine.cib.CibWriter;
-import io.rulemaker.engine.cib.Element;
+import io.rulemaker.cib.CibException;
+import io.rulemaker.cib.CibReader;
+import io.rulemaker.cib.CibWriter;
+import io.rulemaker.cib.Element;
 import io.rulemaker.harness.generate.RandomClusters;
 import io.rulemaker.harness.generate.RandomEdits;
 import java.io.IOException;

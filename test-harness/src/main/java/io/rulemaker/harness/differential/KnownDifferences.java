@@ -1,6 +1,6 @@
 package io.rulemaker.harness.differential;
 
-import io.rulemaker.engine.cib.Element;
+import io.rulemaker.cib.Element;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.rulemaker.harness.differential;
 
-import io.rulemaker.engine.cib.Element;
-import io.rulemaker.engine.model.Resource;
+import io.rulemaker.cib.Element;
+import io.rulemaker.scheduler.model.Resource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

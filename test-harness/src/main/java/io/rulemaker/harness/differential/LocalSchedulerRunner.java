@@ -1,16 +1,16 @@
 package io.rulemaker.harness.differential;
 
-import io.rulemaker.engine.ClusterSnapshot;
-import io.rulemaker.engine.Decision;
-import io.rulemaker.engine.Scheduler;
-import io.rulemaker.engine.cib.CibException;
-import io.rulemaker.engine.cib.CibWriter;
-import io.rulemaker.engine.cib.Element;
-import io.rulemaker.engine.cib.SchemaUpgrade;
-import io.rulemaker.engine.model.Cluster;
-import io.rulemaker.engine.report.ScoreFormatter;
-import io.rulemaker.engine.transition.GraphXml;
+import io.rulemaker.analysis.report.ScoreFormatter;
+import io.rulemaker.cib.CibException;
+import io.rulemaker.cib.CibWriter;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.rules.PolicySet;
+import io.rulemaker.scheduler.ClusterSnapshot;
+import io.rulemaker.scheduler.Decision;
+import io.rulemaker.scheduler.Scheduler;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.transition.GraphXml;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

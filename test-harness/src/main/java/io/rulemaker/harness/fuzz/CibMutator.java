@@ -1,7 +1,7 @@
 package io.rulemaker.harness.fuzz;
 
-import io.rulemaker.engine.cib.CibWriter;
-import io.rulemaker.engine.cib.Element;
+import io.rulemaker.cib.CibWriter;
+import io.rulemaker.cib.Element;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,15 +1,15 @@
 package io.rulemaker.harness.fuzz;
 
-import io.rulemaker.engine.ClusterSnapshot;
-import io.rulemaker.engine.Scheduler;
-import io.rulemaker.engine.cib.CibException;
-import io.rulemaker.engine.cib.CibReader;
-import io.rulemaker.engine.cib.CibWriter;
-import io.rulemaker.engine.cib.Element;
-import io.rulemaker.engine.cib.SchemaUpgrade;
-import io.rulemaker.engine.transition.GraphXml;
+import io.rulemaker.cib.CibException;
+import io.rulemaker.cib.CibReader;
+import io.rulemaker.cib.CibWriter;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.harness.generate.RandomClusters;
 import io.rulemaker.rules.PolicySet;
+import io.rulemaker.scheduler.ClusterSnapshot;
+import io.rulemaker.scheduler.Scheduler;
+import io.rulemaker.scheduler.transition.GraphXml;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.PrintWriter;

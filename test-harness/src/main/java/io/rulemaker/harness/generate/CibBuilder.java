@@ -1,6 +1,6 @@
 package io.rulemaker.harness.generate;
 
-import io.rulemaker.engine.cib.Element;
+import io.rulemaker.cib.Element;
 
 /** Small helpers to write a CIB as an element tree. */
 final class CibBuilder {

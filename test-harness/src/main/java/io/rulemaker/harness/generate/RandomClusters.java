@@ -1,6 +1,6 @@
 package io.rulemaker.harness.generate;
 
-import io.rulemaker.engine.cib.Element;
+import io.rulemaker.cib.Element;
 
 /**
  * Generates valid random clusters of one to twelve nodes; the same seed yields the same cluster.

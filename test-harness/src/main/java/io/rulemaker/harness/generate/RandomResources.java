@@ -1,6 +1,6 @@
 package io.rulemaker.harness.generate;
 
-import io.rulemaker.engine.cib.Element;
+import io.rulemaker.cib.Element;
 import io.rulemaker.harness.generate.RandomCluster.RemoteNode;
 import io.rulemaker.harness.generate.RandomCluster.ResourceReference;
 import io.rulemaker.harness.generate.RandomCluster.Runnable;

@@ -2,7 +2,7 @@ package io.rulemaker.harness.generate;
 
 import static io.rulemaker.harness.generate.CibBuilder.add;
 
-import io.rulemaker.engine.cib.Element;
+import io.rulemaker.cib.Element;
 
 /** Generates random rules with conditions on node attributes, dates, resources and operations. */
 record RandomRules(RandomCluster draft) {

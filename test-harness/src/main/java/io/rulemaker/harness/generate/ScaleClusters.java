@@ -2,7 +2,7 @@ package io.rulemaker.harness.generate;
 
 import static io.rulemaker.harness.generate.CibBuilder.add;
 
-import io.rulemaker.engine.cib.Element;
+import io.rulemaker.cib.Element;
 import java.util.List;
 
 /**

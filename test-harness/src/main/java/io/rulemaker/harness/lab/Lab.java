@@ -1,8 +1,8 @@
 package io.rulemaker.harness.lab;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.rulemaker.cli.channel.LiveClient;
 import io.rulemaker.harness.lab.LocalCommandRunner.Outcome;
+import io.rulemaker.node.channel.LiveClient;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

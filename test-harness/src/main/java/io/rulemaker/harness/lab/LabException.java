@@ -1,7 +1,7 @@
 package io.rulemaker.harness.lab;
 
-import io.rulemaker.cli.console.CommandFailure;
-import io.rulemaker.cli.console.ExitCodes;
+import io.rulemaker.common.command.CommandFailure;
+import io.rulemaker.common.command.ExitCodes;
 
 /** A failed lab operation. The message is a single line for the user. */
 public final class LabException extends CommandFailure {

@@ -1,6 +1,6 @@
 package io.rulemaker.harness.lab;
 
-import io.rulemaker.transport.PrivateFiles;
+import io.rulemaker.common.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.rulemaker.harness.lab;
 
-import io.rulemaker.transport.TemporaryDirectory;
+import io.rulemaker.common.TemporaryDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package io.rulemaker.harness.sim;
 
-import io.rulemaker.engine.member.Command;
-import io.rulemaker.engine.member.Reply;
-import io.rulemaker.engine.member.Voting.WitnessVerdict;
-import io.rulemaker.engine.port.MemberDocument;
+import io.rulemaker.controller.port.MemberDocument;
+import io.rulemaker.membership.Command;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.membership.Voting.WitnessVerdict;
 import io.rulemaker.scenarios.virtual.CibQueries;
 import io.rulemaker.scenarios.virtual.InvariantViolation;
 import io.rulemaker.scenarios.virtual.RandomChoices;

@@ -1,8 +1,8 @@
 package io.rulemaker.harness.sim;
 
-import io.rulemaker.engine.member.Command;
-import io.rulemaker.engine.member.ConfigurationVersion;
-import io.rulemaker.engine.port.MemberDocument;
+import io.rulemaker.controller.port.MemberDocument;
+import io.rulemaker.membership.Command;
+import io.rulemaker.membership.ConfigurationVersion;
 import io.rulemaker.scenarios.virtual.RandomChoices;
 import io.rulemaker.scenarios.virtual.SimulatedMachine;
 import io.rulemaker.scenarios.virtual.VirtualCluster;

@@ -1,17 +1,17 @@
 package io.rulemaker.harness.sim;
 
-import io.rulemaker.engine.cib.Element;
-import io.rulemaker.engine.control.Effect;
-import io.rulemaker.engine.control.Event;
-import io.rulemaker.engine.member.Command;
-import io.rulemaker.engine.member.MemberMessage;
-import io.rulemaker.engine.member.Reply;
-import io.rulemaker.engine.port.ExecutionStatus;
-import io.rulemaker.engine.port.MemberDocument;
-import io.rulemaker.engine.port.Message;
-import io.rulemaker.engine.port.OperationResult;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.ExecutionStatus;
+import io.rulemaker.controller.Effect;
+import io.rulemaker.controller.Event;
+import io.rulemaker.controller.port.MemberDocument;
+import io.rulemaker.controller.port.Message;
+import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.harness.fuzz.CibMutator;
 import io.rulemaker.harness.generate.SmallClusters;
+import io.rulemaker.membership.Command;
+import io.rulemaker.membership.MemberMessage;
+import io.rulemaker.membership.Reply;
 import io.rulemaker.rules.PolicyException;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.rules.PolicySource;

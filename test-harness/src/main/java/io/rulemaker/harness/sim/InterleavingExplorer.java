@@ -1,8 +1,8 @@
 package io.rulemaker.harness.sim;
 
-import io.rulemaker.engine.control.QuorumCounter;
-import io.rulemaker.engine.member.MemberInput;
+import io.rulemaker.controller.QuorumCounter;
 import io.rulemaker.harness.generate.SmallClusters;
+import io.rulemaker.membership.MemberInput;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scenarios.virtual.InvariantViolation;
 import io.rulemaker.scenarios.virtual.RandomChoices;

@@ -1,9 +1,9 @@
 package io.rulemaker.harness.sim;
 
-import io.rulemaker.engine.control.Effect;
-import io.rulemaker.engine.member.MemberMessage;
-import io.rulemaker.engine.port.Message;
-import io.rulemaker.engine.port.OperationRequest;
+import io.rulemaker.controller.Effect;
+import io.rulemaker.controller.port.Message;
+import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.scenarios.virtual.InvariantViolation;
 import io.rulemaker.scenarios.virtual.SimulatedMachine;
 import io.rulemaker.scenarios.virtual.SimulatedService;

@@ -1,8 +1,7 @@
 package io.rulemaker.harness.sim;
 
-import io.rulemaker.engine.cib.Element;
-import io.rulemaker.engine.config.FailureTimeout;
-import io.rulemaker.engine.control.QuorumCounter;
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.QuorumCounter;
 import io.rulemaker.harness.generate.SmallClusters;
 import io.rulemaker.harness.sim.HostFault.Kind;
 import io.rulemaker.rules.PolicySet;
@@ -11,6 +10,7 @@ import io.rulemaker.scenarios.virtual.InvariantViolation;
 import io.rulemaker.scenarios.virtual.RandomChoices;
 import io.rulemaker.scenarios.virtual.SimulatedMachine;
 import io.rulemaker.scenarios.virtual.VirtualCluster;
+import io.rulemaker.scheduler.config.FailureTimeout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,13 +1,13 @@
 package io.rulemaker.harness.sim;
 
-import io.rulemaker.engine.cib.Element;
-import io.rulemaker.engine.control.Members;
-import io.rulemaker.engine.control.PossiblyActiveNodes;
-import io.rulemaker.engine.control.Voters;
-import io.rulemaker.engine.member.Command;
-import io.rulemaker.engine.member.ConfigurationVersion;
-import io.rulemaker.engine.member.Reply;
-import io.rulemaker.engine.port.MemberDocument;
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.Members;
+import io.rulemaker.controller.PossiblyActiveNodes;
+import io.rulemaker.controller.Voters;
+import io.rulemaker.controller.port.MemberDocument;
+import io.rulemaker.membership.Command;
+import io.rulemaker.membership.ConfigurationVersion;
+import io.rulemaker.membership.Reply;
 import io.rulemaker.scenarios.virtual.InvariantViolation;
 import io.rulemaker.scenarios.virtual.RandomChoices;
 import io.rulemaker.scenarios.virtual.SimulatedMachine;

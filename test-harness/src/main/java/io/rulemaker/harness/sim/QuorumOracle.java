@@ -1,7 +1,7 @@
 package io.rulemaker.harness.sim;
 
-import io.rulemaker.engine.cib.Element;
-import io.rulemaker.engine.port.MemberDocument;
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.scenarios.virtual.SimulatedService;
 import io.rulemaker.scenarios.virtual.VirtualCluster;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.rulemaker.harness.sim;
 
-import io.rulemaker.engine.control.QuorumCounter;
+import io.rulemaker.controller.QuorumCounter;
 import io.rulemaker.scenarios.virtual.RandomChoices;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.rulemaker.harness.sim;
 
-import io.rulemaker.engine.config.FailureTimeout;
 import io.rulemaker.scenarios.virtual.RandomChoices;
+import io.rulemaker.scheduler.config.FailureTimeout;
 
 /** Chooses failure timeouts as operators do: mostly the default, otherwise up to ten seconds. */
 final class RandomTimeouts {

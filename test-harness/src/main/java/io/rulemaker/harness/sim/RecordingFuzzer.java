@@ -1,9 +1,9 @@
 package io.rulemaker.harness.sim;
 
-import io.rulemaker.engine.control.Recording;
-import io.rulemaker.engine.member.Command;
-import io.rulemaker.engine.member.Reply;
-import io.rulemaker.engine.survive.DecisionDifference;
+import io.rulemaker.analysis.survive.DecisionDifference;
+import io.rulemaker.controller.Recording;
+import io.rulemaker.membership.Command;
+import io.rulemaker.membership.Reply;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scenarios.recording.RecordingException;
 import io.rulemaker.scenarios.recording.RecordingHeader;

@@ -1,15 +1,15 @@
 package io.rulemaker.harness.sim;
 
-import io.rulemaker.engine.control.Effect;
-import io.rulemaker.engine.member.MemberInput;
-import io.rulemaker.engine.member.MemberOutput;
-import io.rulemaker.engine.port.ExitCode;
-import io.rulemaker.engine.port.MemberDocument;
-import io.rulemaker.engine.port.Message;
-import io.rulemaker.engine.port.OperationRequest;
-import io.rulemaker.engine.port.OperationResult;
-import io.rulemaker.engine.port.TransitionKey;
-import io.rulemaker.engine.value.Task;
+import io.rulemaker.cib.value.ExitCode;
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.cib.value.TransitionKey;
+import io.rulemaker.controller.Effect;
+import io.rulemaker.controller.port.MemberDocument;
+import io.rulemaker.controller.port.Message;
+import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.controller.port.OperationResult;
+import io.rulemaker.membership.MemberInput;
+import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.scenarios.virtual.ActualState;
 import io.rulemaker.scenarios.virtual.CibQueries;
 import io.rulemaker.scenarios.virtual.InvariantViolation;

@@ -1,18 +1,18 @@
 package io.rulemaker.harness.sim;
 
-import io.rulemaker.engine.admin.ConfigurationEdit;
-import io.rulemaker.engine.admin.EditException;
-import io.rulemaker.engine.cib.Element;
-import io.rulemaker.engine.config.FailureTimeout;
-import io.rulemaker.engine.control.Event;
-import io.rulemaker.engine.member.Command;
-import io.rulemaker.engine.member.Reply;
-import io.rulemaker.engine.port.MemberDocument;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.edit.ConfigurationEdit;
+import io.rulemaker.cib.edit.EditException;
+import io.rulemaker.controller.Event;
+import io.rulemaker.controller.port.MemberDocument;
+import io.rulemaker.membership.Command;
+import io.rulemaker.membership.Reply;
 import io.rulemaker.scenarios.virtual.CibQueries;
 import io.rulemaker.scenarios.virtual.RandomChoices;
 import io.rulemaker.scenarios.virtual.SimulatedMachine;
 import io.rulemaker.scenarios.virtual.TraceFormatter;
 import io.rulemaker.scenarios.virtual.VirtualCluster;
+import io.rulemaker.scheduler.config.FailureTimeout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

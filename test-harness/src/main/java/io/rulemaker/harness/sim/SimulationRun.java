@@ -1,13 +1,13 @@
 package io.rulemaker.harness.sim;
 
-import io.rulemaker.engine.cib.Element;
-import io.rulemaker.engine.config.FailureTimeout;
+import io.rulemaker.cib.Element;
 import io.rulemaker.harness.generate.SmallClusters;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scenarios.virtual.CibQueries;
 import io.rulemaker.scenarios.virtual.InvariantViolation;
 import io.rulemaker.scenarios.virtual.RandomChoices;
 import io.rulemaker.scenarios.virtual.VirtualCluster;
+import io.rulemaker.scheduler.config.FailureTimeout;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;

@@ -1,9 +1,9 @@
 package io.rulemaker.harness.sim;
 
-import io.rulemaker.engine.cib.Element;
-import io.rulemaker.engine.control.Event;
-import io.rulemaker.engine.member.Command;
-import io.rulemaker.engine.member.Reply;
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.Event;
+import io.rulemaker.membership.Command;
+import io.rulemaker.membership.Reply;
 import io.rulemaker.scenarios.virtual.InvariantViolation;
 import io.rulemaker.scenarios.virtual.RandomChoices;
 import io.rulemaker.scenarios.virtual.SimulatedMachine;

@@ -2,12 +2,12 @@ package io.rulemaker.harness.corpus;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.rulemaker.engine.Scheduler;
-import io.rulemaker.engine.cib.CibReader;
-import io.rulemaker.engine.simulate.Simulation;
-import io.rulemaker.engine.simulate.SimulationPrinter;
-import io.rulemaker.engine.simulate.SimulationRequest;
+import io.rulemaker.analysis.simulate.Simulation;
+import io.rulemaker.analysis.simulate.SimulationPrinter;
+import io.rulemaker.analysis.simulate.SimulationRequest;
+import io.rulemaker.cib.CibReader;
 import io.rulemaker.rules.PolicySet;
+import io.rulemaker.scheduler.Scheduler;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

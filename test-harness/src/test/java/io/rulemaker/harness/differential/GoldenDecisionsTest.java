@@ -2,8 +2,8 @@ package io.rulemaker.harness.differential;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.rulemaker.engine.cib.CibReader;
-import io.rulemaker.engine.cib.Element;
+import io.rulemaker.cib.CibReader;
+import io.rulemaker.cib.Element;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package io.rulemaker.harness.generate;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import io.rulemaker.engine.cib.CibWriter;
-import io.rulemaker.engine.cib.Element;
+import io.rulemaker.cib.CibWriter;
+import io.rulemaker.cib.Element;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;

@@ -1,11 +1,11 @@
 package io.rulemaker.harness.session;
 
-import io.rulemaker.engine.cib.Element;
-import io.rulemaker.engine.control.Controller;
-import io.rulemaker.engine.control.Effect;
-import io.rulemaker.engine.control.Event;
-import io.rulemaker.engine.port.FencingResult;
-import io.rulemaker.engine.port.OperationResult;
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.Controller;
+import io.rulemaker.controller.Effect;
+import io.rulemaker.controller.Event;
+import io.rulemaker.controller.port.FencingResult;
+import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.rules.PolicySet;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.rulemaker.harness.sim;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.rulemaker.engine.control.QuorumCounter;
-import io.rulemaker.engine.port.OperationRequest;
+import io.rulemaker.controller.QuorumCounter;
+import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.harness.generate.SmallClusters;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scenarios.virtual.RandomChoices;

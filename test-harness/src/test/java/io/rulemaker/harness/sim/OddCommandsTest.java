@@ -3,11 +3,11 @@ package io.rulemaker.harness.sim;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.rulemaker.engine.cib.CibWriter;
-import io.rulemaker.engine.member.Command;
-import io.rulemaker.engine.member.Reply;
-import io.rulemaker.engine.port.Message;
+import io.rulemaker.cib.CibWriter;
+import io.rulemaker.controller.port.Message;
 import io.rulemaker.harness.generate.SmallClusters;
+import io.rulemaker.membership.Command;
+import io.rulemaker.membership.Reply;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scenarios.virtual.RandomChoices;
 import io.rulemaker.scenarios.virtual.SimulatedMachine;

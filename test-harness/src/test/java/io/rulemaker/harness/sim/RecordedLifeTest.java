@@ -3,11 +3,11 @@ package io.rulemaker.harness.sim;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.rulemaker.engine.control.Recording;
-import io.rulemaker.engine.member.Command;
-import io.rulemaker.engine.member.Reply;
-import io.rulemaker.engine.survive.DecisionDifference;
+import io.rulemaker.analysis.survive.DecisionDifference;
+import io.rulemaker.controller.Recording;
 import io.rulemaker.harness.generate.SmallClusters;
+import io.rulemaker.membership.Command;
+import io.rulemaker.membership.Reply;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scenarios.recording.RecordingHeader;
 import io.rulemaker.scenarios.recording.RecordingReader;

@@ -1,6 +1,6 @@
 package io.rulemaker.transport.integration;
 
-import io.rulemaker.engine.integration.Integration;
+import io.rulemaker.cib.integration.Integration;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;

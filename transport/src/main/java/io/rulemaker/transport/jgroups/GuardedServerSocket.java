@@ -1,6 +1,6 @@
 package io.rulemaker.transport.jgroups;
 
-import io.rulemaker.transport.DaemonThread;
+import io.rulemaker.common.DaemonThread;
 import io.rulemaker.transport.HandshakeLimiter;
 import java.io.IOException;
 import java.net.ServerSocket;

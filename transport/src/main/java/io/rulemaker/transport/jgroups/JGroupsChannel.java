@@ -1,9 +1,9 @@
 package io.rulemaker.transport.jgroups;
 
-import io.rulemaker.engine.port.ClusterLink.LinkException;
-import io.rulemaker.engine.port.PeerLink;
+import io.rulemaker.common.DaemonThread;
+import io.rulemaker.controller.port.ClusterLink.LinkException;
+import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.transport.ClusterKey;
-import io.rulemaker.transport.DaemonThread;
 import io.rulemaker.transport.LinkSettings;
 import io.rulemaker.transport.MemberChannel;
 import java.net.BindException;

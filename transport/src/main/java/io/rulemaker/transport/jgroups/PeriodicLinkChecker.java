@@ -1,6 +1,6 @@
 package io.rulemaker.transport.jgroups;
 
-import io.rulemaker.transport.DaemonThread;
+import io.rulemaker.common.DaemonThread;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

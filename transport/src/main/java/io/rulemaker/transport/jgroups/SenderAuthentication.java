@@ -1,6 +1,6 @@
 package io.rulemaker.transport.jgroups;
 
-import io.rulemaker.engine.port.ClusterLink.LinkException;
+import io.rulemaker.controller.port.ClusterLink.LinkException;
 import io.rulemaker.transport.ClusterKey;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;

@@ -1,6 +1,6 @@
 package io.rulemaker.transport.kafka;
 
-import io.rulemaker.engine.port.ClusterLink.LinkException;
+import io.rulemaker.controller.port.ClusterLink.LinkException;
 import java.util.Set;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.acl.AclOperation;

@@ -1,9 +1,9 @@
 package io.rulemaker.transport.kafka;
 
-import io.rulemaker.engine.port.ClusterLink.LinkException;
-import io.rulemaker.engine.port.ClusterView;
+import io.rulemaker.common.DaemonThread;
+import io.rulemaker.controller.port.ClusterLink.LinkException;
+import io.rulemaker.controller.port.ClusterView;
 import io.rulemaker.transport.ClusterKey;
-import io.rulemaker.transport.DaemonThread;
 import io.rulemaker.transport.MemberChannel;
 import io.rulemaker.transport.kafka.BrokerErrors.RetriableBrokerException;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.rulemaker.transport.kafka;
 
-import io.rulemaker.transport.DaemonThread;
+import io.rulemaker.common.DaemonThread;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.rulemaker.transport.witness;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.rulemaker.engine.member.voter.Witness.WitnessState;
-import io.rulemaker.transport.DurableFile;
-import io.rulemaker.transport.DurableFile.Access;
+import io.rulemaker.common.DurableFile;
+import io.rulemaker.common.DurableFile.Access;
+import io.rulemaker.membership.voter.Witness.WitnessState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

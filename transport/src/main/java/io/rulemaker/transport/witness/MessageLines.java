@@ -1,6 +1,6 @@
 package io.rulemaker.transport.witness;
 
-import io.rulemaker.engine.member.WitnessMessage;
+import io.rulemaker.membership.WitnessMessage;
 import io.rulemaker.transport.Envelope;
 import io.rulemaker.transport.WireFormat;
 import java.io.BufferedInputStream;

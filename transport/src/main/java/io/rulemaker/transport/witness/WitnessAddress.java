@@ -1,6 +1,6 @@
 package io.rulemaker.transport.witness;
 
-import io.rulemaker.engine.port.ClusterLink.LinkException;
+import io.rulemaker.controller.port.ClusterLink.LinkException;
 import io.rulemaker.transport.ClusterKey;
 import io.rulemaker.transport.PeerTls;
 import java.io.IOException;

@@ -1,12 +1,12 @@
 package io.rulemaker.transport.witness;
 
-import io.rulemaker.engine.member.WitnessMessage.WitnessVoteRequest;
-import io.rulemaker.engine.member.WitnessMessage.WitnessVoteResponse;
-import io.rulemaker.engine.member.voter.Witness;
-import io.rulemaker.engine.port.ClusterLink.LinkException;
+import io.rulemaker.common.DaemonThread;
+import io.rulemaker.controller.port.ClusterLink.LinkException;
+import io.rulemaker.membership.WitnessMessage.WitnessVoteRequest;
+import io.rulemaker.membership.WitnessMessage.WitnessVoteResponse;
+import io.rulemaker.membership.voter.Witness;
 import io.rulemaker.transport.AcceptLoop;
 import io.rulemaker.transport.ClusterKey;
-import io.rulemaker.transport.DaemonThread;
 import io.rulemaker.transport.HandshakeLimiter;
 import io.rulemaker.transport.WireFormat;
 import java.io.IOException;

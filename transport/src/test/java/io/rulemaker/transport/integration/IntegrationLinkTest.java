@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
-import io.rulemaker.engine.integration.Integration;
-import io.rulemaker.engine.integration.Integration.Kind;
-import io.rulemaker.transport.FreePorts;
+import io.rulemaker.cib.integration.Integration;
+import io.rulemaker.cib.integration.Integration.Kind;
+import io.rulemaker.fixtures.FreePorts;
 import io.rulemaker.transport.kafka.SharedBroker;
 import java.io.BufferedReader;
 import java.io.IOException;

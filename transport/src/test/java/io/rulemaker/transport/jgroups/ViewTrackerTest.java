@@ -2,7 +2,7 @@ package io.rulemaker.transport.jgroups;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.rulemaker.engine.port.ClusterView;
+import io.rulemaker.controller.port.ClusterView;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jgroups.Address;

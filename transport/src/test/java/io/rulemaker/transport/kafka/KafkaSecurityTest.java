@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.rulemaker.engine.port.ClusterLink.LinkException;
+import io.rulemaker.controller.port.ClusterLink.LinkException;
 import io.rulemaker.transport.ClusterKey;
 import java.io.IOException;
 import java.net.InetAddress;

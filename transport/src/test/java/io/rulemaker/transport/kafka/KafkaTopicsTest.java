@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.rulemaker.engine.port.ClusterLink.LinkException;
+import io.rulemaker.controller.port.ClusterLink.LinkException;
+import io.rulemaker.fixtures.BrokerSettings;
+import io.rulemaker.fixtures.LocalBroker;
 import io.rulemaker.transport.ClusterKey;
 import io.rulemaker.transport.kafka.BrokerErrors.RetriableBrokerException;
 import java.nio.file.Path;

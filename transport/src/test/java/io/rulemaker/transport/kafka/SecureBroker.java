@@ -3,7 +3,9 @@ package io.rulemaker.transport.kafka;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.rulemaker.transport.FreePorts;
+import io.rulemaker.fixtures.BrokerSettings;
+import io.rulemaker.fixtures.FreePorts;
+import io.rulemaker.fixtures.LocalBroker;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;

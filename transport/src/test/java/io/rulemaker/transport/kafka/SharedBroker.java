@@ -1,5 +1,6 @@
 package io.rulemaker.transport.kafka;
 
+import io.rulemaker.fixtures.LocalBroker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.fixtures.BrokerSettings;
+import io.rulemaker.fixtures.LocalBroker;
 import io.rulemaker.transport.ClusterKey;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

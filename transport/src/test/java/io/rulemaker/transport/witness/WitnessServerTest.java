@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.rulemaker.engine.member.ConfigurationVersion;
-import io.rulemaker.engine.member.WitnessMessage.Refusal;
-import io.rulemaker.engine.member.WitnessMessage.WitnessVoteRequest;
-import io.rulemaker.engine.member.WitnessMessage.WitnessVoteResponse;
+import io.rulemaker.membership.ConfigurationVersion;
+import io.rulemaker.membership.WitnessMessage.Refusal;
+import io.rulemaker.membership.WitnessMessage.WitnessVoteRequest;
+import io.rulemaker.membership.WitnessMessage.WitnessVoteResponse;
 import io.rulemaker.transport.ClusterKey;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

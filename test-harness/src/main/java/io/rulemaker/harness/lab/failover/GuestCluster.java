@@ -1,13 +1,13 @@
 package io.rulemaker.harness.lab.failover;
 
-import io.rulemaker.engine.member.Reply;
-import io.rulemaker.engine.port.PeerLink;
+import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.harness.lab.Lab;
 import io.rulemaker.harness.lab.LabException;
 import io.rulemaker.harness.lab.LabHost;
 import io.rulemaker.harness.lab.trial.LabWitness;
 import io.rulemaker.harness.lab.trial.RulemakerStack;
 import io.rulemaker.harness.lab.trial.WebCluster;
+import io.rulemaker.membership.Reply;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

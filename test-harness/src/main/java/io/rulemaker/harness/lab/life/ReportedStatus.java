@@ -1,8 +1,8 @@
 package io.rulemaker.harness.lab.life;
 
-import io.rulemaker.engine.cib.CibException;
-import io.rulemaker.engine.cib.CibReader;
-import io.rulemaker.engine.cib.Element;
+import io.rulemaker.cib.CibException;
+import io.rulemaker.cib.CibReader;
+import io.rulemaker.cib.Element;
 import io.rulemaker.harness.lab.LabException;
 import java.util.ArrayList;
 import java.util.HashSet;

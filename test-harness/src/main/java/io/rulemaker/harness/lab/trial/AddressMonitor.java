@@ -1,9 +1,9 @@
 package io.rulemaker.harness.lab.trial;
 
+import io.rulemaker.common.DaemonThread;
 import io.rulemaker.harness.lab.Lab;
 import io.rulemaker.harness.lab.LabException;
 import io.rulemaker.harness.lab.LabHost;
-import io.rulemaker.transport.DaemonThread;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

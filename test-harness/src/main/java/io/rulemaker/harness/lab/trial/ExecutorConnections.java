@@ -1,10 +1,10 @@
 package io.rulemaker.harness.lab.trial;
 
-import io.rulemaker.engine.ClusterSnapshot;
-import io.rulemaker.engine.Scheduler;
-import io.rulemaker.engine.cib.Element;
+import io.rulemaker.cib.Element;
 import io.rulemaker.harness.lab.LabHost;
 import io.rulemaker.rules.PolicySet;
+import io.rulemaker.scheduler.ClusterSnapshot;
+import io.rulemaker.scheduler.Scheduler;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;

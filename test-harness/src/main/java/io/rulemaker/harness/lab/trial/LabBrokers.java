@@ -1,10 +1,10 @@
 package io.rulemaker.harness.lab.trial;
 
+import io.rulemaker.common.PrivateFiles;
+import io.rulemaker.fixtures.BrokerSettings;
+import io.rulemaker.fixtures.LocalBroker;
 import io.rulemaker.harness.lab.Lab;
 import io.rulemaker.harness.lab.LabException;
-import io.rulemaker.transport.PrivateFiles;
-import io.rulemaker.transport.kafka.BrokerSettings;
-import io.rulemaker.transport.kafka.LocalBroker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

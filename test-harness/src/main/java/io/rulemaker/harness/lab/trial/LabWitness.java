@@ -1,10 +1,10 @@
 package io.rulemaker.harness.lab.trial;
 
-import io.rulemaker.engine.port.ClusterLink.LinkException;
+import io.rulemaker.common.PrivateFiles;
+import io.rulemaker.controller.port.ClusterLink.LinkException;
 import io.rulemaker.harness.lab.Lab;
 import io.rulemaker.harness.lab.LabException;
 import io.rulemaker.transport.ClusterKey;
-import io.rulemaker.transport.PrivateFiles;
 import io.rulemaker.transport.witness.WitnessAddress;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,10 +1,10 @@
 package io.rulemaker.harness.lab.trial;
 
-import io.rulemaker.engine.cib.CibException;
-import io.rulemaker.engine.cib.CibWriter;
-import io.rulemaker.engine.cib.Element;
-import io.rulemaker.engine.text.ClusterReader;
-import io.rulemaker.engine.text.ClusterReader.Status;
+import io.rulemaker.cib.CibException;
+import io.rulemaker.cib.CibWriter;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.text.ClusterReader;
+import io.rulemaker.cib.text.ClusterReader.Status;
 import io.rulemaker.harness.lab.Lab;
 import io.rulemaker.harness.lab.LabException;
 import io.rulemaker.harness.lab.LabHost;

@@ -68,7 +68,7 @@ class AdoptLabTest {
     Lab.removeAbandoned();
     long process = ProcessHandle.current().pid();
     lab = Lab.create(new LabPlan("adopt" + process, hosts, 256, LiveCluster.program(), process));
-    String unit = Files.readString(Path.of("..", "cli", "src/main/packaging", "rulemaker.service"));
+    String unit = Files.readString(Path.of("../cli/dist/src/main/packaging", "rulemaker.service"));
     for (LabHost host : hosts) {
       String name = host.name();
       WebCluster.installWebServer(lab, name);

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-import io.rulemaker.engine.cib.CibException;
-import io.rulemaker.engine.cib.CibWriter;
-import io.rulemaker.engine.text.ClusterReader;
+import io.rulemaker.cib.CibException;
+import io.rulemaker.cib.CibWriter;
+import io.rulemaker.cib.text.ClusterReader;
 import io.rulemaker.harness.lab.Lab;
 import io.rulemaker.harness.lab.LabException;
 import io.rulemaker.harness.lab.LabPlan;
@@ -228,7 +228,7 @@ class FenceCallsLabTest {
       lab.write(
           host, "/usr/lib/stonith/plugins/external/recorder", "755", resource("glue_recorder"));
       if (stack instanceof RulemakerStack) {
-        String script = Files.readString(Path.of("../cli/src/main/scripts/known-command"));
+        String script = Files.readString(Path.of("../cli/compat/src/main/scripts/known-command"));
         lab.write(host, "/usr/sbin/corosync-cmapctl", "755", script);
         lab.write(host, "/usr/sbin/attrd_updater", "755", script);
       }

@@ -81,7 +81,7 @@ class GuidesLabTest {
     lab = Lab.create(new LabPlan("guides" + process, hosts, 256, LiveCluster.program(), process));
     for (String host : names) {
       for (String unit : List.of("rulemaker.service", "rulemaker-witness.service")) {
-        String text = Files.readString(Path.of("..", "cli", "src", "main", "packaging", unit));
+        String text = Files.readString(Path.of("../cli/dist/src/main/packaging", unit));
         // The libraries of a checkout are in the home directory.
         String usable = text.replace("ProtectHome=yes", "ProtectHome=read-only");
         lab.write(host, "/etc/systemd/system/" + unit, "644", usable);

@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.rulemaker.cli.channel.LiveClient;
-import io.rulemaker.engine.cib.CibVersion;
-import io.rulemaker.engine.cib.Element;
-import io.rulemaker.engine.member.Command;
-import io.rulemaker.engine.member.Reply;
+import io.rulemaker.cib.CibVersion;
+import io.rulemaker.cib.Element;
 import io.rulemaker.harness.lab.Lab;
 import io.rulemaker.harness.lab.LabException;
+import io.rulemaker.membership.Command;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.node.channel.LiveClient;
 import io.rulemaker.transport.Envelope;
 import io.rulemaker.transport.WireFormat;
 import java.io.BufferedReader;
@@ -46,7 +46,7 @@ class HostileLabTest {
   private static final Path HOSTILE_POLICIES =
       Path.of("../rules/src/test/resources/io/rulemaker/rules/language/hostile");
   private static final Path HOSTILE_COMMANDS =
-      Path.of("../cli/src/test/resources/io/rulemaker/cli/node/hostile-commands.jsonl");
+      Path.of("../cli/commands/src/test/resources/io/rulemaker/cli/node/hostile-commands.jsonl");
   private static final List<String> HOSTS = List.of("web1", "web2");
 
   private static final String SOCKET = "/run/rulemaker/node.sock";

@@ -25,7 +25,7 @@ class SbdLabTest {
     "/usr/sbin/sbd", "/usr/sbin/fence_sbd", "/usr/lib/ocf/resource.d/heartbeat/Dummy"
   };
   private static final List<String> HOSTS = List.of("node1", "node2", "node3");
-  private static final Path UNITS = Path.of("..", "cli", "src", "main", "packaging");
+  private static final Path UNITS = Path.of("../cli/dist/src/main/packaging");
 
   private static final String RESOURCE =
       """

@@ -2,8 +2,8 @@ package io.rulemaker.harness.lab.trial;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.rulemaker.engine.cib.CibWriter;
-import io.rulemaker.engine.text.ClusterReader;
+import io.rulemaker.cib.CibWriter;
+import io.rulemaker.cib.text.ClusterReader;
 import io.rulemaker.harness.lab.LabException;
 import io.rulemaker.harness.lab.LabPlan;
 import io.rulemaker.scenarios.Expectation;

@@ -1,0 +1,133 @@
+package io.rulemaker.cli;
+
+import io.rulemaker.admin.common.ExplainedDecision;
+import io.rulemaker.analysis.explain.ActionExplanation;
+import io.rulemaker.analysis.explain.Explainer;
+import io.rulemaker.analysis.explain.ExplanationText;
+import io.rulemaker.analysis.explain.ResourceExplanation;
+import io.rulemaker.analysis.explain.Standing;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cli.console.Console;
+import io.rulemaker.cli.live.PolicyAdvice;
+import io.rulemaker.common.command.CommandFailure;
+import io.rulemaker.common.command.ExitCodes;
+import io.rulemaker.scheduler.Decision;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Resource;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** Explains the placement of a resource or the reason for an action. */
+@Command(
+    name = "explain",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    description = {
+      "Explain the placement of a resource or the reason for an action. For a"
+          + " resource, shows each score with its source, each ban, and the deciding"
+          + " comparison. With a node, shows what would have to change for the resource to"
+          + " run there. For an action such as web_stop_0, shows why it is scheduled."
+    },
+    exitCodeList = {
+      "0:done",
+      "64:invalid usage",
+      "65:the input cannot be read",
+      "78:unknown configuration schema or invalid policy",
+      "105:unknown resource, action or node"
+    })
+final class ExplainCommand implements Callable<Integer> {
+  private final Console console;
+
+  @Mixin private ClusterInput input;
+
+  @Parameters(
+      index = "0",
+      paramLabel = "RESOURCE|ACTION",
+      description = "Resource or action to explain.")
+  private String subject;
+
+  @Parameters(
+      index = "1",
+      arity = "0..1",
+      paramLabel = "NODE",
+      description = "Explain what prevents the resource from running on this node.")
+  private String nodeName;
+
+  ExplainCommand(Console console) {
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() throws CommandFailure {
+    Element cib = input.read(console);
+    ExplainedDecision explained = ExplainedDecision.of(cib, input.policies(), input.now(cib));
+    Decision decision = explained.decision();
+    new PolicyAdvice(console).tell(decision.cluster());
+    Explainer explainer = explained.explainer();
+    Resource resource = explained.find(subject);
+    if (resource == null) {
+      explainAction(explainer);
+    } else if (nodeName != null) {
+      explainNode(decision, explainer, resource);
+    } else {
+      ResourceExplanation explanation = explainer.resource(resource);
+      input.output().show(explanation, () -> print(ExplanationText.of(explanation)));
+    }
+    return ExitCodes.OK;
+  }
+
+  private void explainAction(Explainer explainer) throws CommandFailure {
+    List<ActionExplanation> actions = explainer.action(subject);
+    if (actions.isEmpty()) {
+      throw new CommandFailure(
+          ExitCodes.NO_SUCH_THING,
+          "Unknown resource or action '%s'; list the resources with '%s'"
+              .formatted(subject, input.listing()));
+    }
+    input
+        .output()
+        .show(actions, () -> actions.forEach(action -> print(ExplanationText.of(action))));
+  }
+
+  private void explainNode(Decision decision, Explainer explainer, Resource resource)
+      throws CommandFailure {
+    Node node = decision.cluster().nodes.named(nodeName);
+    if (node == null) {
+      throw new CommandFailure(
+          ExitCodes.NO_SUCH_THING,
+          "Unknown node '" + nodeName + "': expected one of " + decision.cluster().nodes);
+    }
+    Standing standing = explainer.on(resource, node);
+    ResourceExplanation explanation = explainer.resource(resource);
+    input
+        .output()
+        .show(
+            new NodeExplanation(
+                resource.id,
+                node.name,
+                standing.runs(),
+                standing.answer(),
+                standing.points(),
+                explanation),
+            () -> {
+              console.line(standing.answer());
+              standing.points().forEach(point -> console.line("  * " + point));
+              print(ExplanationText.of(explanation));
+            });
+  }
+
+  private record NodeExplanation(
+      String resource,
+      String node,
+      boolean runs,
+      String answer,
+      List<String> points,
+      ResourceExplanation explanation) {}
+
+  private void print(List<String> lines) {
+    lines.forEach(console::line);
+  }
+}

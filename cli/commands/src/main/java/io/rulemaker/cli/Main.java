@@ -1,0 +1,115 @@
+package io.rulemaker.cli;
+
+import io.rulemaker.cli.compat.CommandTranslator;
+import io.rulemaker.cli.console.CommandErrorHandling;
+import io.rulemaker.cli.console.Console;
+import io.rulemaker.cli.console.Program;
+import io.rulemaker.cli.live.CommandFactory;
+import io.rulemaker.cli.live.LiveConnector;
+import io.rulemaker.common.command.ExitCodes;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+
+/**
+ * The entry point. Dispatches the command and converts errors to a one-line message and an exit
+ * code.
+ */
+@Command(
+    name = "rulemaker",
+    description = "A high-availability cluster resource manager with rule-based policies.",
+    mixinStandardHelpOptions = true,
+    synopsisSubcommandLabel = "COMMAND",
+    footer = "See 'rulemaker COMMAND --help'. Set RULEMAKER_DEBUG=1 to print stack traces.")
+public final class Main {
+  private Main() {}
+
+  /** Runs a command; the exit codes are those of {@link ExitCodes}. */
+  public static void main(String[] args) {
+    System.exit(run(args, Console.standard()));
+  }
+
+  /** Runs a command and returns its exit code. */
+  public static int run(String[] args, Console console) {
+    return run(args, console, ClusterLocator.standard());
+  }
+
+  /** Runs a command for a given cluster and returns its exit code. */
+  public static int run(String[] args, Console console, LiveConnector live) {
+    return run(args, console, live, Map.of());
+  }
+
+  /**
+   * Runs a built-in or additional command.
+   *
+   * @param more the classes of additional commands by name; their constructors receive a {@link
+   *     Console}
+   * @return the exit code
+   */
+  public static int run(String[] args, Console console, Map<String, Class<?>> more) {
+    return run(args, console, ClusterLocator.standard(), more);
+  }
+
+  private static int run(
+      String[] args, Console console, LiveConnector live, Map<String, Class<?>> more) {
+    int exitCode;
+    try {
+      exitCode =
+          args.length > 0 && more.containsKey(args[0])
+              ? execute(List.of(args), console, live, more)
+              : typed(args, console, live, more);
+    } catch (OutOfMemoryError e) {
+      exitCode = ExitCodes.UNAVAILABLE;
+      console.error(
+          Program.name()
+              + ": this input does not fit in the Java heap of ["
+              + (Runtime.getRuntime().maxMemory() >> 20)
+              + " MB]: increase it with RULEMAKER_JAVA_OPTS=-Xmx8g");
+    }
+    console.flush();
+    return exitCode;
+  }
+
+  /**
+   * Runs a command line as typed, translating it first if it was written for crm, pcs or another
+   * known tool.
+   */
+  private static int typed(
+      String[] args, Console console, LiveConnector live, Map<String, Class<?>> more) {
+    try {
+      TranslatedCommandLine typed = TranslatedCommandLine.of(args);
+      LiveConnector source = typed.source(live);
+      return CrmShell.isFor(typed)
+          ? CrmShell.run(typed, console, source)
+          : execute(typed.words(), console, source, more);
+    } catch (CommandTranslator.UnsupportedCommandException e) {
+      console.error(Program.name() + ": " + e.getMessage());
+      return ExitCodes.USAGE;
+    }
+  }
+
+  /**
+   * Executes a command in Rulemaker's own syntax, including the additional commands in {@code
+   * more}.
+   */
+  static int execute(
+      List<String> words, Console console, LiveConnector live, Map<String, Class<?>> more) {
+    String[] args = words.toArray(new String[0]);
+    return commandLine(args, console, live, more).execute(args);
+  }
+
+  /** Returns the model of all commands, from which the man pages are generated. */
+  public static CommandLine allCommands(Console console) {
+    return commandLine(new String[0], console, ClusterLocator.standard(), Map.of());
+  }
+
+  private static CommandLine commandLine(
+      String[] args, Console console, LiveConnector live, Map<String, Class<?>> more) {
+    CommandFactory factory = new CommandFactory(console, live);
+    CommandLine commandLine = new CommandLine(new Main(), factory);
+    CommandRegistry.addTo(commandLine, args, more, factory);
+    CommandOverview.install(commandLine, more.keySet());
+    return CommandErrorHandling.prepare(commandLine, console);
+  }
+}

@@ -1,0 +1,65 @@
+package io.rulemaker.cli;
+
+import io.rulemaker.analysis.simulate.SimulationListener;
+import io.rulemaker.cib.CibWriter;
+import io.rulemaker.cib.Element;
+import io.rulemaker.common.OutputFile;
+import io.rulemaker.scheduler.Decision;
+import io.rulemaker.scheduler.graph.DotWriter;
+import io.rulemaker.scheduler.transition.GraphXml;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+
+/**
+ * Writes the output files requested for a simulation.
+ *
+ * @param verbose whether to include action IDs in the dot file
+ */
+record OutputFiles(SimulateOptions.Files wanted, boolean verbose) implements SimulationListener {
+  @Override
+  public void input(Element cib) {
+    write(wanted.savedInput, cib);
+  }
+
+  @Override
+  public void decided(Decision decision) {
+    if (wanted.graph != null) {
+      write(wanted.graph, GraphXml.write(decision.graph()));
+    }
+    if (wanted.dot != null) {
+      write(wanted.dot, DotWriter.write(decision.cluster(), wanted.allActions, verbose));
+    }
+  }
+
+  /** Writes the resulting CIB after the simulation has finished. */
+  void finished(Element cib, Path inPlace) {
+    write(wanted.savedOutput, cib);
+    write(inPlace, cib);
+  }
+
+  private static void write(Path file, Element content) {
+    if (file != null) {
+      write(file, CibWriter.write(content));
+    }
+  }
+
+  private static void write(Path file, String text) {
+    try {
+      OutputFile.write(file, text);
+    } catch (IOException e) {
+      throw new UncheckedIOException("Cannot write '" + file + "': " + why(e), e);
+    }
+  }
+
+  private static String why(IOException exception) {
+    if (exception instanceof NoSuchFileException) {
+      return "its directory does not exist";
+    }
+    return exception instanceof AccessDeniedException
+        ? "permission denied"
+        : exception.getMessage();
+  }
+}

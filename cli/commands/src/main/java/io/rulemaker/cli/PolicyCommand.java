@@ -1,0 +1,258 @@
+package io.rulemaker.cli;
+
+import io.rulemaker.admin.common.EffectivePolicies;
+import io.rulemaker.cib.CibException;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.SchemaUpgrade;
+import io.rulemaker.cib.text.ClusterReader;
+import io.rulemaker.cib.text.ClusterReader.Status;
+import io.rulemaker.cli.console.Console;
+import io.rulemaker.cli.console.Output;
+import io.rulemaker.cli.live.PolicyAdvice;
+import io.rulemaker.cli.report.RuleTrace;
+import io.rulemaker.common.command.CommandFailure;
+import io.rulemaker.common.command.ExitCodes;
+import io.rulemaker.common.yaml.YamlException;
+import io.rulemaker.rules.BuiltInTexts;
+import io.rulemaker.rules.Derivation;
+import io.rulemaker.rules.PolicySet;
+import io.rulemaker.rules.PolicySource;
+import io.rulemaker.scenarios.policy.PolicyTestFile;
+import io.rulemaker.scheduler.config.ConfigurationReader;
+import io.rulemaker.scheduler.model.Cluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ScopeType;
+
+/** Checks and tests user policies. */
+@Command(
+    name = "policy",
+    scope = ScopeType.INHERIT,
+    mixinStandardHelpOptions = true,
+    synopsisSubcommandLabel = "COMMAND",
+    description = "Check, test and load custom policies (.drl), or show built-in rules.")
+final class PolicyCommand {
+  private final Console console;
+
+  PolicyCommand(Console console) {
+    this.console = console;
+  }
+
+  @Command(
+      name = "check",
+      description = {
+        "Check policies without running them. Reports the file, line and fix for each"
+            + " error or warning."
+      },
+      exitCodeList = {
+        "0:all policies are valid",
+        "65:the cluster cannot be read",
+        "78:a policy is invalid"
+      })
+  void check(
+      @Mixin Output output,
+      @Parameters(
+              arity = "1..*",
+              paramLabel = "FILE|DIRECTORY",
+              description = "Policy files or directories to check.")
+          List<Path> files,
+      @Option(
+              names = {"-x", "--xml-file"},
+              paramLabel = "CLUSTER",
+              description =
+                  "Check the nodes and resources that the policies refer to against this cluster:"
+                      + " a CIB or the output of 'crm configure show'.")
+          Path cluster)
+      throws CommandFailure, CibException {
+    output.rejectXml();
+    PolicySet policies = EffectivePolicies.of(List.of(), files);
+    if (cluster == null) {
+      policies.user().ifPresent(user -> user.warnings().forEach(console::error));
+    } else {
+      new PolicyAdvice(console).tell(configured(cluster, policies));
+    }
+    int rules = policies.user().orElseThrow().size();
+    output.show(
+        Map.of("rules", rules),
+        () -> console.line(rules + (rules == 1 ? " rule is" : " rules are") + " valid"));
+  }
+
+  /** Reads the configuration of a cluster using the given policies. */
+  private Cluster configured(Path file, PolicySet policies) throws CibException {
+    Element cib = ClusterReader.read(file, Status.NODES_UP);
+    SchemaUpgrade.upgrade(cib, console::error);
+    Cluster cluster = new Cluster(cib, System.currentTimeMillis() / 1000, policies);
+    ConfigurationReader.read(cluster);
+    return cluster;
+  }
+
+  @Command(
+      name = "rules",
+      description = {
+        "List the built-in rules by file. Given full or partial file or rule names,"
+            + " print the matching files.",
+        "To override a rule, load a file with the same package and a rule of the same"
+            + " name. To disable a rule: rule \"NAME\" enabled false when then end"
+      },
+      exitCodeList = {"0:done", "105:no file or rule matches the name"})
+  void rules(
+      @Mixin Output output,
+      @Parameters(
+              arity = "0..*",
+              paramLabel = "NAME",
+              description = "Full or partial name of a file or rule to print.")
+          List<String> names)
+      throws CommandFailure {
+    output.rejectXml();
+    SortedMap<String, String> texts = BuiltInTexts.all();
+    if (names == null) {
+      Map<String, List<BuiltInTexts.Rule>> rules = new TreeMap<>();
+      texts.forEach((file, text) -> rules.put(file, BuiltInTexts.rules(text)));
+      output.show(rules, () -> rules.forEach(this::list));
+      return;
+    }
+    Set<String> files = new LinkedHashSet<>();
+    for (String name : names) {
+      List<String> found =
+          texts.keySet().stream().filter(file -> isMeant(name, file, texts.get(file))).toList();
+      if (found.isEmpty()) {
+        throw new CommandFailure(
+            ExitCodes.NO_SUCH_THING,
+            "No built-in rule or file matches '"
+                + name
+                + "'; list them with 'rulemaker policy rules'");
+      }
+      files.addAll(found);
+    }
+    output.list(
+        files.stream().map(file -> new PolicySource(file, texts.get(file))).toList(),
+        source -> source.text().stripTrailing() + "\n");
+  }
+
+  private void list(String file, List<BuiltInTexts.Rule> rules) {
+    console.line(file);
+    for (BuiltInTexts.Rule rule : rules) {
+      console.line("  " + rule.name() + (rule.protectsData() ? " (protects data)" : ""));
+    }
+  }
+
+  private static boolean isMeant(String name, String file, String text) {
+    String wanted = name.toLowerCase(Locale.ROOT);
+    return file.contains(wanted)
+        || BuiltInTexts.rules(text).stream()
+            .anyMatch(rule -> rule.name().toLowerCase(Locale.ROOT).contains(wanted));
+  }
+
+  @Command(
+      name = "trace",
+      description = {
+        "Show the conclusions that each rule reaches for a cluster, by file. Given a"
+            + " word, such as a resource or node name, show only conclusions that mention it.",
+        "With --time, show the run time of each custom rule instead."
+      },
+      exitCodeList = {"0:done", "65:the cluster cannot be read", "78:a policy is invalid"})
+  void trace(
+      @Mixin ClusterInput input,
+      @Option(
+              names = "--time",
+              description = "Show the run time of each custom rule, slowest first.")
+          boolean time,
+      @Parameters(
+              arity = "0..1",
+              paramLabel = "WORD",
+              description = "Show only conclusions that mention this word.")
+          String word)
+      throws CommandFailure {
+    Element cib = input.read(console);
+    input
+        .output()
+        .list(
+            time
+                ? RuleTrace.times(cib, input.policies(), input.now(cib))
+                : RuleTrace.of(cib, input.policies(), input.now(cib), word),
+            line -> line);
+  }
+
+  @Command(
+      name = "test",
+      description = {
+        "Run the policy tests in a directory. Runs every *.yaml file against all"
+            + " policies (.drl) in the directory and lists the rules that no test covers."
+      },
+      exitCodeList = {
+        "0:all tests passed",
+        "1:a test failed",
+        "65:a test file is invalid",
+        "78:a policy is invalid",
+        "105:the directory has no tests"
+      })
+  int test(
+      @Mixin Output output,
+      @Parameters(
+              paramLabel = "DIRECTORY",
+              description = "Directory that contains the policies and tests.")
+          Path directory)
+      throws CommandFailure {
+    output.rejectXml();
+    PolicySet policies = EffectivePolicies.of(List.of(), List.of(directory));
+    int passed = 0;
+    List<FailedTest> failed = new ArrayList<>();
+    Set<Derivation> idle = policies.user().orElseThrow().rules();
+    for (Path file : testFiles(directory)) {
+      try {
+        for (PolicyTestFile.Outcome outcome : PolicyTestFile.read(file).run(policies)) {
+          idle.removeAll(outcome.concluding());
+          if (outcome.failures().isEmpty()) {
+            passed++;
+          } else {
+            failed.add(
+                new FailedTest(file.getFileName().toString(), outcome.name(), outcome.failures()));
+            output.progress("FAILED " + file.getFileName() + ": " + outcome.name());
+            outcome.failures().forEach(line -> output.progress("  " + line));
+          }
+        }
+      } catch (YamlException e) {
+        throw new CommandFailure(ExitCodes.BAD_INPUT, e.getMessage(), e);
+      }
+    }
+    idle.stream()
+        .map(rule -> rule + " is not covered by any test; add a test in which it fires")
+        .sorted()
+        .forEach(console::error);
+    output.progress(passed + " passed, " + failed.size() + " failed");
+    output.show(Map.of("passed", passed, "failed", failed));
+    return failed.isEmpty() ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
+  }
+
+  private record FailedTest(String file, String name, List<String> failures) {}
+
+  private static List<Path> testFiles(Path directory) throws CommandFailure {
+    try (Stream<Path> files = Files.list(directory)) {
+      List<Path> tests =
+          files.filter(file -> file.toString().matches(".*\\.ya?ml")).sorted().toList();
+      if (tests.isEmpty()) {
+        throw new CommandFailure(
+            ExitCodes.NO_SUCH_THING,
+            "No tests found in '" + directory + "': add a .yaml file next to the policies");
+      }
+      return tests;
+    } catch (IOException e) {
+      throw new CommandFailure(
+          ExitCodes.BAD_INPUT, "Cannot read directory '" + directory + "': " + e.getMessage(), e);
+    }
+  }
+}

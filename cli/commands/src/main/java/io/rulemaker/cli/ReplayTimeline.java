@@ -1,0 +1,54 @@
+package io.rulemaker.cli;
+
+import io.rulemaker.analysis.history.TimelineBuilder;
+import io.rulemaker.controller.port.Message;
+import io.rulemaker.controller.report.Timeline;
+import io.rulemaker.scenarios.Scenario;
+import io.rulemaker.scenarios.recording.RecordingException;
+import io.rulemaker.scenarios.recording.RecordingReader;
+import io.rulemaker.scenarios.replay.ReplayListener;
+import io.rulemaker.scenarios.virtual.Timing;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Set;
+
+/** Builds a timeline while a scenario is replayed. */
+final class ReplayTimeline implements ReplayListener {
+  private TimelineBuilder builder;
+
+  static Timeline ofRecording(Path file) throws IOException, RecordingException {
+    TimelineBuilder builder = new TimelineBuilder(Timing.USUAL.lossMs());
+    try (RecordingReader reader = new RecordingReader(file, notice -> {})) {
+      for (var line = reader.next(); line != null; line = reader.next()) {
+        builder.take(line);
+      }
+    }
+    return builder.build();
+  }
+
+  Timeline timeline() {
+    return builder.build();
+  }
+
+  @Override
+  public void begins(Scenario scenario) {
+    long lossMs = scenario.timing().lossMs();
+    builder = new TimelineBuilder(lossMs < 0 ? Timing.USUAL.lossMs() : lossMs);
+  }
+
+  @Override
+  public void resumes(Map<String, Set<String>> places) {
+    builder.runs(0, places);
+  }
+
+  @Override
+  public void heard(long timeMs, Message message) {
+    builder.take(timeMs, message);
+  }
+
+  @Override
+  public void happened(long timeMs, String what) {
+    builder.news(timeMs, what);
+  }
+}

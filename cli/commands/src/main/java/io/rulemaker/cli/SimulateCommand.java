@@ -1,0 +1,222 @@
+package io.rulemaker.cli;
+
+import io.rulemaker.admin.common.EffectivePolicies;
+import io.rulemaker.analysis.report.StatusReport.Section;
+import io.rulemaker.analysis.simulate.Injections;
+import io.rulemaker.analysis.simulate.ListenerChain;
+import io.rulemaker.analysis.simulate.Simulation;
+import io.rulemaker.analysis.simulate.SimulationListener;
+import io.rulemaker.analysis.simulate.SimulationPrinter;
+import io.rulemaker.analysis.simulate.SimulationRequest;
+import io.rulemaker.analysis.simulate.SimulationRequest.Stage;
+import io.rulemaker.cib.CibException;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.text.ClusterReader;
+import io.rulemaker.cib.text.ClusterReader.Status;
+import io.rulemaker.cli.console.Console;
+import io.rulemaker.cli.console.Output;
+import io.rulemaker.cli.console.Program;
+import io.rulemaker.cli.live.LiveConnector;
+import io.rulemaker.cli.live.MemberOptions;
+import io.rulemaker.cli.live.PolicyAdvice;
+import io.rulemaker.common.command.CommandFailure;
+import io.rulemaker.common.command.ExitCodes;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.rules.PolicySource;
+import io.rulemaker.scheduler.Scheduler;
+import io.rulemaker.scheduler.policy.ConfiguredPolicies;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Simulates the cluster's response to a recorded or hypothetical state (SO-1, SO-38). */
+@Command(
+    name = "simulate",
+    sortOptions = false,
+    description = {"Show a cluster's status, planned actions and resulting state."},
+    exitCodeList = {
+      "0:done",
+      "1:the transition is invalid: its actions have a dependency cycle",
+      "64:invalid usage",
+      "65:the input cannot be read",
+      "74:a file cannot be written",
+      "78:the configuration has an unknown or invalid schema",
+      "102:--live: cannot connect to the local node service",
+      "105:the directory to profile does not exist"
+    })
+final class SimulateCommand implements Callable<Integer> {
+  private final Console console;
+
+  @Option(
+      names = {"-?", "-h", "--help"},
+      usageHelp = true,
+      description = "Show this help.")
+  private boolean help;
+
+  @Option(
+      names = {"-$", "--version"},
+      versionHelp = true,
+      description = "Show the version.")
+  private boolean version;
+
+  @ArgGroup(validate = false, heading = "%nInput:%n")
+  private SimulateOptions.Input input = new SimulateOptions.Input();
+
+  @ArgGroup(validate = false, heading = "%nOperations (default: show the status):%n")
+  private SimulateOptions.StageOptions stages = new SimulateOptions.StageOptions();
+
+  @ArgGroup(validate = false, heading = "%nOutput:%n")
+  private SimulateOptions.DisplayOptions shown = new SimulateOptions.DisplayOptions();
+
+  @ArgGroup(validate = false, heading = "%nChanges to inject before scheduling:%n")
+  private SimulateOptions.Changes changes = new SimulateOptions.Changes();
+
+  @ArgGroup(validate = false, heading = "%nOutput files:%n")
+  private SimulateOptions.Files files = new SimulateOptions.Files();
+
+  @Mixin private MemberOptions member;
+
+  @Mixin private Output output;
+
+  private final LiveConnector connector;
+
+  private List<PolicySource> activePolicies = List.of();
+
+  SimulateCommand(Console console, LiveConnector source) {
+    this.console = console;
+    this.connector = source;
+  }
+
+  @Override
+  public Integer call() throws CommandFailure, CibException {
+    output.rejectXml();
+    if (shown.verbose.length > 1) {
+      Program.enableStackTraces();
+    }
+    if (stages.profile != null) {
+      output.requireText();
+      return new SchedulerProfiler(console, stages.profile, stages.repeat).run();
+    }
+    if (stages.inPlace && source() == null) {
+      throw new CommandFailure(
+          ExitCodes.USAGE, "--in-place requires an input file; specify it with --xml-file");
+    }
+    Element cib = read();
+    OutputFiles outputs = new OutputFiles(files, shown.verbose.length > 0);
+    try {
+      Simulation.Result result = simulate(cib, outputs);
+      outputs.finished(result.cib(), stages.inPlace ? source() : null);
+      return result.valid() ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
+    } catch (CibException e) {
+      throw new CommandFailure(ExitCodes.BAD_CONFIGURATION, e.getMessage(), e);
+    } catch (UncheckedIOException e) {
+      throw new CommandFailure(ExitCodes.CANNOT_WRITE, e.getMessage(), e);
+    }
+  }
+
+  private Element read() throws CommandFailure {
+    try {
+      Path source = source();
+      if (input.live && source == null) {
+        Reply.State state = connector.admin(member).state();
+        activePolicies = state.policies();
+        return state.cib();
+      }
+      Status defaultStatus = Program.isEmulating("crm_simulate") ? Status.NONE : Status.NODES_UP;
+      Element cib =
+          source != null
+              ? ClusterReader.read(source, defaultStatus)
+              : ClusterReader.read(System.in, "standard input", defaultStatus);
+      activePolicies = ConfiguredPolicies.of(cib);
+      return cib;
+    } catch (CibException e) {
+      String message =
+          Program.isEmulating("crm_simulate")
+              ? "Could not read input XML: Bad input value provided"
+              : e.getMessage();
+      throw new CommandFailure(ExitCodes.BAD_INPUT, message, e);
+    }
+  }
+
+  /** Returns the file to read, or null for standard input. */
+  private Path source() {
+    return input.live ? liveFile() : input.file;
+  }
+
+  /**
+   * Returns the file that {@code CIB_file} substitutes for the running cluster, or null to query
+   * the cluster itself.
+   */
+  private static Path liveFile() {
+    String file = System.getenv("CIB_file");
+    return file == null || file.isEmpty() ? null : Path.of(file);
+  }
+
+  private Simulation.Result simulate(Element cib, OutputFiles outputs)
+      throws CibException, CommandFailure {
+    if (!output.isText()) {
+      SimulationJson json = new SimulationJson(shown.scores, console::error);
+      Simulation.Result result = run(cib, outputs, json);
+      console.line(json.text());
+      return result;
+    }
+    SimulationPrinter.Options options =
+        new SimulationPrinter.Options(shown.quiet, shown.scores, shown.utilization, sections());
+    return run(cib, outputs, new SimulationPrinter(console::line, console::error, options));
+  }
+
+  private Simulation.Result run(Element cib, OutputFiles outputs, SimulationListener listener)
+      throws CibException, CommandFailure {
+    long clockSeconds = System.currentTimeMillis() / 1000;
+    return new Simulation(
+            new Scheduler(EffectivePolicies.of(activePolicies, input.policies)),
+            request(),
+            new ListenerChain(new PolicyAdvice(console), outputs, listener),
+            clockSeconds)
+        .run(cib);
+  }
+
+  private SimulationRequest request() {
+    Injections injections =
+        new Injections(
+            changes.quorum,
+            changes.watchdog,
+            changes.nodesUp,
+            changes.nodesDown,
+            changes.nodesFailed,
+            changes.ticketsGranted,
+            changes.ticketsRevoked,
+            changes.ticketsStandby,
+            changes.ticketsActivated,
+            changes.operations);
+    return new SimulationRequest(stage(), input.time, injections, changes.failures);
+  }
+
+  private Stage stage() {
+    if (stages.simulate || stages.inPlace || !changes.failures.isEmpty()) {
+      return Stage.SIMULATE;
+    }
+    boolean schedule =
+        stages.run || shown.scores || shown.utilization || files.graph != null || files.dot != null;
+    return schedule ? Stage.SCHEDULE : Stage.STATUS;
+  }
+
+  private Set<Section> sections() {
+    Set<Section> sections = EnumSet.noneOf(Section.class);
+    if (shown.attributes) {
+      sections.add(Section.NODE_ATTRIBUTES);
+    }
+    if (shown.failCounts) {
+      sections.add(Section.MIGRATION_SUMMARY);
+      sections.add(Section.FAILED_ACTIONS);
+    }
+    return sections;
+  }
+}

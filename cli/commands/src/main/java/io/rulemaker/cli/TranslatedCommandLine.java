@@ -1,0 +1,208 @@
+package io.rulemaker.cli;
+
+import io.rulemaker.cli.compat.CommandTranslator;
+import io.rulemaker.cli.compat.CommandTranslator.UnsupportedCommandException;
+import io.rulemaker.cli.compat.CrmCommandNames;
+import io.rulemaker.cli.live.FileCluster;
+import io.rulemaker.cli.live.LiveConnector;
+import io.rulemaker.common.command.ToolOptions;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * A typed command line translated to Rulemaker's syntax. The name of the original program ({@code
+ * crm}, {@code pcs} …) and the options that it accepts before the command are removed.
+ *
+ * @param words the Rulemaker arguments
+ * @param file the CIB file to operate on instead of the running cluster; null if not specified
+ * @param script a file of commands to execute in sequence; null if not specified
+ * @param crm whether the line was written for {@code crm}, which reads commands from its input when
+ *     given none
+ */
+record TranslatedCommandLine(List<String> words, Path file, Path script, boolean crm) {
+  private static final Set<String> SHELLS = Set.of("crm", "pcs");
+
+  private static final Set<String> IGNORED =
+      Set.of("-d", "--debug", "-R", "--regression-tests", "-F", "--display=plain");
+
+  /**
+   * The crm_mon options in {@link ToolOptions} syntax. Filter options are ignored, so everything is
+   * shown. Layout options and options for sections that are always shown are also ignored.
+   */
+  private static final String MONITOR_OPTIONS =
+      "1/one-shot A/show-node-attributes f/failcounts X/as-xml !/output-as: i/interval: x/xml-file:"
+          + " s/simple-status h/elsewhere,as-html: d/elsewhere,daemonize"
+          + " E/elsewhere,external-agent: w/elsewhere,web-cgi ?/help !/help,help-all $/version"
+          + " I/-,include: U/-,exclude: !/-,node: !/-,resource: n/group-by-node r/-,inactive"
+          + " o/operations t/operations,timing-details c/-,tickets m/-,fence-history?"
+          + " L/-,neg-locations? D/-,hide-headers R/-,show-detail b/-,brief j/-,pending"
+          + " N/-,disable-ncurses V/-,verbose Q/-,quiet W/-,watch-fencing p/-,pid-file:"
+          + " e/-,external-recipient: !/-,output-to: !/-,text-fancy";
+
+  /**
+   * Options of pcs commands that are ignored because they always apply in Rulemaker or affect only
+   * the layout.
+   */
+  private static final Set<String> IGNORED_PCS_OPTIONS =
+      Set.of(
+          "--strict",
+          "--no-strict",
+          "--autodelete",
+          "--agent-validation",
+          "--no-check-expired",
+          "--no-expire-check",
+          "--nodesc",
+          "--hide-inactive",
+          "--monitor",
+          "--brief",
+          "--debug",
+          "--output-format=text");
+
+  /**
+   * Parses and translates a command line.
+   *
+   * @throws UnsupportedCommandException if Rulemaker has no equivalent command
+   */
+  static TranslatedCommandLine of(String... args) throws UnsupportedCommandException {
+    List<String> words = new ArrayList<>(List.of(args));
+    String program = words.isEmpty() ? "" : words.get(0);
+    boolean shell = SHELLS.contains(program);
+    if (program.equals("crm_mon")) {
+      return new TranslatedCommandLine(monitor(words.subList(1, words.size())), null, null, false);
+    }
+    if (shell) {
+      words.remove(0);
+    }
+    Path file = null;
+    Path script = null;
+    List<String> behind = new ArrayList<>();
+    while (!words.isEmpty() && words.get(0).startsWith("-")) {
+      String option = words.get(0);
+      boolean crmFile = program.equals("crm") && (option.equals("-f") || option.equals("--file"));
+      if (crmFile && words.size() > 1) {
+        // "-" is standard input, as without the option
+        script = words.get(1).equals("-") ? null : Path.of(words.get(1));
+        words.subList(0, 2).clear();
+      } else if (Set.of("-f", "-c", "--cib").contains(option) && words.size() > 1) {
+        file = Path.of(words.get(1));
+        words.subList(0, 2).clear();
+      } else if (option.equals("-w") || option.equals("--wait") || option.equals("--force")) {
+        behind.add(option.equals("-w") ? "--wait" : option);
+        words.remove(0);
+      } else if (shell && (option.equals("-D") || option.equals("--display"))) {
+        words.subList(0, Math.min(2, words.size())).clear();
+      } else if (shell && IGNORED.contains(option)) {
+        words.remove(0);
+      } else {
+        break; // a Rulemaker option
+      }
+    }
+    words.addAll(behind);
+    if (program.equals("pcs")) {
+      if (words.stream().anyMatch(word -> word.matches("--output-format=(cmd|json)"))) {
+        throw new UnsupportedCommandException(
+            "export commands with 'rulemaker configure save crmsh FILE' and import"
+                + " them with 'rulemaker configure load FILE', or use 'rulemaker configure"
+                + " show --output-as json' in scripts");
+      }
+      boolean details =
+          Set.of("status", "resource", "stonith").contains(words.isEmpty() ? "" : words.get(0))
+                  && Set.of("--full", "show").contains(words.size() < 2 ? "" : words.get(1))
+                  && words.size() < 4
+              || words.contains("constraint")
+              || words.toString().contains("debug-");
+      words.removeIf(word -> word.startsWith("--request-timeout="));
+      words.removeIf(
+          word -> IGNORED_PCS_OPTIONS.contains(word) || word.equals("--full") && !details);
+    } else if (program.equals("crm") && words.size() > 2) {
+      int last = words.size() - 1;
+      words = words.subList(0, words.get(last).equals("force") ? last : last + 1);
+    }
+    boolean crm = program.equals("crm");
+    words = crm ? CrmCommandNames.complete("", words) : words;
+    if (!crm || !CrmShell.isLevel(words)) {
+      words = CommandTranslator.translate(withTimeout(words), shell ? program : "");
+    }
+    return new TranslatedCommandLine(words, file, script, crm);
+  }
+
+  /** Translates {@code --wait=30} to {@code --wait --timeout=30}. */
+  private static List<String> withTimeout(List<String> words) {
+    List<String> result = new ArrayList<>();
+    for (String word : words) {
+      boolean limited = word.matches("--wait=\\d+");
+      result.add(limited ? "--wait" : word);
+      if (limited) {
+        result.add("--timeout=" + word.substring("--wait=".length()));
+      }
+    }
+    return result;
+  }
+
+  /**
+   * Translates {@code crm_mon} options to a {@code status} command. On a terminal, it runs until
+   * interrupted unless {@code -1} is given.
+   */
+  private static List<String> monitor(List<String> typed) throws UnsupportedCommandException {
+    ToolOptions options;
+    try {
+      options = ToolOptions.parse(typed, MONITOR_OPTIONS);
+    } catch (ToolOptions.UsageException e) {
+      throw new UnsupportedCommandException(
+          "crm_mon: " + e.getMessage() + "; see 'rulemaker status --help'");
+    }
+    if (options.has("xml-file")) {
+      throw new UnsupportedCommandException(
+          "use 'rulemaker -f FILE status' to show the status stored in a file");
+    }
+    if (options.has("simple-status")) {
+      return List.of("status", "--simple");
+    }
+    if (options.has("elsewhere")) {
+      throw new UnsupportedCommandException(
+          "enable the web console with 'http:' in node.yaml, or run an agent for each"
+              + " event with 'rulemaker configure alert' (docs/reference/alerts.md)");
+    }
+    List<String> words = new ArrayList<>(List.of("status"));
+    for (String asked : List.of("help", "version")) {
+      if (options.has(asked)) {
+        words.add("--" + asked);
+        return words;
+      }
+    }
+    if (options.has("show-node-attributes")) {
+      words.add("-A");
+    }
+    if (options.has("operations")) {
+      words.add("-o");
+    }
+    if (options.has("failcounts")) {
+      words.add("-f");
+    }
+    if (options.has("group-by-node")) {
+      words.add("--by-node");
+    }
+    String format = options.get("output-as", options.has("as-xml") ? "xml" : "console");
+    if (format.equals("html")) {
+      throw new UnsupportedCommandException(
+          "enable the web console with 'http:' in node.yaml (docs/reference/https.md),"
+              + " or use 'rulemaker status --output-as xml' in scripts");
+    }
+    if (!format.equals("console")) {
+      words.addAll(List.of("--output-as", format));
+    } else if (!options.has("one-shot") && System.console() != null) {
+      words.add("--watch=" + options.get("interval", "5").replaceAll("s(ec)?$", ""));
+    }
+    return words;
+  }
+
+  /**
+   * Returns the cluster source for commands: the CIB file if one was specified, otherwise the
+   * running cluster.
+   */
+  LiveConnector source(LiveConnector running) {
+    return file == null ? running : whom -> new FileCluster(file);
+  }
+}

@@ -1,0 +1,88 @@
+package io.rulemaker.cli;
+
+import io.rulemaker.analysis.verify.ConfigurationVerifier;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.text.ClusterReader.Status;
+import io.rulemaker.cli.console.Console;
+import io.rulemaker.common.command.CommandFailure;
+import io.rulemaker.common.command.ExitCodes;
+import io.rulemaker.rules.PolicySet;
+import io.rulemaker.scheduler.ClusterSnapshot;
+import io.rulemaker.scheduler.Scheduler;
+import io.rulemaker.scheduler.model.Problem;
+import io.rulemaker.scheduler.model.Problem.Severity;
+import io.rulemaker.scheduler.summary.OutOfService;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Validates a configuration and reports its problems. */
+@Command(
+    name = "verify",
+    sortOptions = false,
+    description = {
+      "Validate a configuration. Reports the element, the problem and the fix. An"
+          + " error means that a setting is altered or ignored; a warning does not."
+    },
+    exitCodeList = {
+      "0:no errors were found",
+      "1:errors were found, or warnings with --strict",
+      "64:invalid usage",
+      "65:the input cannot be read",
+      "78:the configuration has an unknown schema"
+    })
+final class VerifyCommand implements Callable<Integer> {
+  private final Console console;
+
+  @Mixin private ClusterInput input;
+
+  @Option(names = "--strict", description = "Treat warnings as errors.")
+  private boolean strict;
+
+  @Option(
+      names = {"-q", "--quiet"},
+      description = "Print nothing if no problems are found.")
+  private boolean quiet;
+
+  @Option(
+      names = {"-h", "--help"},
+      usageHelp = true,
+      description = "Show this help message and exit.")
+  private boolean help;
+
+  // Accepted for compatibility with crm_verify; the details that its -V enables are always printed.
+  @Option(names = "-V", hidden = true, arity = "0")
+  private boolean[] verbose;
+
+  VerifyCommand(Console console) {
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() throws CommandFailure {
+    Element cib = input.read(console, Status.NONE);
+    List<Problem> problems = new ArrayList<>(ConfigurationVerifier.review(cib));
+    if (input.isLive()) {
+      ClusterSnapshot now = new ClusterSnapshot(cib.copy(), input.now(cib));
+      OutOfService.of(new Scheduler(PolicySet.builtIn()).observe(now))
+          .map(out -> new Problem(Severity.WARNING, null, out.problem(), out.advice()))
+          .ifPresent(problems::add);
+    }
+    long errors = problems.stream().filter(p -> p.severity() == Severity.ERROR).count();
+    long warnings = problems.size() - errors;
+    input.output().list(problems, Problem::toString);
+    if (input.output().isText() && !(quiet && problems.isEmpty())) {
+      console.line(
+          problems.isEmpty()
+              ? "No problems found."
+              : errors
+                  + (errors == 1 ? " error, " : " errors, ")
+                  + warnings
+                  + (warnings == 1 ? " warning" : " warnings"));
+    }
+    return errors > 0 || strict && warnings > 0 ? ExitCodes.PROBLEM_FOUND : ExitCodes.OK;
+  }
+}

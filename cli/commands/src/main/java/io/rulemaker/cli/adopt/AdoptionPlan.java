@@ -1,0 +1,147 @@
+package io.rulemaker.cli.adopt;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.AgentId;
+import io.rulemaker.common.command.CommandFailure;
+import io.rulemaker.fencing.sbd.SbdDevice;
+import io.rulemaker.scheduler.config.ClusterProperties;
+import io.rulemaker.scheduler.config.FailureTimeout;
+import io.rulemaker.scheduler.config.TimeoutCheck;
+import io.rulemaker.scheduler.config.WatchdogOptions;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/**
+ * The settings with which an existing cluster will run under Rulemaker, and the issues that block
+ * its adoption.
+ */
+public final class AdoptionPlan {
+  private static final int MIN_WATCHDOG_S = 2;
+  private static final int MAX_WATCHDOG_S = 600;
+
+  private final Findings findings = new Findings();
+  private final Map<String, String> watchdog = new LinkedHashMap<>();
+  private final PreviousClusterSettings former;
+  private final FailureTimeout failureTimeout;
+
+  /**
+   * Examines a cluster.
+   *
+   * @param membership {@code corosync.conf} or {@code ha.cf}
+   * @param sbd the environment file of sbd; null if there is none
+   * @param isMissing whether an agent is not installed on this host
+   * @throws CommandFailure if a file is unreadable or invalid
+   */
+  public AdoptionPlan(Element cib, Path membership, Path sbd, Predicate<AgentId> isMissing)
+      throws CommandFailure {
+    Element configuration = cib.getOrCreateChild("configuration");
+    Map<String, String> namesById = new HashMap<>();
+    for (Element node : configuration.getOrCreateChild("nodes").children("node")) {
+      namesById.put(node.id(), node.get("uname"));
+    }
+    former = PreviousClusterSettings.read(membership, namesById, findings);
+    failureTimeout = supported(former.failureTimeoutMs());
+    if (former.watchdog() != null) {
+      watchdog.put("watchdog", former.watchdog());
+    }
+    AdoptionBlockers.find(configuration, isMissing, findings);
+    AdoptionBlockers.findSplitLevels(cib, findings);
+    TimeoutCheck.errors(cib, FailureTimeout.MIN_MS).forEach(findings::block);
+    adoptSbd(cib, sbd);
+  }
+
+  private FailureTimeout supported(long ms) {
+    long nearestMs = Math.max(FailureTimeout.MIN_MS, Math.min(FailureTimeout.MAX_MS, ms));
+    if (nearestMs != ms) {
+      findings.block(
+          "the failure timeout of %dms is out of range: specify %dms to %dms"
+              .formatted(ms, FailureTimeout.MIN_MS, FailureTimeout.MAX_MS));
+    }
+    return new FailureTimeout(nearestMs);
+  }
+
+  private void adoptSbd(Element cib, Path file) throws CommandFailure {
+    ClusterProperties properties = ClusterProperties.of(cib, 0);
+    WatchdogOptions options = new WatchdogOptions(properties::value);
+    boolean usesDisks = SbdDevice.isConfigured(cib);
+    boolean isRunning = properties.flag("have-watchdog", false);
+    if (!usesDisks && !isRunning && !options.isEnabled()) {
+      return;
+    }
+    SbdSettings sbd = SbdSettings.read(file);
+    if (isRunning) {
+      findings.block(
+          "sbd is running, and may reset a host whose Pacemaker stops: disable it first, as"
+              + " docs/how-to/adopt.md describes");
+    }
+    if (!sbd.disks().isEmpty()) {
+      findings.note("rulemaker-sbd.service will run sbd with the settings in " + file);
+      if (options.isEnabled()) {
+        findings.block(
+            options.property()
+                + " cannot be used while sbd owns the watchdog: set it to 0, so that the SBD fence"
+                + " device is used alone");
+      }
+    } else if (usesDisks) {
+      findings.block("an SBD fence device needs the sbd daemon: set SBD_DEVICE in its settings");
+    } else {
+      adoptWatchdog(sbd, options);
+    }
+  }
+
+  /** Carries over the watchdog settings; the node service replaces diskless sbd. */
+  private void adoptWatchdog(SbdSettings sbd, WatchdogOptions options) {
+    String text = sbd.watchdogSeconds();
+    int seconds = text.matches("\\d{1,9}") ? Integer.parseInt(text) : 0;
+    if (seconds < MIN_WATCHDOG_S
+        || seconds > MAX_WATCHDOG_S
+        || sbd.watchdog().equals("/dev/null")) {
+      findings.block(
+          "watchdog [%s] with timeout [%s] cannot be used: sbd must have a device, and %d to %d s"
+              .formatted(sbd.watchdog(), text, MIN_WATCHDOG_S, MAX_WATCHDOG_S));
+      return;
+    }
+    watchdog.put("watchdog", sbd.watchdog());
+    watchdog.put("watchdog-timeout", seconds + "s");
+    if (options.isEnabled() && former.quorum().containsKey("two_node")) {
+      findings.block(
+          "watchdogs cannot fence with two_node, because both nodes keep quorum: use a fence device"
+              + " and set "
+              + options.property()
+              + " to 0, or add a witness (docs/tutorials/two-servers.md)");
+    }
+  }
+
+  /** Returns the name, members and quorum options of the cluster. */
+  public PreviousClusterSettings former() {
+    return former;
+  }
+
+  /** Returns the value for the cluster property {@link FailureTimeout#PROPERTY}. */
+  public FailureTimeout failureTimeout() {
+    return failureTimeout;
+  }
+
+  /** Returns the watchdog options of {@code node.yaml}; empty if no watchdog is carried over. */
+  public Map<String, String> watchdog() {
+    return watchdog;
+  }
+
+  /** Returns the blockers and notes about settings that are not carried over. */
+  public Findings findings() {
+    return findings;
+  }
+
+  /** Returns the settings that are carried over, each as {@code name: value}. */
+  public List<String> adoptedSettings() {
+    List<String> lines = new ArrayList<>(List.of(FailureTimeout.PROPERTY + ": " + failureTimeout));
+    former.quorum().forEach((name, value) -> lines.add(name + ": " + value));
+    watchdog.forEach((name, value) -> lines.add(name + ": " + value));
+    return lines;
+  }
+}

@@ -1,0 +1,92 @@
+package io.rulemaker.cli.adopt;
+
+import io.rulemaker.common.command.CommandFailure;
+import io.rulemaker.common.command.ExitCodes;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/** Reads members, failure timeout and quorum from {@code corosync.conf}; see corosync.conf(5). */
+final class CorosyncReader {
+  private static final long DEFAULT_TOKEN_MS = 3_000;
+  private static final long DEFAULT_TOKEN_COEFFICIENT_MS = 650;
+  private static final int MAX_LINKS = 8;
+
+  private CorosyncReader() {}
+
+  /**
+   * An entry of the node list.
+   *
+   * @param id 0 if the file specifies none
+   * @param addresses one for each link
+   */
+  record Node(String name, long id, long votes, List<String> addresses) {}
+
+  static PreviousClusterSettings read(
+      Path file, List<String> lines, Map<String, String> namesById, Findings findings)
+      throws CommandFailure {
+    Section root = Section.parse(file, lines);
+    Section totem = root.section("totem");
+    Section quorum = root.section("quorum");
+    List<Node> nodes = new ArrayList<>();
+    Map<String, List<String>> members = new LinkedHashMap<>();
+    for (Section entry : root.section("nodelist").all("node")) {
+      Node node = node(entry, namesById, quorum.number("votes", 1));
+      if (node.addresses().isEmpty() || members.put(node.name(), node.addresses()) != null) {
+        throw new CommandFailure(
+            ExitCodes.BAD_INPUT,
+            "%s: nodelist entry %d requires a ring0_addr and a unique name"
+                .formatted(file, nodes.size() + 1));
+      }
+      nodes.add(node);
+    }
+    PreviousClusterSettings cluster =
+        new PreviousClusterSettings(
+            totem.text("cluster_name").orElse("cluster"),
+            members,
+            tokenMs(totem, nodes.size()),
+            nodes.isEmpty() ? Map.of() : new VoteQuorum(quorum, nodes, findings).options(),
+            null);
+    reportRemainingOptions(root, findings);
+    return cluster;
+  }
+
+  private static Node node(Section entry, Map<String, String> namesById, long defaultVotes)
+      throws CommandFailure {
+    List<String> addresses =
+        IntStream.range(0, MAX_LINKS)
+            .boxed()
+            .flatMap(link -> entry.text("ring" + link + "_addr").stream())
+            .toList();
+    long id = entry.number("nodeid", 0);
+    String address = addresses.isEmpty() ? "" : addresses.get(0);
+    String name = entry.text("name").orElse(namesById.getOrDefault(Long.toString(id), address));
+    return new Node(name, id, entry.number("quorum_votes", defaultVotes), addresses);
+  }
+
+  /** Returns the effective token timeout, which grows with each node after the second. */
+  private static long tokenMs(Section totem, int nodes) throws CommandFailure {
+    return totem.number("token", DEFAULT_TOKEN_MS)
+        + Math.max(0, nodes - 2) * totem.number("token_coefficient", DEFAULT_TOKEN_COEFFICIENT_MS);
+  }
+
+  private static void reportRemainingOptions(Section root, Findings findings) {
+    root.section("totem").text("version"); // of the file format
+    String watchdog = root.section("resources").text("watchdog_device").orElse("");
+    if (!watchdog.isEmpty() && !watchdog.equals("off")) {
+      findings.block(
+          "resources.watchdog_device is not carried over: specify 'watchdog' in node.yaml instead");
+    }
+    List<String> unused = new ArrayList<>(root.unread());
+    if (unused.removeIf(name -> name.startsWith("nozzle."))) {
+      findings.block("the nozzle device needs Corosync: move its traffic to another interface");
+    }
+    unused.removeIf(name -> name.startsWith("quorum.")); // VoteQuorum has reported them
+    if (!unused.isEmpty()) {
+      findings.note("these options only apply to Corosync: " + String.join(", ", unused));
+    }
+  }
+}

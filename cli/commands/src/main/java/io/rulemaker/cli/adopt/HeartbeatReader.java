@@ -1,0 +1,57 @@
+package io.rulemaker.cli.adopt;
+
+import io.rulemaker.cib.value.Durations;
+import io.rulemaker.common.command.CommandFailure;
+import io.rulemaker.common.command.ExitCodes;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Reads members, failure timeout and watchdog from Heartbeat's {@code ha.cf}. */
+final class HeartbeatReader {
+  private static final long DEFAULT_DEADTIME_MS = 30_000;
+
+  private HeartbeatReader() {}
+
+  static PreviousClusterSettings read(Path file, List<String> lines, Findings findings)
+      throws CommandFailure {
+    Map<String, List<String>> members = new LinkedHashMap<>();
+    Set<String> unused = new LinkedHashSet<>();
+    long deadtimeMs = DEFAULT_DEADTIME_MS;
+    String watchdog = null;
+    for (String written : lines) {
+      String line = written.replaceFirst("#.*", "").strip();
+      String[] words = line.split("\\s+", 2);
+      String value = words.length == 2 ? words[1] : "";
+      switch (value.isEmpty() ? "" : words[0]) {
+        case "" -> {}
+        case "node" -> List.of(value.split("\\s+")).forEach(n -> members.put(n, List.of(n)));
+        case "deadtime" -> deadtimeMs = deadtimeMs(file, value);
+        case "watchdog" -> watchdog = value;
+        case "ping", "ping_group" ->
+            findings.note("'" + line + "' must be replaced; see 'rulemaker recipe show ping'");
+        case "stonith", "stonith_host" ->
+            findings.block("'" + words[0] + "' is not carried over: configure a fence device");
+        default -> unused.add(words[0]);
+      }
+    }
+    if (!unused.isEmpty()) {
+      findings.note("these options only apply to Heartbeat: " + String.join(", ", unused));
+    }
+    // In a two-node cluster, Heartbeat gives quorum to either node.
+    Map<String, String> quorum = members.size() == 2 ? Map.of("two_node", "true") : Map.of();
+    return new PreviousClusterSettings("cluster", members, deadtimeMs, quorum, watchdog);
+  }
+
+  private static long deadtimeMs(Path file, String value) throws CommandFailure {
+    return Durations.interval(value)
+        .orElseThrow(
+            () ->
+                new CommandFailure(
+                    ExitCodes.BAD_INPUT,
+                    file + ": invalid deadtime [" + value + "]: expected a duration such as 30"));
+  }
+}

@@ -1,0 +1,55 @@
+package io.rulemaker.cli.adopt;
+
+import io.rulemaker.common.command.CommandFailure;
+import io.rulemaker.common.command.ExitCodes;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The settings of the membership service that previously ran the cluster.
+ *
+ * @param name the cluster name
+ * @param members the addresses of each member, one per network, by member name
+ * @param failureTimeoutMs how long a node may be unresponsive before it is considered failed
+ * @param quorum the {@code quorum} section of {@code node.yaml}, with values in YAML syntax
+ * @param watchdog the watchdog device that the membership service feeds; null for none
+ */
+public record PreviousClusterSettings(
+    String name,
+    Map<String, List<String>> members,
+    long failureTimeoutMs,
+    Map<String, String> quorum,
+    String watchdog) {
+
+  /**
+   * Reads {@code corosync.conf} or Heartbeat's {@code ha.cf}.
+   *
+   * @param namesById node names by ID, used for nodes that have no name in the file
+   * @param findings receives each setting that is not carried over
+   * @throws CommandFailure if the file is unreadable or invalid, or lists no members
+   */
+  public static PreviousClusterSettings read(
+      Path file, Map<String, String> namesById, Findings findings) throws CommandFailure {
+    PreviousClusterSettings cluster =
+        file.endsWith("ha.cf")
+            ? HeartbeatReader.read(file, lines(file), findings)
+            : CorosyncReader.read(file, lines(file), namesById, findings);
+    if (cluster.members().isEmpty()) {
+      throw new CommandFailure(
+          ExitCodes.BAD_INPUT,
+          "[" + file + "] lists no members: add a nodelist with each member's address");
+    }
+    return cluster;
+  }
+
+  static List<String> lines(Path file) throws CommandFailure {
+    try {
+      return Files.readAllLines(file);
+    } catch (IOException e) {
+      throw new CommandFailure(ExitCodes.BAD_INPUT, "cannot read [" + file + "]: " + e, e);
+    }
+  }
+}

@@ -1,0 +1,124 @@
+package io.rulemaker.cli.adopt;
+
+import io.rulemaker.common.command.CommandFailure;
+import io.rulemaker.common.command.ExitCodes;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A section of {@code corosync.conf}, or the whole file. It remembers which options were read, so
+ * that all others can be reported.
+ */
+final class Section {
+  private final Path file;
+  private final String name;
+  private final Map<String, String> options = new LinkedHashMap<>();
+  private final Set<String> read = new HashSet<>();
+  private final List<Section> children = new ArrayList<>();
+
+  private Section(Path file, String name) {
+    this.file = file;
+    this.name = name;
+  }
+
+  /**
+   * Parses the lines of a file.
+   *
+   * @throws CommandFailure with the number of the first line that is not valid
+   */
+  static Section parse(Path file, List<String> lines) throws CommandFailure {
+    Deque<Section> open = new ArrayDeque<>(List.of(new Section(file, "")));
+    for (int i = 0; i < lines.size(); i++) {
+      String line = lines.get(i).strip();
+      if (line.isEmpty() || line.startsWith("#")) {
+        continue;
+      }
+      String[] pair = line.split("\\s*:\\s*", 2);
+      if (line.matches("[\\w.-]+\\s*\\{")) {
+        Section child = new Section(file, line.replaceFirst("\\s*\\{", ""));
+        open.element().children.add(child);
+        open.push(child);
+      } else if (line.equals("}") && open.size() > 1) {
+        open.pop();
+      } else if (pair.length == 2 && pair[0].matches("[\\w.-]+")) {
+        open.element().options.put(pair[0], pair[1]);
+      } else {
+        throw invalid(
+            "%s:%d: expected 'option: value', 'section {' or the '}' of an open section"
+                .formatted(file, i + 1));
+      }
+    }
+    if (open.size() > 1) {
+      throw invalid(file + ": section [" + open.element().name + "] has no closing '}'");
+    }
+    return open.element();
+  }
+
+  /** Returns all subsections with the given name. */
+  List<Section> all(String child) {
+    return children.stream().filter(each -> each.name.equals(child)).toList();
+  }
+
+  /** Returns a subsection, which is empty if the file has none. Repeated ones are merged. */
+  Section section(String child) {
+    Section merged = new Section(file, child);
+    for (Section each : all(child)) {
+      merged.options.putAll(each.options);
+      merged.read.addAll(each.read);
+      merged.children.addAll(each.children);
+      children.remove(each);
+    }
+    children.add(merged);
+    return merged;
+  }
+
+  Optional<String> text(String option) {
+    read.add(option);
+    return Optional.ofNullable(options.get(option));
+  }
+
+  /**
+   * Returns the value of a numeric option, or {@code absent} if it is not set.
+   *
+   * @throws CommandFailure if the value is not a non-negative integer
+   */
+  long number(String option, long absent) throws CommandFailure {
+    String value = text(option).orElse(Long.toString(absent));
+    if (!value.matches("\\d{1,10}")) {
+      throw invalid(
+          "%s: invalid %s.%s [%s]: expected a non-negative integer"
+              .formatted(file, name, option, value));
+    }
+    return Long.parseLong(value);
+  }
+
+  /** Returns the value of a boolean (0 or 1) votequorum option. */
+  boolean flag(String option, boolean absent) throws CommandFailure {
+    return number(option, absent ? 1 : 0) != 0;
+  }
+
+  /**
+   * Returns the names of all unread options in this section and its subsections, as {@code a.b.c}.
+   */
+  List<String> unread() {
+    List<String> names = new ArrayList<>(options.keySet());
+    names.removeAll(read);
+    children.forEach(child -> names.addAll(child.unread()));
+    return names.stream()
+        .map(each -> name.isEmpty() ? each : name + "." + each)
+        .distinct()
+        .toList();
+  }
+
+  private static CommandFailure invalid(String message) {
+    return new CommandFailure(ExitCodes.BAD_INPUT, message);
+  }
+}

@@ -1,0 +1,81 @@
+package io.rulemaker.cli.cluster;
+
+import io.rulemaker.admin.MemberChanges;
+import io.rulemaker.cli.console.Console;
+import io.rulemaker.cli.live.MutatingSession;
+import io.rulemaker.common.command.CommandFailure;
+import io.rulemaker.common.command.ExitCodes;
+import io.rulemaker.controller.Members;
+import io.rulemaker.membership.Command.MemberAddress;
+import io.rulemaker.node.config.NodeConfig;
+import io.rulemaker.node.config.NodeRole;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Adds members to the running cluster and creates invitations for them. */
+@Command(
+    name = "add",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Add members to the running cluster. Prints the join command for each. A new"
+          + " member gets a vote as soon as its service is running. No resources are moved"
+          + " and no services are restarted.",
+      "For an existing member, updates its addresses; they take effect when its"
+          + " service is restarted."
+    })
+public final class AddMemberCommand extends InvitationCommand {
+  @Mixin private MutatingSession session;
+
+  @Parameters(
+      arity = "1..*",
+      paramLabel = "NODE[=HOST[:PORT][,HOST[:PORT]...]]",
+      mapFallbackValue = "",
+      description =
+          "The new members, each with its listen address, or one address per link. If the"
+              + " address is omitted, the name is resolved. The port defaults to that of this"
+              + " host.")
+  private Map<String, String> members;
+
+  @Option(
+      names = "--no-invite",
+      description =
+          "Add the members without inviting them; they already have the key and node.yaml.")
+  private boolean uninvited;
+
+  public AddMemberCommand(Console console) {
+    super(console);
+  }
+
+  @Override
+  int carryOut() throws CommandFailure {
+    NodeConfig config = cluster().config();
+    Set<String> before =
+        Members.of(session.admin().state().cib())
+            .map(known -> known.names(Members.State.MEMBER))
+            .orElse(config.members().keySet());
+    List<MemberAddress> places = new ArrayList<>();
+    List<Invitation.Guest> guests = new ArrayList<>();
+
+    for (Map.Entry<String, String> member : new TreeMap<>(members).entrySet()) {
+      String name = member.getKey();
+      List<String> addresses = AddressArgumentParser.read(name, member.getValue(), port(config));
+      places.add(new MemberAddress(name, addresses));
+      if (!before.contains(name)) {
+        guests.add(new Invitation.Guest(name, NodeRole.MEMBER_NAME, addresses));
+      }
+    }
+    boolean invites = !uninvited && !guests.isEmpty() && !session.options().dryRun();
+    if (invites) {
+      session.output.requireText();
+    }
+    session.apply(MemberChanges.add(places));
+    return invites ? invite(config, guests) : ExitCodes.OK;
+  }
+}

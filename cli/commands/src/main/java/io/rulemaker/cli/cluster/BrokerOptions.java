@@ -1,0 +1,47 @@
+package io.rulemaker.cli.cluster;
+
+import io.rulemaker.node.config.Bus;
+import io.rulemaker.transport.kafka.KafkaSettings;
+import java.util.Map;
+import java.util.TreeMap;
+import picocli.CommandLine.Option;
+
+/** Options of {@code cluster init} for members that are connected through Kafka brokers. */
+final class BrokerOptions {
+  @Option(
+      names = "--bootstrap",
+      paramLabel = "HOST:PORT,…",
+      description =
+          "Connect the members through the Kafka brokers at these addresses instead of"
+              + " directly.")
+  private String bootstrap;
+
+  @Option(
+      names = "--replication",
+      defaultValue = "" + KafkaSettings.DEFAULT_REPLICATION_FACTOR,
+      paramLabel = "N",
+      description = "Replication factor of each topic (default: ${DEFAULT-VALUE}).")
+  private int replication;
+
+  @Option(
+      names = "--bus-property",
+      paramLabel = "NAME=VALUE",
+      description = {
+        "Set a Kafka client property, such as security.protocol=SSL. May be repeated."
+      })
+  private Map<String, String> properties = new TreeMap<>();
+
+  /** Returns the bus for these options. */
+  Bus bus() {
+    return bootstrap == null
+        ? new Bus.JGroups()
+        : new Bus.Kafka(bootstrap, replication, properties);
+  }
+
+  /**
+   * Returns whether any property is secret, in which case node.yaml must be readable by root only.
+   */
+  boolean holdSecrets() {
+    return properties.keySet().stream().anyMatch(KafkaSettings::isSecret);
+  }
+}

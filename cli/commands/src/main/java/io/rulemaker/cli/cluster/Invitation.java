@@ -1,0 +1,188 @@
+package io.rulemaker.cli.cluster;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.rulemaker.common.DaemonThread;
+import io.rulemaker.node.https.ServerCertificate;
+import io.rulemaker.transport.AcceptLoop;
+import io.rulemaker.transport.HandshakeLimiter;
+import io.rulemaker.transport.PeerTls;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.security.GeneralSecurityException;
+import java.security.cert.Certificate;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A temporary TLS server that sends the files needed to join this cluster to a host with a valid
+ * join code. Codes are single-use and valid until this object is closed. The TLS key and
+ * certificate exist only in this object, so recorded traffic cannot be decrypted later, even with
+ * the code.
+ */
+final class Invitation implements AutoCloseable {
+  /**
+   * The host for which a join code is issued.
+   *
+   * @param node its node name
+   * @param role its role, as in {@code node.yaml}
+   * @param addresses its addresses if it is a member being added to a running cluster; otherwise
+   *     empty
+   */
+  record Guest(String node, String role, List<String> addresses) {
+    Guest {
+      addresses =
+          // older versions do not send this field
+          addresses == null ? List.of() : List.copyOf(addresses);
+    }
+  }
+
+  /**
+   * The response to a join request.
+   *
+   * @param guest the name and role of the host; null if it was rejected
+   * @param timeMs the inviting host's clock, in ms since the Unix epoch
+   * @param port the port on which this node listens for other nodes; 0 if it does not listen
+   * @param files the file contents by name
+   * @param refused why the host was rejected; empty otherwise
+   */
+  @JsonIgnoreProperties(ignoreUnknown = true)
+  record Welcome(Guest guest, long timeMs, int port, Map<String, byte[]> files, String refused) {}
+
+  static final ObjectMapper JSON = new ObjectMapper();
+
+  private static final Logger LOG = LoggerFactory.getLogger(Invitation.class);
+
+  /** The timeout for the handshake and the request, in ms. */
+  private static final int LIMIT_MS = 10_000;
+
+  private final ServerCertificate certificate;
+  private final SSLContext context;
+  private final ServerSocket door;
+  private final HandshakeLimiter handshakes = new HandshakeLimiter(Set.of(), LIMIT_MS);
+  private final Map<JoinCode, Offer> codes = new LinkedHashMap<>();
+  private final BlockingQueue<Guest> joined = new LinkedBlockingQueue<>();
+  private final int nodePort;
+
+  /** The host and the files that belong to a join code. */
+  private record Offer(Guest guest, Map<String, byte[]> files) {}
+
+  /**
+   * Starts listening for join requests.
+   *
+   * @param nodePort the port on which this node listens for other nodes
+   * @throws IOException if it cannot listen; the one-line message is meant for the operator
+   */
+  Invitation(InetSocketAddress listen, int nodePort) throws IOException {
+    this.nodePort = nodePort;
+    this.certificate = ServerCertificate.generate(List.of("invitation"));
+    try {
+      Certificate[] chain = certificate.chain().toArray(Certificate[]::new);
+      this.context = PeerTls.context(certificate.key(), chain, guests -> {});
+    } catch (GeneralSecurityException e) {
+      throw new IOException("cannot initialize TLS: " + e.getMessage(), e);
+    }
+    this.door = new ServerSocket();
+    try {
+      door.setReuseAddress(true);
+      door.bind(listen);
+    } catch (IOException e) {
+      door.close();
+      throw new IOException(
+          "cannot listen on ["
+              + listen
+              + "]: "
+              + e.getMessage()
+              + "; stop any other running 'cluster invite', or specify another address with"
+              + " --listen",
+          e);
+    }
+    DaemonThread.begin(() -> AcceptLoop.run(door, this::admit), "invitation");
+  }
+
+  /** Returns the port on which join requests are accepted. */
+  int port() {
+    return door.getLocalPort();
+  }
+
+  /**
+   * Creates a join code for one host.
+   *
+   * @param files the files to send to the host, by name
+   */
+  synchronized JoinCode invite(Guest guest, Map<String, byte[]> files)
+      throws GeneralSecurityException {
+    JoinCode code = JoinCode.make(certificate.chain().get(0));
+    codes.put(code, new Offer(guest, Map.copyOf(files)));
+    return code;
+  }
+
+  /**
+   * Waits until a host has joined.
+   *
+   * @return the host, or null on timeout
+   */
+  Guest await(long ms) throws InterruptedException {
+    return joined.poll(ms, TimeUnit.MILLISECONDS);
+  }
+
+  private void admit(Socket raw) {
+    HandshakeLimiter.Place place = handshakes.take(raw);
+    DaemonThread.begin(() -> answer(raw, place), "invitation");
+  }
+
+  private void answer(Socket raw, HandshakeLimiter.Place place) {
+    Offer offer;
+    try (place;
+        SSLSocket socket =
+            (SSLSocket) context.getSocketFactory().createSocket(raw, null, /* autoClose= */ true)) {
+      socket.setUseClientMode(false);
+      InputStream in = socket.getInputStream();
+      offer = redeem(in.readNBytes(JoinCode.SECRET_BYTES));
+      Welcome welcome =
+          offer == null
+              ? new Welcome(
+                  null,
+                  0,
+                  0,
+                  Map.of(),
+                  "the code was already used or has expired; request a new invitation")
+              : new Welcome(offer.guest(), System.currentTimeMillis(), nodePort, offer.files(), "");
+      socket.getOutputStream().write(JSON.writeValueAsBytes(welcome));
+      socket.getOutputStream().flush();
+    } catch (IOException e) {
+      LOG.debug("Join connection from [{}] failed: {}", raw.getInetAddress(), e.getMessage());
+      return;
+    }
+    if (offer != null) {
+      joined.add(offer.guest());
+    }
+  }
+
+  /** Removes a code, so that it can be used only once, and returns its offer. */
+  private synchronized Offer redeem(byte[] secret) {
+    for (JoinCode code : codes.keySet()) {
+      if (code.admits(secret)) {
+        return codes.remove(code);
+      }
+    }
+    return null;
+  }
+
+  @Override
+  public void close() throws IOException {
+    door.close();
+  }
+}

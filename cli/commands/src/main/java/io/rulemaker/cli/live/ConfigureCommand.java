@@ -1,0 +1,204 @@
+package io.rulemaker.cli.live;
+
+import static io.rulemaker.admin.common.AdminException.Kind.CANNOT_WRITE;
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
+import static io.rulemaker.admin.common.AdminException.Kind.TRY_AGAIN;
+
+import io.rulemaker.admin.ConfigurationView;
+import io.rulemaker.admin.DocumentChanges;
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.admin.common.ConfigurationSource;
+import io.rulemaker.cib.CibWriter;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.crmsh.CrmshPrinter;
+import io.rulemaker.common.OutputFile;
+import io.rulemaker.common.command.ExitCodes;
+import io.rulemaker.scheduler.model.Problem;
+import io.rulemaker.scheduler.model.Problem.Severity;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Commands that operate on the whole configuration. */
+@Command(
+    name = "configure",
+    description = "Show and change the configuration, as XML or in crmsh syntax.")
+final class ConfigureCommand extends ClusterChangeCommand {
+
+  @Command(
+      name = "show",
+      description = {
+        "Show the configuration, or selected objects, in crmsh syntax. Select objects"
+            + " by ID. 'primitive', 'property', 'rsc_defaults' and so on select all statements"
+            + " of that kind. 'related:NAME' selects those that refer to a resource or agent."
+            + " 'obscure:passw*' hides the values of matching names.",
+        "XML output is the whole CIB with its version, but without the status."
+      })
+  static void show(
+      @Mixin LiveSession session, @Parameters(arity = "0..*", paramLabel = "ID") List<String> ids) {
+    ConfigurationView view =
+        session.admin().configuration().select(NameValueArguments.orEmpty(ids));
+    session.output.showAll(view, () -> view.statements().forEach(session::line), view::elements);
+  }
+
+  @Command(
+      name = "load",
+      description = {
+        "Load a file into the configuration. Adds new objects, replaces objects with"
+            + " the same ID and keeps the rest.",
+        "The file contains XML or crmsh statements; - means standard input. XML can"
+            + " also be passed directly instead of a file name."
+      })
+  static void load(
+      @Mixin ChangeSession session,
+      @Option(
+              names = "--merge",
+              description =
+                  "For XML, change only the specified attributes instead of replacing objects"
+                      + " with the same ID.")
+          boolean merge,
+      @Parameters(paramLabel = "FILE") String file) {
+    ConfigurationSource source = ConfigurationSource.read(file);
+    session.apply(merge ? DocumentChanges.merge(source) : DocumentChanges.load(source));
+  }
+
+  @Command(
+      name = "replace",
+      description = {
+        "Replace the configuration with the contents of a file. Existing nodes are"
+            + " kept. If the file is the XML of one section, such as <resources>, the other"
+            + " sections are kept.",
+        "The file contains XML or crmsh statements; - means standard input."
+      })
+  static void replace(
+      @Mixin ChangeSession session,
+      @Option(
+              names = "--base",
+              paramLabel = "FILE",
+              description =
+                  "Apply only the differences from this CIB, from which the file was derived.")
+          String base,
+      @Option(
+              names = "--scope",
+              paramLabel = "SECTION",
+              description = "Replace only this section, such as constraints. The file must be XML.")
+          String scope,
+      @Parameters(paramLabel = "FILE") String file) {
+    ConfigurationSource given = ConfigurationSource.read(file);
+    ConfigurationSource source = scope == null ? given : given.within(scope);
+    session.apply(
+        base == null
+            ? DocumentChanges.replace(source)
+            : DocumentChanges.applyDifference(ConfigurationSource.read(base), source));
+  }
+
+  @Command(
+      name = "patch",
+      description = {
+        "Apply a patch in crm_diff format (<diff format=\"2\">); - means standard input.",
+        "The patch is rejected (exit code 103) if it was created from a different"
+            + " configuration version."
+      })
+  static void patch(
+      @Mixin ChangeSession session,
+      @Option(
+              names = "--any-version",
+              description = "Apply the patch without checking the CIB version.")
+          boolean anyVersion,
+      @Parameters(paramLabel = "FILE") String file) {
+    session.apply(DocumentChanges.patch(ConfigurationSource.read(file), anyVersion));
+  }
+
+  @Command(
+      name = "save",
+      description = {
+        "Save the configuration to a file (- for standard output). Writes crmsh"
+            + " statements, or the whole CIB including the status."
+      })
+  static void save(
+      @Mixin LiveSession session,
+      @Parameters(index = "0", paramLabel = "crmsh|xml") String form,
+      @Parameters(index = "1", paramLabel = "FILE") String file) {
+    if (!form.equals("xml") && !form.equals("crmsh")) {
+      throw new AdminException(
+          INVALID_ARGUMENT,
+          "Invalid format '%s': expected xml or crmsh. To print one object, use 'rulemaker configure show ID'.",
+          form);
+    }
+    Element cib = session.admin().state().cib();
+    String text =
+        form.equals("xml") ? CibWriter.write(cib) : new CrmshPrinter(Cibs.configuration(cib)).all();
+    if (file.equals("-")) {
+      session.output.show(Map.of("text", text), () -> session.line(text.stripTrailing()));
+      return;
+    }
+    session.output.rejectXml();
+    try {
+      OutputFile.write(Path.of(file), text);
+    } catch (IOException e) {
+      throw new AdminException(CANNOT_WRITE, "Cannot write '" + file + "': " + e.getMessage(), e);
+    }
+    session.output.show(Map.of("file", file));
+  }
+
+  @Command(
+      name = "edit",
+      description = {
+        "Edit the configuration in an editor ($VISUAL, $EDITOR or vi). The saved text"
+            + " replaces the configuration; concurrent changes are not overwritten. Given IDs,"
+            + " edit only those objects."
+      })
+  static void edit(
+      @Mixin ChangeSession session,
+      @Option(names = "--xml", description = "Edit the configuration as XML.") boolean xml,
+      @Parameters(arity = "0..*", paramLabel = "ID") List<String> ids) {
+    session.output.rejectXml();
+    ConfigurationView view = session.admin().configuration().select(List.of());
+    List<String> selected = NameValueArguments.orEmpty(ids);
+    List<Element> objects = selected.stream().map(view::find).toList();
+    boolean asXml = xml && selected.isEmpty();
+    String text =
+        asXml
+            ? CibWriter.write(Cibs.configuration(view.cib()))
+            : String.join("\n", new ConfigurationView(view.cib(), selected).statements()) + "\n";
+    String suffix = asXml ? ".xml" : ".crmsh";
+    ConfigurationSource edited =
+        new ConfigurationSource("the edited text", Editor.edit(text, suffix));
+    try {
+      if (edited.text().equals(text)) {
+        session.apply(context -> context.note("Nothing to change: the text was not edited."));
+      } else if (selected.isEmpty()) {
+        session.apply(DocumentChanges.saveEdited(view.cib(), edited, asXml));
+      } else {
+        session.apply(DocumentChanges.saveEdited(objects, edited));
+      }
+    } catch (AdminException e) {
+      if (e.kind() != TRY_AGAIN) {
+        throw e;
+      }
+      throw new AdminException(
+          TRY_AGAIN,
+          e.getMessage() + " Your text is saved in " + Editor.keep(edited.text(), suffix),
+          e);
+    }
+  }
+
+  @Command(
+      name = "verify",
+      description = "Validate the active configuration; exit with 1 if it has errors.")
+  static int verify(@Mixin LiveSession session) {
+    List<Problem> problems = session.admin().configuration().verify();
+    session.output.list(problems, Problem::toString);
+    if (problems.isEmpty()) {
+      session.output.progress("The configuration is valid.");
+    }
+    boolean errors = problems.stream().anyMatch(problem -> problem.severity() == Severity.ERROR);
+    return errors ? ExitCodes.PROBLEM_FOUND : ExitCodes.OK;
+  }
+}

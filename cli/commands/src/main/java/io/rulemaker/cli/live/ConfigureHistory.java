@@ -1,0 +1,86 @@
+package io.rulemaker.cli.live;
+
+import io.rulemaker.admin.ConfigurationChanges;
+import io.rulemaker.admin.HistoryQueries;
+import io.rulemaker.cib.Element;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** Commands for earlier configuration versions, as stored on the disk of the contacted member. */
+@Command(name = "configure")
+final class ConfigureHistory extends ClusterChangeCommand {
+
+  @Command(
+      name = "history",
+      description =
+          "List configuration changes, newest first. Shows the version, time, description"
+              + " and author.")
+  static void history(@Mixin LiveSession session) {
+    List<HistoryQueries.Revision> versions = session.admin().history().versions();
+    session.output.show(
+        versions, () -> versions.forEach(each -> session.line(line(each))), () -> xml(versions));
+  }
+
+  static String line(HistoryQueries.Revision each) {
+    return "%s  %s  %s (%s)".formatted(each.version(), each.written(), each.what(), each.origin());
+  }
+
+  private static Element xml(List<HistoryQueries.Revision> versions) {
+    Element list = new Element("history");
+    for (HistoryQueries.Revision each : versions) {
+      list.add(new Element("change"))
+          .set("version", each.version())
+          .set("written", each.written())
+          .set("what", each.what())
+          .set("origin", each.origin());
+    }
+    return list;
+  }
+
+  @Command(
+      name = "diff",
+      description = {
+        "Show the differences between configuration versions. Without arguments, shows"
+            + " the last change; with one version, all changes since then; with two, the"
+            + " changes between them."
+      })
+  static void diff(
+      @Mixin LiveSession session,
+      @Parameters(arity = "0..2", paramLabel = "VERSION") List<String> arguments) {
+    HistoryQueries history = session.admin().history();
+    List<String> versions = NameValueArguments.orEmpty(arguments);
+    String from = versions.isEmpty() ? history.previousVersion() : versions.get(0);
+    String to = versions.size() < 2 ? history.versions().get(0).version() : versions.get(1);
+    printDiff(
+        session,
+        TextDifference.between(
+            "version " + from, history.text(from), "version " + to, history.text(to)));
+  }
+
+  /** Prints a unified diff, which is empty if there are no differences. */
+  static void printDiff(LiveSession session, String diff) {
+    session.output.show(Map.of("diff", diff), () -> diff.lines().forEach(session::line));
+  }
+
+  @Command(
+      name = "undo",
+      description = {
+        "Revert the last configuration change, or restore an earlier version. Running"
+            + " 'undo' again reverts the undo."
+      })
+  static void undo(
+      @Mixin ChangeSession session,
+      @Parameters(arity = "0..1", paramLabel = "VERSION") String version) {
+    session.apply(ConfigurationChanges.undo(version));
+  }
+
+  @Command(
+      name = "confirm",
+      description = "Confirm a change made with --undo-after so that it is not reverted.")
+  static void confirm(@Mixin MutatingSession session) {
+    session.apply(ConfigurationChanges.confirm());
+  }
+}

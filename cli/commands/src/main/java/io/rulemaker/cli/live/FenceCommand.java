@@ -1,0 +1,109 @@
+package io.rulemaker.cli.live;
+
+import io.rulemaker.admin.FenceCheck;
+import io.rulemaker.admin.FencingChanges;
+import io.rulemaker.admin.status.StatusDocuments;
+import io.rulemaker.admin.status.StatusText;
+import io.rulemaker.common.command.ExitCodes;
+import io.rulemaker.membership.Reply;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ScopeType;
+
+/** Commands for manual fencing and the fencing history. */
+@Command(
+    name = "fence",
+    scope = ScopeType.INHERIT,
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    description = "Show the fencing history, fence nodes, or confirm a node is down.",
+    exitCodeList = {
+      LiveExitCodes.DONE,
+      LiveExitCodes.CONDITION_NOT_MET,
+      LiveExitCodes.USAGE,
+      LiveExitCodes.BAD_INPUT,
+      LiveExitCodes.TEMPORARY,
+      LiveExitCodes.DENIED,
+      LiveExitCodes.NOT_CONNECTED,
+      LiveExitCodes.NO_SUCH_THING,
+      LiveExitCodes.UNSAFE
+    })
+final class FenceCommand {
+
+  @Command(name = "history", description = "Show recent fencing operations.")
+  static void history(
+      @Mixin LiveSession session,
+      @Parameters(
+              arity = "0..1",
+              paramLabel = "NODE",
+              description = "Show only operations on this node.")
+          String node) {
+    List<Reply.Fencing> fencings = session.admin().cluster().fencings(node);
+    session.output.show(
+        fencings,
+        () -> fencings.forEach(fencing -> session.line(StatusText.line(fencing))),
+        () -> StatusDocuments.fencings(fencings));
+  }
+
+  @Command(name = "node", description = "Fence a node immediately, regardless of the policies.")
+  static void node(@Mixin MutatingSession session, @Mixin Target target) {
+    session.apply(FencingChanges.fence(target.node, target.action));
+  }
+
+  @Command(
+      name = "check",
+      description = {
+        "Verify the fence devices without fencing any node. Queries the power state of"
+            + " every node through the devices that this host may use. 'status' shows the time"
+            + " since the last successful check.",
+        "Exits with 1 if fencing is disabled or a node cannot be fenced."
+      })
+  static int check(@Mixin LiveSession session) {
+    session.output.rejectXml();
+    FenceCheck check =
+        session
+            .admin()
+            .checkFencing(
+                result ->
+                    result
+                        .findings()
+                        .forEach(
+                            finding -> session.output.progress(result.node() + ": " + finding)),
+                ChangePrinter.warnings(session.console()));
+    session.output.show(
+        check, () -> check.warnings().forEach(warning -> session.line(warning.line())));
+    return check.passed() ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
+  }
+
+  @Command(
+      name = "confirm",
+      description = {
+        "Confirm that a node is down, so that it is treated as fenced.",
+        "Verify this first: if the node is still running, this causes a split brain and"
+            + " can lose data."
+      })
+  static void confirm(
+      @Mixin MutatingSession session,
+      @Parameters(paramLabel = "NODE") String node,
+      @Option(
+              names = "--force",
+              description = "Confirm that you have verified that the node is powered off.")
+          boolean force) {
+    session.apply(FencingChanges.confirmDown(node), session.options().withForce(force));
+  }
+
+  /** The node to fence, and how. */
+  static final class Target {
+    @Parameters(paramLabel = "NODE")
+    private String node;
+
+    @Option(
+        names = "--action",
+        paramLabel = "ACTION",
+        description = "Fencing action: off, reboot or on (default: the fencing-action property).")
+    private String action;
+  }
+}

@@ -1,0 +1,55 @@
+package io.rulemaker.cli.live;
+
+import static io.rulemaker.admin.common.AdminException.Kind.CANNOT_WRITE;
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
+
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.connection.CibBackedCluster;
+import io.rulemaker.cib.CibException;
+import io.rulemaker.cib.CibWriter;
+import io.rulemaker.cib.text.ClusterReader;
+import io.rulemaker.common.DurableFile;
+import io.rulemaker.common.DurableFile.Access;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+
+/**
+ * A cluster backed by a CIB file, for {@code -f FILE} and the {@code CIB_file} environment
+ * variable. Files in crmsh or pcs syntax can also be read, but not changed.
+ */
+public final class FileCluster extends CibBackedCluster {
+  private final Path file;
+
+  /** Reads the file. */
+  public FileCluster(Path file) {
+    super(file.toString());
+    this.file = file;
+    try {
+      this.cib = ClusterReader.read(file, ClusterReader.Status.NONE);
+    } catch (CibException e) {
+      throw new AdminException(INVALID_INPUT, e.getMessage(), e);
+    }
+  }
+
+  @Override
+  public boolean isOnThisMachine() {
+    return true; // agent checks use the agents of this machine
+  }
+
+  @Override
+  protected void store() {
+    try {
+      if (ClusterReader.isText(file)) {
+        throw new AdminException(
+            INVALID_INPUT,
+            "Cannot modify '%1$s': it is not XML. Convert it with 'rulemaker -f %1$s configure save xml CIB.xml'.",
+            file);
+      }
+      DurableFile.write(
+          file, CibWriter.write(cib).getBytes(StandardCharsets.UTF_8), Access.PRESERVED);
+    } catch (IOException e) {
+      throw new AdminException(CANNOT_WRITE, "Cannot write '" + file + "': " + e.getMessage(), e);
+    }
+  }
+}

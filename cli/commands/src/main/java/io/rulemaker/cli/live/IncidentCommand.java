@@ -1,0 +1,148 @@
+package io.rulemaker.cli.live;
+
+import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
+import static io.rulemaker.controller.report.Incident.seconds;
+
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.report.Incident;
+import io.rulemaker.membership.Reply;
+import java.time.Instant;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** Shows recent incidents and their impact. */
+@Command(
+    name = "incident",
+    description = {
+      "Show recent incidents: failures, downtime and the cluster's response. Each"
+          + " member keeps the last 100 incidents."
+    })
+final class IncidentCommand extends ClusterQueryCommand {
+
+  @Command(
+      name = "list",
+      description = "List incidents: ongoing ones first, then the newest first.")
+  static void list(@Mixin LiveSession session) {
+    Reply.Incidents account = session.admin().history().incidents(null);
+    List<Incident> incidents = account.incidents();
+    session.output.show(
+        incidents,
+        () -> {
+          if (incidents.isEmpty()) {
+            session.line(noIncidents(account));
+          } else {
+            warnIfIncomplete(session, account);
+          }
+          incidents.forEach(incident -> session.line(incident.id() + "  " + incident.account()));
+        },
+        () -> {
+          Element list = new Element("incidents");
+          incidents.forEach(incident -> list.add(xml(incident)));
+          return list;
+        });
+  }
+
+  @Command(
+      name = "show",
+      description = "Show an incident (default: an ongoing one, or else the newest).")
+  static void show(
+      @Mixin LiveSession session,
+      @Parameters(
+              arity = "0..1",
+              paramLabel = "INCIDENT",
+              description = "Incident ID, as shown by 'list'.")
+          String id) {
+    Reply.Incidents account = session.admin().history().incidents(id);
+    List<Incident> incidents = account.incidents();
+    if (incidents.isEmpty()) {
+      throw new AdminException(NOT_FOUND, noIncidents(account));
+    }
+    Incident incident = incidents.get(0);
+    session.output.show(
+        incident,
+        () -> {
+          warnIfIncomplete(session, account);
+          print(session, incident);
+        },
+        () -> xml(incident));
+  }
+
+  /** Warns that this member may have missed the newest incident because it was down itself. */
+  private static void warnIfIncomplete(LiveSession session, Reply.Incidents account) {
+    boolean knows = account.incidents().stream().anyMatch(each -> each.toMs() >= account.sinceMs());
+    if (!knows) {
+      session.line(
+          "This member was down until "
+              + Instant.ofEpochSecond(account.sinceMs() / 1000)
+              + ". Run 'rulemaker incident show' on another member for newer incidents.");
+    }
+  }
+
+  private static String noIncidents(Reply.Incidents account) {
+    return account.sinceMs() == 0
+        ? "No incidents: this member has not joined the cluster yet."
+        : "No incidents since this member joined at "
+            + Instant.ofEpochSecond(account.sinceMs() / 1000)
+            + ". Other members may have earlier ones.";
+  }
+
+  private static void print(LiveSession session, Incident incident) {
+    session.line(
+        "%s  %s; %s"
+            .formatted(
+                incident.id(),
+                incident.summary(),
+                incident.lasts()
+                    ? incident.away()
+                    : "resolved after " + seconds(incident.toMs() - incident.fromMs())));
+    incident.failures().stream()
+        .filter(failure -> !failure.equals(incident.summary()))
+        .forEach(failure -> session.line("  then: " + failure));
+    for (Incident.Outage outage : incident.outages()) {
+      session.line(
+          "  downtime: "
+              + outage.service()
+              + " for "
+              + seconds(outage.durationMs())
+              + ", "
+              + outage.from()
+              + (outage.to().isEmpty() ? ", still down" : " -> " + outage.to()));
+    }
+    incident
+        .decisions()
+        .forEach(
+            decision -> {
+              session.line(
+                  "  decision after %s (%s):"
+                      .formatted(seconds(decision.atMs() - incident.fromMs()), decision.text()));
+              decision.details().forEach(line -> session.line("    " + line));
+            });
+    if (!incident.longestStep().isEmpty()) {
+      session.line("  longest step: " + incident.longestStep());
+    }
+    if (incident.remedy() != null) {
+      session.line("  to reduce the impact: rulemaker " + incident.remedy());
+    }
+  }
+
+  private static Element xml(Incident incident) {
+    Element xml =
+        new Element("incident")
+            .set("id", incident.id())
+            .set("summary", incident.summary())
+            .set("duration-ms", Long.toString(incident.toMs() - incident.fromMs()))
+            .set("over", Boolean.toString(!incident.lasts()))
+            .set("remedy", incident.remedy());
+    for (Incident.Outage outage : incident.outages()) {
+      xml.add(new Element("outage"))
+          .set("service", outage.service())
+          .set("from", outage.from())
+          .set("to", outage.to())
+          .set("duration-ms", Long.toString(outage.durationMs()));
+    }
+    return xml;
+  }
+}

@@ -1,0 +1,122 @@
+package io.rulemaker.cli.live;
+
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
+import static io.rulemaker.admin.common.AdminException.Kind.UNAVAILABLE;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.rulemaker.admin.ConfigurationChanges;
+import io.rulemaker.admin.ConfigurationQueries.IntegrationState;
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.integration.Integration;
+import io.rulemaker.transport.integration.CamelComponentLoader;
+import io.rulemaker.transport.integration.IntegrationLink;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/**
+ * Manages integrations: external systems that receive cluster events or send messages to the
+ * cluster.
+ */
+@Command(
+    name = "integration",
+    description = {
+      "Manage integrations with external systems. They receive failures, decisions"
+          + " and incidents, or send messages that become node attributes."
+    })
+final class IntegrationCommand extends ClusterChangeCommand {
+
+  @Command(
+      name = "add",
+      description = {
+        "Add an integration, or replace the one with the same name.",
+        "KIND and its parameters: webhook url= [user= password= | token=]; kafka"
+            + " brokers= topic= [Kafka client settings, such as security.protocol=]; mqtt"
+            + " server= topic= [user= password=]; mail server= from= to= [user= password=];"
+            + " syslog server=.",
+        "events= selects from failure, news, decision, incident (default: all)."
+      })
+  static void add(
+      @Mixin ChangeSession session,
+      @Option(
+              names = "--receive",
+              description =
+                  "Receive messages instead of sending events: webhook (through the node's HTTPS"
+                      + " server), kafka or mqtt. node=, name= and value= locate these fields in a"
+                      + " message, such as /host.")
+          boolean receive,
+      @Parameters(index = "0", paramLabel = "NAME") String id,
+      @Parameters(index = "1", paramLabel = "KIND") String kind,
+      @Parameters(index = "2..*", arity = "0..*", paramLabel = "NAME=VALUE") List<String> pairs) {
+    Map<String, String> parameters = NameValueArguments.parse(pairs);
+    parameters.values().removeIf(Objects::isNull);
+    session.apply(ConfigurationChanges.addIntegration(id, kind, receive, parameters));
+  }
+
+  @Command(
+      name = "list",
+      description = "List the integrations and their problems, with secrets hidden.")
+  static void list(@Mixin LiveSession session) {
+    List<IntegrationState> all = session.admin().configuration().integrations();
+    session.output.show(all, () -> all.forEach(each -> session.line(line(each))), () -> xml(all));
+  }
+
+  private static String line(IntegrationState each) {
+    return each.id()
+        + ": "
+        + each.kind()
+        + (each.receives() ? ", receives " : " ")
+        + each.parameters()
+        + (each.problem().isEmpty() ? "" : " FAILING: " + each.problem());
+  }
+
+  private static Element xml(List<IntegrationState> all) {
+    Element list = new Element("integrations");
+    for (IntegrationState each : all) {
+      list.add(new Element("integration"))
+          .set("id", each.id())
+          .set("kind", each.kind())
+          .set("receives", String.valueOf(each.receives()))
+          .set("parameters", each.parameters().toString())
+          .set("problem", each.problem());
+    }
+    return list;
+  }
+
+  @Command(name = "remove", description = "Remove an integration.")
+  static void remove(@Mixin ChangeSession session, @Parameters(paramLabel = "NAME") String id) {
+    session.apply(ConfigurationChanges.removeIntegration(id));
+  }
+
+  @Command(
+      name = "test",
+      description = "Send a 'test' event from this machine and report the result.")
+  static void test(@Mixin LiveSession session, @Parameters(paramLabel = "NAME") String id) {
+    session.output.rejectXml();
+    Integration integration = session.admin().configuration().integration(id);
+    if (integration.receives()) {
+      throw new AdminException(
+          INVALID_ARGUMENT,
+          "Integration '%s' only receives messages. To test it, send one from the external system.",
+          id);
+    }
+    String text = "Test of integration " + id;
+    Map<String, String> event =
+        Map.of("id", "test", "kind", "test", "at", Instant.now().toString(), "text", text);
+    try (IntegrationLink link = new IntegrationLink(integration, CamelComponentLoader.loader())) {
+      link.open();
+      link.send(text, new ObjectMapper().writeValueAsString(event));
+    } catch (IOException e) {
+      throw new AdminException(
+          UNAVAILABLE, "Failed to send to integration '" + id + "': " + e.getMessage(), e);
+    }
+    session.output.show(event, () -> session.line("Sent a test event to integration " + id));
+  }
+}

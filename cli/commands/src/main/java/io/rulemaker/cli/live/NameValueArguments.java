@@ -1,0 +1,68 @@
+package io.rulemaker.cli.live;
+
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
+
+import io.rulemaker.admin.ValueSet;
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.cib.Element;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/** Handles {@code NAME=VALUE} arguments, which set or remove a value, and {@code NAME} queries. */
+final class NameValueArguments {
+  private NameValueArguments() {}
+
+  /** Returns the values of a variadic parameter, which picocli passes as null if there are none. */
+  static List<String> orEmpty(List<String> arguments) {
+    return arguments == null ? List.of() : arguments;
+  }
+
+  /** Returns the values by name, with null for those to be removed ({@code NAME=}). */
+  static Map<String, String> parse(List<String> arguments) {
+    Map<String, String> values = new LinkedHashMap<>();
+    for (String argument : orEmpty(arguments)) {
+      int equals = argument.indexOf('=');
+      if (equals <= 0) {
+        throw new AdminException(
+            INVALID_ARGUMENT, "Invalid argument '%s': expected NAME=VALUE.", argument);
+      }
+      String value = argument.substring(equals + 1);
+      values.put(argument.substring(0, equals), value.isEmpty() ? null : value);
+    }
+    return values;
+  }
+
+  /** Returns whether the arguments contain an assignment. */
+  static boolean assigns(List<String> arguments) {
+    return orEmpty(arguments).stream().anyMatch(argument -> argument.indexOf('=') > 0);
+  }
+
+  /** Sets values of a node or resource, or shows them if there is no assignment. */
+  static void showOrSet(ChangeSession session, ValueSet set, String owner, List<String> arguments) {
+    if (assigns(arguments)) {
+      session.apply(set.set(owner, parse(arguments)));
+    } else {
+      show(session, arguments, names -> session.admin().configuration().values(set, owner, names));
+    }
+  }
+
+  /** Shows the requested values. A single one is printed without its name, for use in scripts. */
+  static void show(
+      LiveSession session, List<String> names, Function<List<String>, Map<String, String>> query) {
+    Map<String, String> values = query.apply(orEmpty(names));
+    boolean bare = orEmpty(names).size() == 1;
+    session.output.show(
+        values,
+        () -> values.forEach((name, value) -> session.line(bare ? value : name + "=" + value)),
+        () -> xml(values));
+  }
+
+  private static Element xml(Map<String, String> values) {
+    Element list = new Element("attributes");
+    values.forEach(
+        (name, value) -> list.add(new Element("attribute").set("name", name).set("value", value)));
+    return list;
+  }
+}

@@ -1,0 +1,141 @@
+package io.rulemaker.cli.live;
+
+import io.rulemaker.admin.ClusterQueries;
+import io.rulemaker.admin.NodeChanges;
+import io.rulemaker.admin.ValueSet;
+import io.rulemaker.analysis.report.NodeListFormatter;
+import io.rulemaker.analysis.report.StatusXml;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Node;
+import java.util.List;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Commands that show and change the state and attributes of nodes in the running cluster. */
+@Command(name = "node", description = "Show cluster nodes and manage their state and attributes.")
+final class NodeCommand extends ClusterChangeCommand {
+
+  @Command(name = "list", description = "List all nodes with their state.")
+  static void list(
+      @Mixin LiveSession session,
+      @Option(names = "--by-state", description = "Group the nodes by state, as pcs does.")
+          boolean byState,
+      @Option(names = "--names", description = "Show only the node names.") boolean names) {
+    ClusterQueries.NodeList all = session.admin().cluster().nodes();
+    Cluster cluster = all.cluster();
+    if (names) {
+      session.output.list(cluster.nodes.stream().map(node -> node.name).toList(), name -> name);
+      return;
+    }
+    session.output.show(
+        all,
+        () -> {
+          if (byState) {
+            printByState(
+                "Pacemaker Nodes", session, cluster.nodes.stream().filter(n -> !n.remote).toList());
+            printByState(
+                "Pacemaker Remote Nodes",
+                session,
+                cluster.nodes.stream().filter(n -> n.remote).toList());
+          } else {
+            cluster.nodes.forEach(
+                node -> session.line(node.name + ": " + NodeListFormatter.state(node)));
+          }
+        },
+        () -> StatusXml.nodes(cluster));
+  }
+
+  private static void printByState(String heading, LiveSession session, List<Node> nodes) {
+    session.line(heading + ":");
+    for (String state :
+        List.of(
+            "Online", "Standby", "Standby with resource(s) running", "Maintenance", "Offline")) {
+      session.line(
+          nodes.stream()
+              .filter(node -> pcsState(node).equals(state))
+              .map(node -> " " + node.name)
+              .collect(Collectors.joining("", " " + state + ":", "")));
+    }
+  }
+
+  private static String pcsState(Node node) {
+    if (!node.online()) {
+      return "Offline";
+    } else if (node.standby()) {
+      return node.active.isEmpty() ? "Standby" : "Standby with resource(s) running";
+    }
+    return node.maintenance() ? "Maintenance" : "Online";
+  }
+
+  @Command(name = "standby", description = "Put nodes in standby, moving all resources off them.")
+  static void standby(
+      @Mixin ChangeSession session,
+      @Mixin NodeNames nodes,
+      @Option(
+              names = "--until-restart",
+              description = "Keep the standby only until the node restarts.")
+          boolean untilRestart) {
+    session.apply(NodeChanges.standby(nodes.resolve(session), untilRestart));
+  }
+
+  @Command(name = "online", aliases = "unstandby", description = "Bring nodes out of standby.")
+  static void online(@Mixin ChangeSession session, @Mixin NodeNames nodes) {
+    session.apply(NodeChanges.online(nodes.resolve(session)));
+  }
+
+  @Command(
+      name = "maintenance",
+      description =
+          "Put nodes in maintenance mode. Their resources are not started, stopped or monitored.")
+  static void maintenance(@Mixin ChangeSession session, @Mixin NodeNames nodes) {
+    session.apply(NodeChanges.maintenance(nodes.resolve(session)));
+  }
+
+  @Command(
+      name = "ready",
+      aliases = "unmaintenance",
+      description = "Take nodes out of maintenance mode.")
+  static void ready(@Mixin ChangeSession session, @Mixin NodeNames nodes) {
+    session.apply(NodeChanges.ready(nodes.resolve(session)));
+  }
+
+  @Command(
+      name = "attribute",
+      description = {
+        "Show or set a node's permanent attributes; NAME= removes one.",
+        "For transient attributes, use 'rulemaker attribute'."
+      })
+  static void attribute(
+      @Mixin ChangeSession session,
+      @Parameters(index = "0", paramLabel = "NODE") String node,
+      @Parameters(index = "1..*", paramLabel = "NAME[=VALUE]") List<String> pairs) {
+    NameValueArguments.showOrSet(session, ValueSet.NODE_ATTRIBUTES, node, pairs);
+  }
+
+  @Command(
+      name = "utilization",
+      description = "Show or set a node's utilization capacities; NAME= removes one.")
+  static void utilization(
+      @Mixin ChangeSession session,
+      @Parameters(index = "0", paramLabel = "NODE") String node,
+      @Parameters(index = "1..*", paramLabel = "NAME[=VALUE]") List<String> pairs) {
+    NameValueArguments.showOrSet(session, ValueSet.NODE_UTILIZATION, node, pairs);
+  }
+
+  @Command(
+      name = "delete",
+      description = "Delete nodes that are no longer members, with their configuration.")
+  static void delete(
+      @Mixin ChangeSession session,
+      @Parameters(arity = "1..*", paramLabel = "NODE") List<String> nodes) {
+    session.apply(NodeChanges.delete(nodes));
+  }
+
+  @Command(name = "fence", description = "Fence a node immediately, regardless of the policies.")
+  static void fence(@Mixin MutatingSession session, @Mixin FenceCommand.Target target) {
+    FenceCommand.node(session, target);
+  }
+}

@@ -1,0 +1,82 @@
+package io.rulemaker.cli.live;
+
+import static io.rulemaker.admin.common.AdminException.Kind.DENIED;
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
+import static io.rulemaker.admin.common.AdminException.Kind.TIMEOUT;
+import static io.rulemaker.admin.common.AdminException.Kind.UNREACHABLE;
+
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.connection.CibBackedCluster;
+import io.rulemaker.cib.CibException;
+import io.rulemaker.cib.CibReader;
+import io.rulemaker.cib.Element;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * The Pacemaker cluster running on this host. It is read-only: Rulemaker can analyze it, but
+ * changes require Pacemaker's own tools.
+ */
+public final class PacemakerCluster extends CibBackedCluster {
+  private static final Path PROGRAM = Path.of("/usr/sbin/cibadmin");
+  private static final byte[] ELF = {0x7f, 'E', 'L', 'F'};
+
+  private PacemakerCluster(Element cib) {
+    super("the Pacemaker cluster");
+    this.cib = cib;
+  }
+
+  /**
+   * Returns whether Pacemaker is installed. Only a binary counts, because a script of the same name
+   * may be our own wrapper, which calls Rulemaker.
+   */
+  public static boolean possible() {
+    try (InputStream program = Files.newInputStream(PROGRAM)) {
+      return java.util.Arrays.equals(program.readNBytes(ELF.length), ELF);
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  /**
+   * Queries Pacemaker for its CIB.
+   *
+   * @throws AdminException if Pacemaker is not running on this host
+   */
+  public static PacemakerCluster read() {
+    try {
+      Process process =
+          new ProcessBuilder(List.of(PROGRAM.toString(), "--query"))
+              .redirectError(ProcessBuilder.Redirect.DISCARD)
+              .start();
+      String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      if (process.waitFor() != 0) {
+        throw new AdminException(
+            UNREACHABLE,
+            "Neither Rulemaker nor Pacemaker is running on this host. See 'systemctl status rulemaker pacemaker'.");
+      }
+      return new PacemakerCluster(CibReader.parse(text, "the output of cibadmin --query"));
+    } catch (IOException | CibException e) {
+      throw new AdminException(INVALID_INPUT, e.getMessage(), e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new AdminException(TIMEOUT, "interrupted", e);
+    }
+  }
+
+  /** Returns the complete CIB. */
+  public Element document() {
+    return cib;
+  }
+
+  @Override
+  protected void store() {
+    throw new AdminException(
+        DENIED,
+        "Pacemaker manages this cluster. Use its tools, or migrate with 'rulemaker cluster adopt'.");
+  }
+}

@@ -1,0 +1,141 @@
+package io.rulemaker.cli.live;
+
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
+
+import io.rulemaker.admin.ConfigurationChanges;
+import io.rulemaker.admin.change.Change;
+import io.rulemaker.admin.change.ChangeOptions;
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.admin.recipe.Recipe;
+import io.rulemaker.admin.recipe.RecipeException;
+import io.rulemaker.cli.console.Console;
+import io.rulemaker.cli.console.Output;
+import io.rulemaker.common.command.CommandFailure;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ScopeType;
+
+/** Lists, shows and applies recipes: configuration templates for common applications. */
+@Command(
+    name = "recipe",
+    scope = ScopeType.INHERIT,
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    description = "Configure a common application from a recipe and a few values.",
+    exitCodeList = {
+      LiveExitCodes.DONE,
+      LiveExitCodes.CONDITION_NOT_MET,
+      "64:unknown recipe, or a missing, unknown or invalid value",
+      LiveExitCodes.TEMPORARY,
+      LiveExitCodes.DENIED,
+      LiveExitCodes.CONFIGURATION,
+      LiveExitCodes.NOT_CONNECTED,
+      LiveExitCodes.NO_QUORUM,
+      "107:not confirmed; use --yes",
+      LiveExitCodes.EXISTS,
+      LiveExitCodes.TIMEOUT
+    })
+public final class RecipeCommand {
+  private final Console console;
+
+  public RecipeCommand(Console console) {
+    this.console = console;
+  }
+
+  @Command(name = "list", description = "List the recipes and their required parameters.")
+  void list(@Mixin Output output) {
+    Map<String, Recipe> recipes = new LinkedHashMap<>();
+    Recipe.NAMES.forEach(name -> recipes.put(name, Recipe.read(name)));
+    output.show(recipes, () -> recipes.forEach(this::printSummary));
+  }
+
+  private void printSummary(String name, Recipe recipe) {
+    List<String> needed =
+        recipe.parameters().entrySet().stream()
+            .filter(each -> each.getValue().required())
+            .map(each -> each.getKey() + "=…")
+            .toList();
+    console.line("%-20s%s".formatted(name, recipe.title()));
+    console.line("%-20s%s".formatted("", String.join(" ", needed)));
+  }
+
+  @Command(
+      name = "show",
+      aliases = "info",
+      description = "Show a recipe's parameters, defaults and configuration.")
+  void show(
+      @Mixin Output output,
+      @Parameters(paramLabel = "RECIPE", description = "Recipe name, or a file NAME.yml.")
+          String name) {
+    Recipe recipe = Recipe.read(name);
+    output.show(recipe, () -> print(recipe));
+  }
+
+  private void print(Recipe recipe) {
+    console.line(recipe.title());
+    if (recipe.prepare() != null) {
+      console.line("Requires " + recipe.prepare());
+    }
+    console.line("");
+    console.line("Parameters (*: required, []: default):");
+    recipe
+        .parameters()
+        .forEach(
+            (key, parameter) ->
+                console.line(
+                    "  %s%s: %s"
+                        .formatted(
+                            key,
+                            parameter.required() ? "*" : " [" + parameter.value() + "]",
+                            parameter.about())));
+    console.line("");
+    console.line(recipe.configuration().stripTrailing());
+  }
+
+  @Command(
+      name = "apply",
+      description = {
+        "Apply a recipe. Shows the generated configuration and what the cluster would"
+            + " do, then asks for confirmation. Afterwards, change the result like any other"
+            + " configuration: 'configure edit', 'configure delete'."
+      })
+  static void apply(
+      @Mixin ChangeSession session,
+      @Option(
+              names = {"-y", "--yes"},
+              description = "Apply without asking for confirmation.")
+          boolean yes,
+      @Parameters(
+              index = "0",
+              paramLabel = "RECIPE",
+              description = "Recipe name as shown by 'recipe list', or a file NAME.yml.")
+          String name,
+      @Parameters(index = "1..*", paramLabel = "NAME=VALUE") List<String> given)
+      throws CommandFailure {
+    Recipe recipe = Recipe.read(name);
+    Map<String, String> values = NameValueArguments.parse(given);
+    values.replaceAll((key, value) -> Objects.requireNonNullElse(value, ""));
+    Change change;
+    try {
+      change = ConfigurationChanges.applyRecipe(recipe, values);
+    } catch (RecipeException e) {
+      throw new AdminException(
+          INVALID_ARGUMENT, e.getMessage() + " (see 'rulemaker recipe show " + name + "')", e);
+    }
+    List<String> nodes = Cibs.nodeNames(session.admin().state().cib());
+    session.output.progress(
+        recipe.configuration(recipe.shown(recipe.values(values)), nodes).stripTrailing() + "\n");
+    ChangeOptions options = session.options();
+    if (!yes && !options.dryRun() && !session.isDraft()) {
+      session.confirm(change, options.force(), "Apply the recipe?");
+    }
+    session.apply(change);
+  }
+}

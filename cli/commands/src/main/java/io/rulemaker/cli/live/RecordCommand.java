@@ -1,0 +1,234 @@
+package io.rulemaker.cli.live;
+
+import static io.rulemaker.admin.common.AdminException.Kind.ALREADY_EXISTS;
+import static io.rulemaker.admin.common.AdminException.Kind.CANNOT_WRITE;
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
+import static io.rulemaker.admin.common.AdminException.Kind.TRY_AGAIN;
+import static io.rulemaker.admin.common.AdminException.Kind.UNREACHABLE;
+
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.cib.value.Durations;
+import io.rulemaker.common.Version;
+import io.rulemaker.common.command.ExitCodes;
+import io.rulemaker.controller.Recording;
+import io.rulemaker.controller.Recording.SegmentBegun;
+import io.rulemaker.controller.Recording.StepTaken;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.scenarios.recording.RecordingHeader;
+import io.rulemaker.scenarios.recording.RecordingWriter;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Records the events and decisions of the running cluster for {@code replay}. */
+@Command(
+    name = "record",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    description = {
+      "Record the cluster's events and decisions until interrupted. Recording"
+          + " continues across leader changes. 'rulemaker replay FILE' replays the"
+          + " recording.",
+      "The file contains the configuration and unredacted resource parameters,"
+          + " including passwords. Only its owner can read it."
+    },
+    exitCodeList = {
+      "0:success, or interrupted by the user",
+      LiveExitCodes.USAGE,
+      "74:the file cannot be written",
+      LiveExitCodes.DENIED,
+      LiveExitCodes.NOT_CONNECTED,
+      LiveExitCodes.EXISTS,
+      "124:the duration ended before recording could start"
+    })
+final class RecordCommand implements Callable<Integer> {
+  /**
+   * The polling interval in milliseconds when there are no new events; the member retains lines for
+   * much longer.
+   */
+  private static final long PAUSE_MS = 250;
+
+  private static final long END_MS = 5_000;
+
+  @Mixin private LiveSession session;
+
+  @Option(
+      names = {"-o", "--out"},
+      required = true,
+      paramLabel = "FILE",
+      description = "File to write; must not exist. Compressed if its name ends in .gz.")
+  private Path file;
+
+  @Option(
+      names = "--for",
+      paramLabel = "DURATION",
+      description = "Stop recording after this duration, such as 90s, 10m or PT1H.")
+  private String duration;
+
+  @Option(names = "--until-idle", description = "Stop recording when the cluster is idle.")
+  private boolean untilIdle;
+
+  private final CountDownLatch closed = new CountDownLatch(1);
+  private volatile boolean interrupted;
+  private long epoch;
+  private long last;
+  private int segments;
+  private int steps;
+  private int decisions;
+  private boolean silent;
+
+  private record Summary(String file, int decisions, int steps, int terms) {}
+
+  @Override
+  public Integer call() {
+    long limitMs = limit();
+    session.output.rejectXml();
+    Reply.State state = session.admin().state();
+    Thread ending = new Thread(this::end, "ending");
+    try (RecordingWriter writer = RecordingWriter.create(file, header(state))) {
+      Runtime.getRuntime().addShutdownHook(ending);
+      session.output.progress("Recording to " + file + ". Press Ctrl-C to stop.");
+      record(writer, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(limitMs));
+    } catch (FileAlreadyExistsException e) {
+      throw new AdminException(
+          ALREADY_EXISTS, "File '" + file + "' already exists. Specify a new file.", e);
+    } catch (IOException e) {
+      throw new AdminException(CANNOT_WRITE, "Cannot write '" + file + "': " + why(e), e);
+    } finally {
+      closed.countDown();
+    }
+    session.output.show(
+        new Summary(file.toString(), decisions, steps, segments),
+        () ->
+            session.line(
+                "Recorded %s decisions in %s steps and %s leader terms to %s"
+                    .formatted(decisions, steps, segments, file)));
+    session.console().flush();
+    if (!interrupted) {
+      try {
+        Runtime.getRuntime().removeShutdownHook(ending);
+      } catch (IllegalStateException e) {
+        return ExitCodes.OK; // shutdown has just begun: the hook will exit the process
+      }
+    }
+    return segments == 0 && !interrupted ? ExitCodes.TIMEOUT : ExitCodes.OK;
+  }
+
+  private static RecordingHeader header(Reply.State state) throws IOException {
+    return new RecordingHeader(
+        RecordingHeader.FORMAT,
+        RecordingHeader.SCHEMA,
+        Cibs.properties(state.cib()).getOrDefault("cluster-name", ""),
+        Instant.now().toString(),
+        Version.text());
+  }
+
+  /**
+   * The shutdown hook. An interrupt is the normal way to stop recording, so it exits with code 0
+   * instead of a signal status.
+   */
+  private void end() {
+    interrupted = true;
+    try {
+      if (closed.await(END_MS, TimeUnit.MILLISECONDS)) {
+        TimeUnit.MILLISECONDS.sleep(PAUSE_MS); // let the summary line be printed
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    Runtime.getRuntime().halt(ExitCodes.OK);
+  }
+
+  private long limit() {
+    if (duration == null) {
+      return TimeUnit.DAYS.toMillis(36_500);
+    }
+    long ms = Durations.interval(duration).orElse(0);
+    if (ms == 0) {
+      throw new AdminException(
+          INVALID_ARGUMENT,
+          "Invalid --for '%s': expected a duration such as 90s, 10m or PT1H.",
+          duration);
+    }
+    return ms;
+  }
+
+  private void record(RecordingWriter writer, long deadlineNanos) throws IOException {
+    boolean announced = false;
+    while (!interrupted && System.nanoTime() - deadlineNanos < 0) {
+      Reply.Recorded page = next();
+      if (page != null) {
+        writer.write(page.leader(), page.lines());
+        page.lines().forEach(this::count);
+        if (page.epoch() == 0 && !announced) {
+          announced = true;
+          session.output.progress(
+              "A transition is in progress; recording starts with the next decision.");
+        }
+        if (untilIdle && page.settled() && page.lines().isEmpty() && segments > 0) {
+          return;
+        }
+      }
+      if (page == null || page.lines().isEmpty()) {
+        pause();
+      }
+    }
+  }
+
+  /** Returns the new events, or null if no member can respond at the moment. */
+  private Reply.Recorded next() {
+    try {
+      Reply.Recorded page = session.admin().history().recording(epoch, last);
+      silent = false;
+      epoch = page.epoch();
+      last = page.last();
+      return page;
+    } catch (AdminException e) {
+      if (e.kind() != UNREACHABLE && e.kind() != TRY_AGAIN) {
+        throw e;
+      }
+      if (!silent) {
+        silent = true;
+        session
+            .console()
+            .error("rulemaker: recording paused until a leader is reachable: " + e.getMessage());
+      }
+      return null;
+    }
+  }
+
+  private void count(Recording line) {
+    if (line instanceof SegmentBegun) {
+      segments++;
+    } else if (line instanceof StepTaken step) {
+      steps++;
+      decisions += step.decisions().size();
+    }
+  }
+
+  private void pause() {
+    try {
+      TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      interrupted = true;
+    }
+  }
+
+  private static String why(IOException e) {
+    if (e instanceof NoSuchFileException) {
+      return "the directory does not exist";
+    }
+    return e instanceof AccessDeniedException ? "permission denied" : e.toString();
+  }
+}

@@ -1,0 +1,167 @@
+package io.rulemaker.cli.live;
+
+import static io.rulemaker.admin.common.AdminException.Kind.ALREADY_EXISTS;
+import static io.rulemaker.admin.common.AdminException.Kind.CANNOT_WRITE;
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
+
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.cib.value.Durations;
+import io.rulemaker.common.command.ExitCodes;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.node.archive.ArchiveWriter;
+import io.rulemaker.scheduler.model.Node;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Collects diagnostic data for a time range from all hosts into one archive. */
+@Command(
+    name = "report",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    description = {
+      "Collect diagnostic data from all hosts into one archive. Includes logs,"
+          + " scheduler inputs, agent output and host state. Passwords, keys and private"
+          + " agent parameters are redacted.",
+      "TIME is a duration before now (2h), or 14:30, 2026-11-21 or '2026-11-21 14:30'."
+    },
+    exitCodeList = {
+      "0:the archive includes all online hosts",
+      "1:the archive was written, but a host did not respond",
+      LiveExitCodes.USAGE,
+      "74:the archive cannot be written",
+      LiveExitCodes.EXISTS,
+      LiveExitCodes.DENIED,
+      LiveExitCodes.NOT_CONNECTED
+    })
+final class ReportCommand implements Callable<Integer> {
+  private static final DateTimeFormatter STAMP = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss");
+
+  @Mixin private LiveSession session;
+
+  @Option(
+      names = {"-f", "--from"},
+      paramLabel = "TIME",
+      defaultValue = "1h",
+      description = "Start of the time range (default: one hour ago).")
+  private String from;
+
+  @Option(
+      names = {"-t", "--to"},
+      paramLabel = "TIME",
+      defaultValue = "0s",
+      description = "End of the time range (default: now).")
+  private String to;
+
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "FILE",
+      description = "Archive to write (default: rulemaker-report-TIME.tar.gz).")
+  private Path file;
+
+  private record Summary(String file, List<String> hosts, List<String> missing) {}
+
+  @Override
+  public Integer call() {
+    session.output.rejectXml();
+    LocalDateTime now = LocalDateTime.now(ZoneId.systemDefault());
+    long fromMs = time(from, now);
+    long toMs = time(to, now);
+    if (fromMs >= toMs) {
+      throw new AdminException(
+          INVALID_ARGUMENT, "Invalid time range: --from '%s' must be before --to '%s'.", from, to);
+    }
+    String name = "rulemaker-report-" + STAMP.format(now);
+    Path archive = file == null ? Path.of(name + ".tar.gz") : file;
+    List<String> missing = new ArrayList<>();
+    List<String> hosts = hosts();
+    Path part = archive.resolveSibling(archive.getFileName() + ".part");
+    try {
+      try (ArchiveWriter out = new ArchiveWriter(archive)) {
+        for (String host : hosts) {
+          String problem = fetch(host, fromMs, toMs, part);
+          if (problem == null) {
+            out.addAll(name + "/" + host, part);
+          } else {
+            missing.add(host);
+            out.add(name + "/" + host + "/missing.txt", problem + "\n");
+            session
+                .console()
+                .error("rulemaker: " + host + " is missing from the report: " + problem);
+          }
+        }
+        out.complete();
+      } finally {
+        Files.deleteIfExists(part);
+      }
+    } catch (FileAlreadyExistsException e) {
+      throw new AdminException(ALREADY_EXISTS, "File '" + archive + "' already exists.", e);
+    } catch (IOException e) {
+      throw new AdminException(CANNOT_WRITE, "Cannot write '" + archive + "': " + e, e);
+    }
+    session.output.show(
+        new Summary(archive.toString(), hosts, missing), () -> session.line("Wrote " + archive));
+    return missing.isEmpty() ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
+  }
+
+  /** Returns the hosts that are up. */
+  private List<String> hosts() {
+    Reply.State state = session.admin().state();
+    List<String> hosts = new ArrayList<>(state.members());
+    for (Node node : Cibs.observe(state.cib()).nodes) {
+      if (node.online() && !hosts.contains(node.name)) {
+        hosts.add(node.name);
+      }
+    }
+    return hosts;
+  }
+
+  /** Fetches a host's archive; returns null on success, or the reason for the failure. */
+  private String fetch(String host, long fromMs, long toMs, Path part) throws IOException {
+    try (OutputStream out = Files.newOutputStream(part)) {
+      return session.admin().history().diagnostics(host, fromMs, toMs, out).orElse(null);
+    }
+  }
+
+  /** Parses a relative or absolute time to milliseconds since the Unix epoch. */
+  static long time(String text, LocalDateTime now) {
+    OptionalLong ago =
+        text.matches("\\d+(ms|s|m|min|h|d)?")
+            ? Durations.interval(text.replaceFirst("^(\\d+)d$", "P$1D"))
+            : OptionalLong.empty();
+    try {
+      LocalDateTime time =
+          ago.isPresent()
+              ? now.minusNanos(ago.getAsLong() * 1_000_000)
+              : text.matches("\\d{1,2}:\\d.*")
+                  ? LocalDate.from(now)
+                      .atTime(LocalTime.parse(text.length() < 5 ? "0" + text : text))
+                  : text.matches("\\d{4}-\\d{2}-\\d{2}")
+                      ? LocalDate.parse(text).atStartOfDay()
+                      : LocalDateTime.parse(text.replace(' ', 'T'));
+      return time.atZone(ZoneId.systemDefault()).toInstant().toEpochMilli();
+    } catch (DateTimeException e) {
+      throw new AdminException(
+          INVALID_ARGUMENT,
+          "Invalid time '" + text + "': expected a value such as 2h, 14:30 or '2026-11-21 14:30'.",
+          e);
+    }
+  }
+}

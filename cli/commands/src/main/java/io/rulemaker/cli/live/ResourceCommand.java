@@ -1,0 +1,180 @@
+package io.rulemaker.cli.live;
+
+import io.rulemaker.admin.ClusterQueries;
+import io.rulemaker.admin.ValueSet;
+import io.rulemaker.admin.common.ElementJson;
+import io.rulemaker.analysis.report.OutlineWriter;
+import io.rulemaker.analysis.report.StatusReport;
+import io.rulemaker.analysis.report.StatusXml;
+import io.rulemaker.cib.CibWriter;
+import io.rulemaker.cib.Element;
+import io.rulemaker.common.command.ExitCodes;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Role;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Commands that show resources and their settings. */
+@Command(
+    name = "resource",
+    description = "Show, move, start, stop and configure cluster resources.")
+final class ResourceCommand extends ClusterChangeCommand {
+
+  @Command(name = "list", description = "List all resources with their state.")
+  static void list(
+      @Mixin LiveSession session,
+      @Option(names = "--ids", description = "Show only the IDs of primitives and their instances.")
+          boolean ids,
+      @Option(names = "--services", description = "Show only resources that are not fence devices.")
+          boolean services,
+      @Option(names = "--devices", description = "Show only fence devices.") boolean devices) {
+    ClusterQueries.ResourceList all = session.admin().cluster().resources();
+    Cluster cluster = all.cluster();
+    StatusReport report = new StatusReport(cluster, true, Set.of());
+    OutlineWriter text = new OutlineWriter(session::line);
+    if (services || devices) {
+      ClusterQueries.ResourceList some = all.only(devices);
+      session.output.show(some, () -> report.writeResources(text, some.resources()::contains));
+    } else if (ids) {
+      session.output.list(
+          cluster.resources.stream()
+              .flatMap(top -> top.primitives().stream())
+              .map(each -> each.id)
+              .toList(),
+          id -> id);
+    } else {
+      session.output.show(
+          all, () -> report.writeResources(text), () -> StatusXml.resources(cluster));
+    }
+  }
+
+  @Command(
+      name = "where",
+      aliases = "locate",
+      description = {
+        "Show where a resource is running.",
+        "For scripts, --here and --on print no text and exit with 0 if the resource is"
+            + " fully active on that node (all members of a group, any instance of a clone),"
+            + " otherwise with 1."
+      })
+  static int where(
+      @Mixin LiveSession session,
+      @Parameters(paramLabel = "RESOURCE") String id,
+      @Option(
+              names = "--here",
+              description = "Test whether the resource is running on the local node.")
+          boolean here,
+      @Option(
+              names = "--on",
+              paramLabel = "NODE",
+              description = "Test whether the resource is running on this node.")
+          String on,
+      @Option(names = "--promoted", description = "Consider only the promoted role.")
+          boolean promoted) {
+    if (here || on != null) {
+      ClusterQueries.ResourcePresence presence =
+          session.admin().cluster().runsOn(id, here ? null : on, promoted);
+      session.output.show(presence);
+      return presence.running() ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
+    }
+    ClusterQueries.ResourceLocation location = session.admin().cluster().locate(id, promoted);
+    session.output.show(location, () -> print(session, id, location.nodes()), () -> xml(location));
+    return ExitCodes.OK;
+  }
+
+  private static void print(LiveSession session, String id, Map<String, String> nodes) {
+    if (nodes.isEmpty()) {
+      // Scripts take the last word of standard output as the node name.
+      session.console().error("resource " + id + " is NOT running");
+    }
+    nodes.forEach(
+        (node, role) ->
+            session.line(
+                "resource "
+                    + id
+                    + " is running on: "
+                    + node
+                    + (isPromoted(role) ? " Promoted" : "")));
+  }
+
+  private static Element xml(ClusterQueries.ResourceLocation location) {
+    Element xml = new Element("nodes").set("resource", location.resource());
+    location
+        .nodes()
+        .forEach(
+            (node, role) ->
+                xml.add(new Element("node"))
+                    .set("name", node)
+                    .set("state", isPromoted(role) ? "promoted" : null));
+    return xml;
+  }
+
+  private static boolean isPromoted(String role) {
+    return role.equals(Role.PROMOTED.text());
+  }
+
+  @Command(
+      name = "failcount",
+      description = "Show resource fail counts by node; 'resource cleanup' resets them.")
+  static void failCounts(
+      @Mixin LiveSession session,
+      @Option(
+              names = "--on",
+              paramLabel = "NODE",
+              description = "Show only fail counts on this node.")
+          String on,
+      @Parameters(arity = "0..1", paramLabel = "RESOURCE") String id) {
+    List<ClusterQueries.ResourceFailures> failures = session.admin().cluster().failCounts(id, on);
+    session.output.show(
+        failures,
+        () -> {
+          for (ClusterQueries.ResourceFailures each : failures) {
+            session.line("Failcounts for resource '" + each.resource() + "'");
+            each.nodes().forEach((node, count) -> session.line("  " + node + ": " + count));
+          }
+          if (failures.isEmpty()) {
+            session.line(id == null ? "No failcounts" : "No failcounts for resource '" + id + "'");
+          }
+        });
+  }
+
+  @Command(name = "show", description = "Show the configuration of a resource.")
+  static void show(@Mixin LiveSession session, @Parameters(paramLabel = "RESOURCE") String id) {
+    Element xml = session.admin().configuration().resource(id);
+    session.output.show(
+        new ElementJson(xml), () -> session.line(CibWriter.write(xml).stripTrailing()), () -> xml);
+  }
+
+  @Command(name = "param", description = "Show or set a resource's parameters; NAME= removes one.")
+  static void param(@Mixin ChangeSession session, @Mixin Values values) {
+    NameValueArguments.showOrSet(session, ValueSet.PARAMETERS, values.id, values.pairs);
+  }
+
+  @Command(
+      name = "meta",
+      description = "Show or set a resource's meta attributes; NAME= removes one.")
+  static void meta(@Mixin ChangeSession session, @Mixin Values values) {
+    NameValueArguments.showOrSet(session, ValueSet.META_ATTRIBUTES, values.id, values.pairs);
+  }
+
+  @Command(
+      name = "utilization",
+      description = "Show or set a resource's utilization; NAME= removes one.")
+  static void utilization(@Mixin ChangeSession session, @Mixin Values values) {
+    NameValueArguments.showOrSet(session, ValueSet.UTILIZATION, values.id, values.pairs);
+  }
+
+  /** A resource and the values to show or set. */
+  static final class Values {
+    @Parameters(index = "0", paramLabel = "RESOURCE")
+    private String id;
+
+    @Parameters(index = "1..*", paramLabel = "NAME[=VALUE]")
+    private List<String> pairs;
+  }
+}

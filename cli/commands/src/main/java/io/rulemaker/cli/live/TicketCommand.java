@@ -1,0 +1,79 @@
+package io.rulemaker.cli.live;
+
+import io.rulemaker.admin.TicketChanges;
+import io.rulemaker.admin.change.TicketAction;
+import io.rulemaker.admin.status.TicketState;
+import io.rulemaker.cib.Element;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Commands for tickets, which authorize this site to run the resources that depend on them. */
+@Command(
+    name = "ticket",
+    description = "Manage tickets, which authorize this site to run dependent resources.")
+final class TicketCommand extends ClusterQueryCommand {
+
+  @Command(name = "list", description = "List all tickets.")
+  static void list(@Mixin LiveSession session) {
+    List<TicketState> tickets = session.admin().cluster().tickets();
+    session.output.show(
+        tickets, () -> tickets.forEach(each -> session.line(line(each))), () -> xml(tickets));
+  }
+
+  private static String line(TicketState ticket) {
+    return ticket.id()
+        + (ticket.granted() ? "\tgranted" : "\trevoked")
+        + (ticket.standby() ? " (standby)" : "");
+  }
+
+  private static Element xml(List<TicketState> tickets) {
+    Element list = new Element("tickets");
+    for (TicketState ticket : tickets) {
+      list.add(new Element("ticket"))
+          .set("id", ticket.id())
+          .set("granted", String.valueOf(ticket.granted()))
+          .set("standby", String.valueOf(ticket.standby()));
+    }
+    return list;
+  }
+
+  @Command(name = "grant", description = "Grant a ticket to this site.")
+  static void grant(@Mixin MutatingSession session, @Mixin Target ticket) {
+    ticket.apply(session, TicketAction.GRANT);
+  }
+
+  @Command(name = "revoke", description = "Revoke a ticket from this site.")
+  static void revoke(@Mixin MutatingSession session, @Mixin Target ticket) {
+    ticket.apply(session, TicketAction.REVOKE);
+  }
+
+  @Command(
+      name = "standby",
+      description = "Gracefully stop a ticket's resources without revoking the ticket.")
+  static void standby(@Mixin MutatingSession session, @Mixin Target ticket) {
+    ticket.apply(session, TicketAction.STANDBY);
+  }
+
+  @Command(name = "activate", description = "Take a ticket out of standby.")
+  static void activate(@Mixin MutatingSession session, @Mixin Target ticket) {
+    ticket.apply(session, TicketAction.ACTIVATE);
+  }
+
+  /** The ticket to change. */
+  static final class Target {
+    @Parameters(paramLabel = "TICKET")
+    private String ticket;
+
+    @Option(
+        names = "--force",
+        description = "Change the ticket even if no constraint refers to it.")
+    private boolean force;
+
+    private void apply(MutatingSession session, TicketAction action) {
+      session.apply(TicketChanges.of(ticket, action), session.options().withForce(force));
+    }
+  }
+}

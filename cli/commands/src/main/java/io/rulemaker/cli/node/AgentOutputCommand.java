@@ -1,0 +1,89 @@
+package io.rulemaker.cli.node;
+
+import io.rulemaker.cli.console.Output;
+import io.rulemaker.common.command.CommandFailure;
+import io.rulemaker.common.command.ExitCodes;
+import io.rulemaker.node.config.NodeConfigReader;
+import io.rulemaker.node.execution.AgentLog;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Shows the output of a resource's agent on this host. */
+@Command(
+    name = "output",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Show the output of a resource's agent on this host. Includes the time, action"
+          + " and exit code. The same lines are in the service log."
+    },
+    exitCodeList = {
+      "0:done",
+      "65:the saved output cannot be read",
+      "78:node.yaml is invalid",
+      "105:this host has no saved output for the resource"
+    })
+public final class AgentOutputCommand implements Callable<Integer> {
+
+  @Mixin private Output output;
+
+  @Parameters(index = "0", paramLabel = "RESOURCE")
+  private String resource;
+
+  @Parameters(
+      index = "1",
+      arity = "0..1",
+      paramLabel = "ACTION",
+      description = "Show only the output of this action.")
+  private String task;
+
+  @Option(
+      names = "--config",
+      paramLabel = "FILE",
+      defaultValue = "/etc/rulemaker/node.yaml",
+      description = "Configuration file of this node (default: ${DEFAULT-VALUE}).")
+  private Path file;
+
+  @Override
+  public Integer call() throws CommandFailure {
+    Path directory = NodeConfigReader.read(file).agentLogs();
+    Path kept = AgentLog.file(directory, resource);
+    if (!Files.exists(kept)) {
+      throw new CommandFailure(
+          ExitCodes.NO_SUCH_THING,
+          ("no saved output for [%s] on this host, only for %s; run this command on the"
+                  + " node where it ran")
+              .formatted(resource, AgentLog.resources(directory)));
+    }
+    try {
+      List<String> lines = new ArrayList<>();
+      if (Files.exists(AgentLog.old(kept))) {
+        select(Files.readString(AgentLog.old(kept)), lines);
+      }
+      select(Files.readString(kept), lines);
+      output.list(lines, line -> line);
+      return ExitCodes.OK;
+    } catch (IOException e) {
+      throw new CommandFailure(ExitCodes.BAD_INPUT, "cannot read [" + kept + "]: " + e, e);
+    }
+  }
+
+  private void select(String text, List<String> lines) {
+    boolean shown = false;
+    for (String line : (Iterable<String>) text.lines()::iterator) {
+      if (!line.startsWith(" ")) {
+        shown = task == null || line.contains(" " + task + ": ");
+      }
+      if (shown) {
+        lines.add(line);
+      }
+    }
+  }
+}

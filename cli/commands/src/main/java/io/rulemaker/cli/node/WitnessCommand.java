@@ -1,0 +1,97 @@
+package io.rulemaker.cli.node;
+
+import io.rulemaker.common.command.CommandFailure;
+import io.rulemaker.common.command.ExitCodes;
+import io.rulemaker.controller.port.ClusterLink.LinkException;
+import io.rulemaker.transport.ClusterKey;
+import io.rulemaker.transport.witness.BallotFiles;
+import io.rulemaker.transport.witness.WitnessAddress;
+import io.rulemaker.transport.witness.WitnessServer;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Manages the witness, which provides the third vote in two-member clusters. */
+@Command(
+    name = "witness",
+    mixinStandardHelpOptions = true,
+    synopsisSubcommandLabel = "COMMAND",
+    description = {
+      "Run a witness, which gives its vote to one of two members when they are"
+          + " partitioned. It runs on a third machine, needs very few resources, and serves"
+          + " any number of clusters.",
+      "  on the third machine:  rulemaker witness run",
+      "  on either member:      rulemaker cluster witness add HOST"
+    })
+public final class WitnessCommand {
+  private static final String KEY = "witness.key";
+
+  @Command(
+      name = "run",
+      mixinStandardHelpOptions = true,
+      description = {
+        "Run the witness in the foreground, logging to standard error. Clusters do not"
+            + " have to be registered with it. Its persistent state is in the data directory:"
+            + " never restore an older copy of it. If the directory is lost, clusters treat"
+            + " the witness as a new one."
+      },
+      exitCodeList = {
+        "64:invalid option or argument",
+        "69:cannot listen on the address, or the key is invalid",
+        "74:the data directory is not writable"
+      })
+  void run(
+      @Option(
+              names = "--listen",
+              paramLabel = "HOST:PORT",
+              defaultValue = "0.0.0.0:" + WitnessAddress.PORT,
+              description = "Address on which to listen for members (default: ${DEFAULT-VALUE}).")
+          String listen,
+      @Option(
+              names = "--data",
+              paramLabel = "DIR",
+              defaultValue = "/var/lib/rulemaker-witness",
+              description = "Directory for persistent state (default: ${DEFAULT-VALUE}).")
+          Path data)
+      throws CommandFailure {
+    Logger log = LoggerFactory.getLogger(WitnessCommand.class);
+    WitnessAddress where = address(listen);
+    try {
+      BallotFiles files = new BallotFiles(data.resolve("clusters"));
+      Path keyFile = data.resolve(KEY);
+      if (!Files.exists(keyFile)) {
+        ClusterKey.generate(keyFile);
+      }
+      ClusterKey key = ClusterKey.read(keyFile);
+      try (WitnessServer server =
+          new WitnessServer(new InetSocketAddress(where.host(), where.port()), key, files)) {
+        log.info(
+            "Listening on {}; certificate fingerprint: {}",
+            where.where(),
+            WitnessAddress.fingerprint(key.certificate()));
+        server.serve();
+      }
+    } catch (LinkException e) {
+      throw new CommandFailure(ExitCodes.UNAVAILABLE, e.getMessage(), e);
+    } catch (FileSystemException e) {
+      throw new CommandFailure(
+          ExitCodes.CANNOT_WRITE, "cannot write [" + data + "]: " + e.getMessage(), e);
+    } catch (IOException e) {
+      throw new CommandFailure(ExitCodes.UNAVAILABLE, e.getMessage(), e);
+    }
+  }
+
+  private static WitnessAddress address(String text) throws CommandFailure {
+    try {
+      return WitnessAddress.parse(text);
+    } catch (IllegalArgumentException e) {
+      throw new CommandFailure(ExitCodes.USAGE, e.getMessage(), e);
+    }
+  }
+}

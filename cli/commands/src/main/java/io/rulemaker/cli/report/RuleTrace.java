@@ -1,0 +1,121 @@
+package io.rulemaker.cli.report;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.rules.BuiltInTexts;
+import io.rulemaker.rules.Derivation;
+import io.rulemaker.rules.PolicySet;
+import io.rulemaker.rules.language.RuleProfiler;
+import io.rulemaker.scheduler.ClusterSnapshot;
+import io.rulemaker.scheduler.Decision;
+import io.rulemaker.scheduler.Scheduler;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** A trace of the conclusions that each rule derived in one decision. */
+public final class RuleTrace {
+  /** The maximum number of conclusions shown per rule. */
+  private static final int MAX_LISTED = 8;
+
+  private static final int MAX_WARM_UPS = 200;
+  private static final long WARM_UP_NANOS = 2_000_000_000L;
+
+  private final Map<String, String> files = new HashMap<>();
+  private final Map<String, Map<String, Set<String>>> conclusions = new TreeMap<>();
+
+  private RuleTrace() {
+    BuiltInTexts.all()
+        .forEach(
+            (file, text) -> BuiltInTexts.rules(text).forEach(rule -> files.put(rule.name(), file)));
+  }
+
+  /**
+   * Runs the scheduler on a CIB and traces the rule conclusions.
+   *
+   * @param cib the CIB, in the newest schema
+   * @param nowSeconds the decision time, in epoch seconds
+   * @param word shows only conclusions that contain this text; null for all
+   * @return the lines to print
+   */
+  public static List<String> of(Element cib, PolicySet policies, long nowSeconds, String word) {
+    RuleTrace trace = new RuleTrace();
+    Decision decision =
+        new Scheduler(policies.tellingAll((fact, rule) -> trace.add(fact, rule, word)))
+            .schedule(new ClusterSnapshot(cib, nowSeconds));
+    decision.cluster().userConclusions.each((fact, rule) -> trace.add(fact, rule, word));
+    return trace.lines();
+  }
+
+  /**
+   * Measures the time taken by each user rule and by the whole decision.
+   *
+   * @param cib the CIB, in the newest schema
+   * @param nowSeconds the decision time, in epoch seconds
+   * @return the lines to print, slowest rule first
+   */
+  public static List<String> times(Element cib, PolicySet policies, long nowSeconds) {
+    Scheduler scheduler = new Scheduler(policies);
+    ClusterSnapshot snapshot = new ClusterSnapshot(cib, nowSeconds);
+    long begin = System.nanoTime();
+    for (int i = 0; i < MAX_WARM_UPS && System.nanoTime() - begin < WARM_UP_NANOS; i++) {
+      scheduler.schedule(snapshot); // warm up the JIT to match a running service
+    }
+    long[] whole = new long[1];
+    List<RuleProfiler.RuleTiming> rules =
+        RuleProfiler.of(
+            System::nanoTime,
+            () -> {
+              long start = System.nanoTime();
+              scheduler.schedule(snapshot);
+              whole[0] = System.nanoTime() - start;
+            });
+    List<String> lines = new ArrayList<>();
+    lines.add("%10s  %s".formatted("ms", "rule: fact combinations evaluated"));
+    rules.forEach(
+        each ->
+            lines.add(
+                time(each.nanos())
+                    + new Derivation(each.file(), each.rule())
+                    + ": "
+                    + each.looks()));
+    lines.add(time(whole[0]) + "total scheduling time");
+    return lines;
+  }
+
+  private static String time(long nanos) {
+    return String.format(Locale.ROOT, "%10.2f  ", nanos / 1e6);
+  }
+
+  private void add(Object fact, Derivation rule, String word) {
+    String text = fact.toString();
+    if (word == null || text.contains(word)) {
+      String file = rule.policy().endsWith(".drl") ? rule.policy() : files.get(rule.rule());
+      conclusions
+          .computeIfAbsent(file == null ? rule.policy() : file, key -> new TreeMap<>())
+          .computeIfAbsent(rule.rule(), key -> new TreeSet<>())
+          .add(text);
+    }
+  }
+
+  private List<String> lines() {
+    List<String> lines = new ArrayList<>();
+    conclusions.forEach(
+        (file, rules) -> {
+          lines.add(file);
+          rules.forEach(
+              (rule, facts) -> {
+                lines.add("  " + rule);
+                facts.stream().limit(MAX_LISTED).forEach(fact -> lines.add("    " + fact));
+                if (facts.size() > MAX_LISTED) {
+                  lines.add("    and " + (facts.size() - MAX_LISTED) + " more");
+                }
+              });
+        });
+    return lines;
+  }
+}

@@ -1,0 +1,354 @@
+package io.rulemaker.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.rulemaker.cli.console.Console;
+import io.rulemaker.common.command.ExitCodes;
+import io.rulemaker.membership.store.DocumentFile;
+import io.rulemaker.node.config.Bus;
+import io.rulemaker.node.config.NodeConfig;
+import io.rulemaker.node.config.NodeConfigReader;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.SequenceInputStream;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the {@code cluster} command, which sets up a host as a cluster member. */
+class ClusterCommandTest {
+  @TempDir Path folder;
+  private StringWriter err;
+  private StringWriter out;
+
+  private int run(String host, String command, String... more) {
+    List<String> words = new ArrayList<>(List.of("cluster", command));
+    words.addAll(Arrays.asList(more));
+    words.addAll(List.of("--config", config(host).toString()));
+    err = new StringWriter();
+    out = new StringWriter();
+    return Main.run(
+        words.toArray(String[]::new), new Console(new PrintWriter(out), new PrintWriter(err)));
+  }
+
+  private Path config(String host) {
+    return folder.resolve(host).resolve("etc").resolve("node.yaml");
+  }
+
+  private Path data() {
+    return folder.resolve("data");
+  }
+
+  @BeforeEach
+  void init() {
+    int code =
+        run(
+            "s1",
+            "init",
+            "demo",
+            "s1=10.0.0.1:7800",
+            "s2=10.0.0.2",
+            "--node",
+            "s1",
+            "--data",
+            data().toString());
+    assertEquals(ExitCodes.OK, code, () -> err.toString());
+  }
+
+  @Test
+  void initCreatesFirstMember() throws Exception {
+    NodeConfig config = NodeConfigReader.read(config("s1"));
+    assertEquals("s1", config.node());
+    assertEquals("demo", config.cluster());
+    assertEquals(List.of("10.0.0.2:7800"), config.members().get("s2"));
+    assertEquals(data(), config.data());
+    assertTrue(config.quorum().twoNode(), "two members can only be quorate like this");
+    assertEquals(
+        "rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(config.key())));
+    assertTrue(Files.isDirectory(data().resolve("cib")));
+  }
+
+  @Test
+  void initRequiresAddressForUnresolvableName() {
+    assertEquals(ExitCodes.USAGE, run("l1", "init", "demo", "none.invalid", "s2=10.0.0.2"));
+    assertTrue(err.toString().contains("specify its address as none.invalid=IP"), err.toString());
+    assertEquals(ExitCodes.USAGE, run("l1", "init", "demo", "localhost", "s2=10.0.0.2"));
+    assertFalse(Files.exists(config("l1")));
+  }
+
+  private JsonNode json(String command, String... more) throws IOException {
+    assertEquals(ExitCodes.OK, run("s1", command, more), () -> err.toString());
+    return new ObjectMapper()
+        .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+        .readTree(out.toString());
+  }
+
+  @Test
+  void hostCommandsPrintOneJsonDocument() throws IOException {
+    assertEquals(43, json("user", "add", "ann", "--json").get("token").asText().length());
+    assertEquals(
+        "[{\"name\":\"ann\",\"role\":\"viewer\"}]", json("user", "list", "--json").toString());
+    assertTrue(json("certificate", "make", "--json").get("names").toString().contains("s1"));
+    assertTrue(json("certificate", "show", "--json").get("pem").asText().startsWith("-----BEGIN"));
+    String archive = folder.resolve("backup.tar.gz").toString();
+    assertEquals(archive, json("backup", archive, "--json").get("file").asText());
+    assertEquals(ExitCodes.USAGE, run("s1", "destroy", "--yes", "--output-as=xml"));
+    assertEquals(4, json("destroy", "--yes", "--json").get("removed").size());
+  }
+
+  @Test
+  void initRefusesToOverwriteExistingMember() {
+    assertEquals(ExitCodes.EXISTS, run("s1", "init", "other", "s1=10.0.0.1:7800", "--node", "s1"));
+  }
+
+  @Test
+  void joinUsesFilesWrittenByInit() throws Exception {
+    String invitation = config("s1").getParent().toString();
+    assertEquals(ExitCodes.OK, run("s2", "join", "--from", invitation, "--node", "s2"));
+    NodeConfig first = NodeConfigReader.read(config("s1"));
+    NodeConfig second = NodeConfigReader.read(config("s2"));
+    assertEquals("s2", second.node());
+    assertEquals(first.members(), second.members());
+    assertEquals(
+        "rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(second.key())));
+    assertTrue(Arrays.equals(Files.readAllBytes(first.key()), Files.readAllBytes(second.key())));
+  }
+
+  @Test
+  void restoresMemberFromBackupAlone() throws Exception {
+    String archive = folder.resolve("backup.tar.gz").toString();
+    assertEquals(ExitCodes.OK, run("s1", "backup", archive), () -> err.toString());
+    NodeConfig first = NodeConfigReader.read(config("s1"));
+    byte[] key = Files.readAllBytes(first.key());
+    String[] restore = {archive, "--node", "s2"};
+    assertEquals(ExitCodes.EXISTS, run("s1", "restore", restore), "this host is a member");
+
+    assertEquals(ExitCodes.OK, run("s1", "destroy", "--yes"), () -> err.toString());
+    assertEquals(ExitCodes.BAD_CONFIGURATION, run("s1", "restore", archive, "--node", "stranger"));
+    assertEquals(ExitCodes.OK, run("s1", "restore", restore), () -> err.toString());
+    NodeConfig restored = NodeConfigReader.read(config("s1"));
+    assertEquals("s2", restored.node());
+    assertEquals(first.members(), restored.members());
+    assertTrue(Arrays.equals(key, Files.readAllBytes(restored.key())));
+    assertEquals(
+        "rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(restored.key())));
+    try (Stream<Path> files = Files.list(data().resolve("cib"))) {
+      byte[] stored = Files.readAllBytes(files.findFirst().orElseThrow());
+      assertTrue(DocumentFile.read(stored).recovering(), "a restored member must not vote yet");
+    }
+  }
+
+  @Test
+  void initAndJoinWriteValidConfigWithMultipleAddresses() throws Exception {
+    String[] words = {
+      "demo",
+      "s1=10.0.0.1:7800,10.1.0.1:7800",
+      "s2=10.0.0.2:7800,10.1.0.2:7800",
+      "--node",
+      "s1",
+      "--data",
+      folder.resolve("other").toString()
+    };
+    assertEquals(ExitCodes.OK, run("l1", "init", words), () -> err.toString());
+    NodeConfig first = NodeConfigReader.read(config("l1"));
+    assertEquals(List.of("10.0.0.1:7800", "10.1.0.1:7800"), first.addresses());
+    String invitation = config("l1").getParent().toString();
+    String[] executor = {
+      "--from",
+      invitation,
+      "--node",
+      "x1",
+      "--role",
+      "executor",
+      "--address",
+      "10.0.0.9:7800",
+      "--address",
+      "10.1.0.9:7800"
+    };
+    assertEquals(ExitCodes.OK, run("lx", "join", executor), () -> err.toString());
+    assertEquals(
+        List.of("10.0.0.9:7800", "10.1.0.9:7800"), NodeConfigReader.read(config("lx")).addresses());
+  }
+
+  @Test
+  void initAndJoinWriteValidKafkaConfig() throws Exception {
+    List<String> words =
+        List.of("demo s1 s2 s3 --node s1 --bootstrap k1:9092 --replication 1".split(" "));
+    List<String> all = new ArrayList<>(words);
+    all.addAll(List.of("--data", folder.resolve("other").toString()));
+    all.addAll(List.of("--bus-property", "security.protocol=SASL_SSL"));
+    all.addAll(List.of("--bus-property", "sasl.jaas.config=a.b required user='it''s \"me\"';"));
+    assertEquals(ExitCodes.OK, run("k1", "init", all.toArray(new String[0])), () -> err.toString());
+    Path file = config("k1");
+    assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
+    String invitation = file.getParent().toString();
+    assertEquals(ExitCodes.OK, run("k2", "join", "--from", invitation, "--node", "s2"));
+    NodeConfig second = NodeConfigReader.read(config("k2"));
+    assertEquals(NodeConfigReader.read(file).bus(), second.bus());
+    Bus.Kafka bus = (Bus.Kafka) second.bus();
+    assertEquals("a.b required user='it''s \"me\"';", bus.properties().get("sasl.jaas.config"));
+    assertEquals(Set.of("s1", "s2", "s3"), second.members().keySet());
+  }
+
+  @Test
+  void joinsWithSingleUseInvitationCode() throws Exception {
+    StringWriter said = new StringWriter();
+    Console there = new Console(new PrintWriter(said), new PrintWriter(said));
+    String file = config("s1").toString();
+    String[] invite = {
+      "cluster", "invite", "s2", "x1", "--listen", "127.0.0.1:0", "--for", "60s", "--config", file
+    };
+    CompletableFuture<Integer> invited =
+        CompletableFuture.supplyAsync(() -> Main.run(invite, there));
+    while (!said.toString().contains("Waiting for the hosts to join") && !invited.isDone()) {
+      Thread.sleep(20);
+    }
+    List<String> joins = said.toString().lines().filter(line -> line.startsWith("On ")).toList();
+    assertEquals(2, joins.size(), said.toString());
+    String[] member = joins.get(0).replaceFirst(".* join ", "").split(" ");
+    String[] executor = joins.get(1).replaceFirst(".* join ", "").split(" ");
+    char last = member[1].charAt(member[1].length() - 1);
+    String wrong = member[1].substring(0, member[1].length() - 1) + (last == '0' ? '1' : '0');
+    assertEquals(ExitCodes.DENIED, run("s2", "join", member[0], wrong), () -> err.toString());
+    String otherHost = "0000" + member[1].substring(4);
+    assertEquals(ExitCodes.BAD_INPUT, run("s2", "join", member[0], otherHost));
+    assertTrue(err.toString().contains("is not the host that issued this code"), err.toString());
+    assertEquals(ExitCodes.USAGE, run("s2", "join", member[0], "abc"));
+    assertFalse(Files.exists(config("s2")), "who is refused leaves nothing behind");
+
+    assertEquals(ExitCodes.OK, run("s2", "join", member), () -> err.toString());
+    NodeConfig second = NodeConfigReader.read(config("s2"));
+    assertEquals("s2", second.node());
+    Path key = config("s1").resolveSibling("cluster.key");
+    assertTrue(Arrays.equals(Files.readAllBytes(key), Files.readAllBytes(second.key())));
+    assertEquals(
+        "rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(second.key())));
+    assertEquals(ExitCodes.DENIED, run("s3", "join", member), "the code was used");
+
+    assertEquals(ExitCodes.OK, run("x1", "join", executor), () -> err.toString());
+    NodeConfig third = NodeConfigReader.read(config("x1"));
+    assertTrue(third.role().isExecutor());
+    assertEquals(List.of("127.0.0.1:7800"), third.addresses());
+    assertEquals(ExitCodes.OK, invited.get(10, TimeUnit.SECONDS), said::toString);
+  }
+
+  @Test
+  void joinRejectsWorldWritableDirectory() throws Exception {
+    Path invitation = config("s1").getParent();
+    Files.setPosixFilePermissions(invitation, PosixFilePermissions.fromString("rwxrwxrwx"));
+    assertEquals(
+        ExitCodes.DENIED, run("s2", "join", "--from", invitation.toString(), "--node", "s2"));
+    assertFalse(Files.exists(config("s2")));
+  }
+
+  @Test
+  void joinFailsWithoutKeyAndLeavesNoConfig() throws Exception {
+    Files.delete(NodeConfigReader.read(config("s1")).key());
+    String invitation = config("s1").getParent().toString();
+    assertEquals(ExitCodes.BAD_INPUT, run("s2", "join", "--from", invitation, "--node", "s2"));
+    assertFalse(Files.exists(config("s2")));
+  }
+
+  @Test
+  void joinRejectsNonMemberName() {
+    String invitation = config("s1").getParent().toString();
+    assertEquals(ExitCodes.USAGE, run("s9", "join", "--from", invitation, "--node", "s9"));
+    assertTrue(err.toString().contains("[s9] is not one of the members"), err.toString());
+  }
+
+  @Test
+  void destroyRequiresConfirmation() {
+    assertEquals(ExitCodes.UNSAFE, run("s1", "destroy"));
+    assertTrue(Files.exists(data()));
+    assertEquals(ExitCodes.OK, run("s1", "destroy", "--yes"));
+    assertFalse(Files.exists(data()));
+    assertFalse(Files.exists(config("s1")));
+  }
+
+  @Test
+  void addsListsAndRemovesUsers() throws Exception {
+    assertEquals(
+        ExitCodes.OK, run("s1", "user", "add", "alice", "--role", "operator"), () -> "" + err);
+    assertTrue(out.toString().strip().matches("[A-Za-z0-9_-]{43}"), out.toString());
+    Path users = config("s1").resolveSibling("users");
+    assertFalse(Files.readString(users).contains(out.toString().strip()), "no token is kept");
+    assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(users)));
+    assertEquals(ExitCodes.EXISTS, run("s1", "user", "add", "alice"));
+    assertEquals(ExitCodes.USAGE, run("s1", "user", "add", "eve", "--role", "god"));
+    assertEquals(ExitCodes.USAGE, run("s1", "user", "add", "a b"));
+    assertEquals(ExitCodes.OK, run("s1", "user", "add", "vera"));
+    assertEquals(ExitCodes.OK, run("s1", "user", "list"));
+    assertEquals("alice operator\nvera viewer\n", out.toString());
+
+    String invitation = config("s1").getParent().toString();
+    assertEquals(ExitCodes.OK, run("s2", "join", "--from", invitation, "--node", "s2"));
+    assertEquals(Files.readString(users), Files.readString(config("s2").resolveSibling("users")));
+
+    assertEquals(ExitCodes.OK, run("s1", "user", "remove", "alice"));
+    assertEquals(ExitCodes.NO_SUCH_THING, run("s1", "user", "remove", "alice"));
+    Files.writeString(users, "damaged\n");
+    assertEquals(ExitCodes.BAD_INPUT, run("s1", "user", "list"));
+    assertTrue(err.toString().contains("users:1: invalid user entry"), err.toString());
+  }
+
+  @Test
+  void createsAndShowsCertificate() throws Exception {
+    assertEquals(ExitCodes.OK, run("s1", "certificate", "make", "--name", "a.b"), () -> "" + err);
+    Path file = config("s1").resolveSibling("https.pem");
+    assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
+    assertEquals(ExitCodes.EXISTS, run("s1", "certificate", "make"));
+    assertEquals(ExitCodes.OK, run("s1", "certificate", "show"));
+    assertTrue(out.toString().contains("BEGIN CERTIFICATE"), out.toString());
+    assertFalse(out.toString().contains("PRIVATE"), out.toString());
+    String yaml = Files.readString(config("s1"));
+    Files.writeString(config("s1"), yaml.replaceAll("(?m)^# (http:|  [a-z]+: )", "$1"));
+    assertEquals(file, NodeConfigReader.read(config("s1")).http().certificate());
+  }
+
+  @Test
+  void leaveReportsThatServiceIsNotRunning() throws Exception {
+    Files.writeString(
+        config("s1"), Files.readString(config("s1")) + "socket: " + folder.resolve("none") + "\n");
+    assertEquals(ExitCodes.NOT_CONNECTED, run("s1", "leave"));
+    assertEquals(1, err.toString().lines().count());
+  }
+
+  @Test
+  void joinReadsCodeWithoutWaitingForEndOfInput() {
+    InputStream terminal =
+        new InputStream() {
+          @Override
+          public int read() throws IOException {
+            throw new IOException("a terminal would block here");
+          }
+        };
+    InputStream original = System.in;
+    byte[] line = "typed\n".getBytes(StandardCharsets.UTF_8);
+    System.setIn(new SequenceInputStream(new ByteArrayInputStream(line), terminal));
+    try {
+      assertEquals(ExitCodes.USAGE, run("s2", "join", "127.0.0.1:1"));
+    } finally {
+      System.setIn(original);
+    }
+    assertTrue(err.toString().contains("[typed]"), err.toString());
+  }
+}

@@ -1,0 +1,75 @@
+package io.rulemaker.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.cli.console.Console;
+import io.rulemaker.cli.live.CommandFactory;
+import io.rulemaker.common.command.ExitCodes;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+
+/** Tests the top-level help. */
+class CommandOverviewTest {
+
+  @Command
+  static final class DeveloperCommand {}
+
+  @Test
+  void fitsOneScreenIncludingDeveloperCommands() {
+    String help = run(Map.of("bench", DeveloperCommand.class), "--help");
+
+    assertTrue(help.contains("Test and benchmark Rulemaker: bench\n"), help);
+    assertTrue(help.lines().count() <= 40, help);
+    assertEquals(List.of(), help.lines().filter(line -> line.length() > 80).toList());
+  }
+
+  @Test
+  void listsEveryVisibleCommandOnce() {
+    Console console = console(new StringWriter());
+    CommandLine root = new CommandLine(CommandLine.Model.CommandSpec.create());
+    CommandRegistry.addTo(root, new String[0], Map.of(), new CommandFactory(console, null));
+    List<String> visible =
+        root.getSubcommands().values().stream()
+            .filter(command -> !command.getCommandSpec().usageMessage().hidden())
+            .map(CommandLine::getCommandName)
+            .distinct()
+            .sorted()
+            .toList();
+
+    List<String> listed =
+        run(Map.of(), "--help")
+            .lines()
+            .filter(line -> line.startsWith("  "))
+            .flatMap(line -> Stream.of(line.strip().split("  ")[0].split(", ")))
+            .sorted()
+            .toList();
+
+    assertEquals(visible, listed);
+  }
+
+  @Test
+  void keepsGeneratedHelpOfSubcommands() {
+    String help = run(Map.of(), "cluster", "--help");
+
+    assertTrue(help.startsWith("Usage: rulemaker cluster"), help);
+    assertFalse(help.contains("Monitor the cluster:"), help);
+  }
+
+  private static String run(Map<String, Class<?>> developerCommands, String... args) {
+    StringWriter out = new StringWriter();
+    assertEquals(ExitCodes.OK, Main.run(args, console(out), developerCommands), out::toString);
+    return out.toString();
+  }
+
+  private static Console console(StringWriter out) {
+    return new Console(new PrintWriter(out), new PrintWriter(out));
+  }
+}

@@ -1,0 +1,98 @@
+package io.rulemaker.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Verifies that all relative links in the documentation resolve, both in a checkout and in the
+ * installed package.
+ */
+class DocumentLinksTest {
+  private static final Path PROJECT = Path.of("../..").toAbsolutePath().normalize();
+  private static final Pattern LINK =
+      Pattern.compile("(?:\\]\\(|src=\"|srcset=\")(?![a-z]+:)([^)\"#\\s]*)#?([^)\"\\s]*)");
+  private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
+
+  private record Link(Path document, Path target, String heading) {
+    boolean isDead() {
+      return !Files.exists(target)
+          || !heading.isEmpty()
+              && HEADING
+                  .matcher(read(target))
+                  .results()
+                  .noneMatch(found -> anchor(found.group(1)).equals(heading));
+    }
+
+    /** Returns the anchor that Markdown renderers generate for a heading. */
+    private static String anchor(String text) {
+      return text.toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N}_ -]", "").replace(' ', '-');
+    }
+  }
+
+  private static String read(Path file) {
+    try {
+      return Files.readString(file);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static Stream<Link> links(Path document) {
+    return LINK.matcher(read(document).replaceAll("(?s)```.*?```", ""))
+        .results()
+        .map(
+            found ->
+                new Link(
+                    document,
+                    found.group(1).isEmpty()
+                        ? document
+                        : document.resolveSibling(found.group(1)).normalize(),
+                    found.group(2)));
+  }
+
+  private static List<Link> linksBelow(Path folder) throws IOException {
+    try (Stream<Path> files = Files.walk(folder)) {
+      return files
+          .filter(file -> file.toString().endsWith(".md"))
+          .filter(file -> !PROJECT.relativize(file).toString().contains("target/"))
+          .flatMap(DocumentLinksTest::links)
+          .toList();
+    }
+  }
+
+  @Test
+  void allRelativeLinksResolve() throws IOException {
+    List<Link> links = linksBelow(PROJECT);
+    assertTrue(links.size() > 200, links::toString);
+    assertEquals(List.of(), links.stream().filter(Link::isDead).toList());
+  }
+
+  @Test
+  void installedDocumentsLinkOnlyToInstalledFiles() throws IOException {
+    Matcher documents =
+        Pattern.compile("(?m)^documents=\\((.*)\\)$").matcher(read(PROJECT.resolve("package")));
+    assertTrue(documents.find(), "the script [package] says which documents it installs");
+    List<Path> installed =
+        Stream.concat(Stream.of(documents.group(1).split(" ")), Stream.of("scenarios"))
+            .map(PROJECT::resolve)
+            .toList();
+    for (Path part : installed) {
+      assertEquals(
+          List.of(),
+          linksBelow(part).stream()
+              .filter(link -> installed.stream().noneMatch(link.target()::startsWith))
+              .toList());
+    }
+  }
+}

@@ -1,0 +1,76 @@
+package io.rulemaker.cli.live;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.admin.Adoption;
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.cib.CibWriter;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cli.console.Console;
+import io.rulemaker.common.command.CommandFailure;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.Iterator;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Verifies that an adopted cluster either continues unchanged or stays frozen. */
+class AdoptionTest extends LiveConnectionTest {
+  private final StringWriter said = new StringWriter();
+  private Element former;
+  private MutatingSession session;
+
+  @BeforeEach
+  void handOver() throws CommandFailure {
+    cluster.carriesOut = true;
+    ok("resource", "stop", "db"); // db has failed; this lets all other resources start
+    cluster.carriesOut = false;
+    former = cluster.cib.copy();
+    Element held = Adoption.held(cluster.cib);
+    cluster.cib.child("configuration").detach();
+    cluster.cib.insert(0, held.copy());
+    session =
+        new MutatingSession(
+            new Console(new PrintWriter(said), new PrintWriter(said)), w -> cluster);
+  }
+
+  private String options() {
+    return CibWriter.write(cluster.cib.child("configuration").child("crm_config"));
+  }
+
+  @Test
+  void freezesClusterDuringHandover() throws CommandFailure {
+    assertTrue(options().contains("name=\"maintenance-mode\" value=\"true\""), options());
+    assertTrue(options().contains("name=\"stonith-enabled\" value=\"false\""), options());
+    assertEquals(List.of(), Adoption.actions(cluster.cib));
+  }
+
+  @Test
+  void unfreezesWhenAllResourcesAreInPlace() throws CommandFailure {
+    session.apply(Adoption.finish(former, false, 0));
+    assertFalse(options().contains("maintenance-mode"), options());
+    assertFalse(options().contains("before-adoption"), options());
+  }
+
+  @Test
+  void staysFrozenWhenResourceIsMissing() {
+    cluster.cib.walk(
+        element ->
+            element.removeChildren(child -> "vip".equals(child.id()) && child.is("lrm_resource")));
+    assertThrows(AdminException.class, () -> session.apply(Adoption.finish(former, false, 0)));
+    assertTrue(said.toString().contains("vip was {n1=STARTED} and is now {}"), said.toString());
+    assertTrue(options().contains("name=\"maintenance-mode\" value=\"true\""), options());
+  }
+
+  @Test
+  void waitsForNewManagerToFinishProbing() throws CommandFailure {
+    Element blind = cluster.cib.copy();
+    blind.child("status").removeChildren(child -> true);
+    Iterator<Element> known = List.of(blind, cluster.cib).iterator();
+    assertEquals(List.of(), Adoption.moved(former, known::next, 60));
+  }
+}

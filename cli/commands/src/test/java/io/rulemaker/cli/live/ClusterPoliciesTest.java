@@ -1,0 +1,208 @@
+package io.rulemaker.cli.live;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.cib.CibWriter;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.rules.PolicySource;
+import io.rulemaker.rules.PolicyStore;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the commands for policies in the replicated configuration. */
+class ClusterPoliciesTest extends LiveConnectionTest {
+  private static final String NEVER_ON_N1 =
+      """
+      package site;
+      import io.rulemaker.rules.fact.ConfiguredResource;
+      import io.rulemaker.rules.place.NodeBan;
+      rule "nothing new on n1"
+      when
+          ConfiguredResource( $new : id, id == "new" )
+      then
+          insertLogical( new NodeBan( $new, "n1", "n1 is full" ) );
+      end
+      """;
+
+  @TempDir Path folder;
+  private Path file;
+
+  @BeforeEach
+  void writePolicy() throws IOException {
+    file = Files.writeString(folder.resolve("full.drl"), NEVER_ON_N1);
+  }
+
+  @Test
+  void loadsListsShowsAndRemovesPolicy() {
+    assertEquals("No custom policies.\n", ok("policy", "list"));
+    assertEquals("Loaded full.drl\n", ok("policy", "load", folder.toString()));
+    assertEquals("full.drl: 1 rule\n", ok("policy", "list"));
+    assertEquals(NEVER_ON_N1, ok("policy", "show"));
+    ok("configure", "primitive", "new", "ocf:heartbeat:Dummy");
+    assertEquals(NEVER_ON_N1, ok("policy", "show", "full.drl"), "another change left it there");
+    assertEquals("Removed full.drl\n", ok("policy", "remove", "full.drl"));
+    String error = refused(105, "policy", "remove", "full.drl");
+    assertTrue(error.contains("Policy 'full.drl' not found"), error);
+  }
+
+  /** The leader keeps using the previous policies for a short time after a change. */
+  @Test
+  void reloadsPolicyThatWasJustRemoved() {
+    cluster.policies = List.of(new PolicySource("full.drl", NEVER_ON_N1));
+    assertEquals("Loaded full.drl\n", ok("policy", "load", file.toString()));
+  }
+
+  @Test
+  void dryRunUsesPolicyWithoutLoadingIt() {
+    ok("configure", "primitive", "new", "ocf:heartbeat:Dummy", "meta", "target-role=Stopped");
+    ok("configure", "location", "l", "new", "inf:", "n1");
+    assertTrue(ok("resource", "start", "new", "--dry-run").contains("n1 )"), output);
+    ok("resource", "start", "new");
+    assertTrue(
+        ok("policy", "load", "--dry-run", file.toString()).matches("(?s).*new +\\( +n2 \\).*"),
+        output);
+    assertEquals("No custom policies.\n", ok("policy", "list"));
+  }
+
+  @Test
+  void replaceWithCrmshTextKeepsPolicies() throws IOException {
+    ok("policy", "load", file.toString());
+    Path other =
+        Files.writeString(folder.resolve("other.crm"), "primitive x ocf:heartbeat:Dummy\n");
+    ok("configure", "replace", "--force", other.toString());
+    assertEquals(NEVER_ON_N1, ok("policy", "show"));
+  }
+
+  @Test
+  void rejectsInvalidPolicyWithLineNumber() throws IOException {
+    Files.writeString(file, NEVER_ON_N1.replace("ConfiguredResource(", "ConfiguredResorce("));
+    String error = refused(78, "policy", "load", file.toString());
+    assertTrue(error.contains("full.drl:6:"), error);
+    assertEquals("No custom policies.\n", ok("policy", "list"));
+  }
+
+  @Test
+  void listsOverriddenRulesAndWarnsInStatusIfDataIsAtRisk() throws IOException {
+    String rule = "an unclean node is fenced";
+    Files.writeString(
+        file,
+        "package io.rulemaker.policies.fence;\nrule \"%s\" @EndangersData enabled false when then end"
+            .formatted(rule));
+    ok("policy", "load", file.toString());
+    String change = "rule \"" + rule + "\" is disabled by full.drl:2\n";
+    assertTrue(ok("policy", "list").endsWith("  built-in " + change), output);
+    assertTrue(ok("status").contains("DATA AT RISK"), output);
+    ok("policy", "remove", "full.drl");
+    assertTrue(!ok("status").contains("DATA AT RISK"), output);
+  }
+
+  @Test
+  void shadowPolicyHasNoEffectUntilPromoted() {
+    ok("policy", "load", "--shadow", file.toString());
+    assertEquals(
+        "No custom policies.\nIn shadow mode: full.drl: no decisions yet\n", ok("policy", "list"));
+    assertEquals("", ok("policy", "show"));
+    List<PolicySource> shadows = List.of(new PolicySource("full.drl", NEVER_ON_N1));
+    cluster.findings =
+        new Reply.Findings(
+            new Reply.Shadow(
+                PolicyStore.nameOf(shadows),
+                0,
+                12,
+                1,
+                2,
+                List.of(
+                    new Reply.ShadowDifference(
+                        60_000, 7, List.of("- Start new ( n1 )", "+ Start new ( n2 )")))),
+            null);
+    String sum =
+        "full.drl: 1 of 12 decisions since 1970-01-01T00:00:00Z would have been different; 2"
+            + " skipped under load\n";
+    assertEquals(
+        sum + "1970-01-01T00:01:00Z, decision 7:\n  - Start new ( n1 )\n  + Start new ( n2 )\n",
+        ok("policy", "shadow"));
+    assertTrue(ok("status").contains("Policies in shadow mode: " + sum), output);
+    assertEquals("Activated full.drl\n", ok("policy", "promote"));
+    assertEquals(NEVER_ON_N1, ok("policy", "show"));
+    assertEquals("No policy is in shadow mode.\n", ok("policy", "shadow"));
+    assertTrue(refused(105, "policy", "promote").contains("load --shadow"), errors);
+  }
+
+  @Test
+  void removingShadowPolicyKeepsActiveOne() {
+    ok("policy", "load", file.toString());
+    ok("policy", "load", "--shadow", file.toString());
+    assertEquals("Removed full.drl from shadow mode\n", ok("policy", "remove", "full.drl"));
+    assertEquals("full.drl: 1 rule\n", ok("policy", "list"));
+  }
+
+  @Test
+  void rejectsTwoFilesWithSameName() throws IOException {
+    Path other = Files.createDirectory(folder.resolve("other")).resolve("full.drl");
+    Files.writeString(other, NEVER_ON_N1.replace("nothing new", "nothing"));
+    String error = refused(78, "policy", "load", file.toString(), other.toString());
+    assertTrue(error.contains("Duplicate policy name 'full.drl'"), error);
+    assertEquals("No custom policies.\n", ok("policy", "list"));
+  }
+
+  @Test
+  void loadsPolicyLargerThanAgentParameterLimit() throws IOException {
+    Files.writeString(file, "// why\n".repeat(50_000) + NEVER_ON_N1);
+    assertEquals("Loaded full.drl\n", ok("policy", "load", file.toString()));
+  }
+
+  @Test
+  void diffShowsChangedPolicyText() throws IOException {
+    ok("policy", "load", file.toString());
+    assertEquals("", ok("policy", "diff", file.toString()));
+    Files.writeString(file, NEVER_ON_N1.replace("n1 is full", "n1 is slow"));
+    assertEquals(1, run("policy", "diff", file.toString()), errors);
+    assertTrue(output.contains("n1 is slow"), output);
+  }
+
+  @Test
+  void rollbackRestoresOnlyPolicies() throws IOException {
+    ok("policy", "load", file.toString());
+    Files.writeString(file, NEVER_ON_N1.replace("n1 is full", "n1 is slow"));
+    ok("policy", "load", file.toString());
+    ok("configure", "primitive", "new", "ocf:heartbeat:Dummy");
+    assertEquals(2, ok("policy", "history").lines().count(), output);
+    ok("policy", "rollback");
+    assertEquals(NEVER_ON_N1, ok("policy", "show"));
+    assertTrue(section("resources").contains("id=\"new\""));
+    ok("policy", "rollback", "0.5");
+    assertEquals("No custom policies.\n", ok("policy", "list"));
+  }
+
+  @Test
+  void showsAndUndoesConfigurationChange() {
+    String before = section("resources");
+    ok("configure", "primitive", "new", "ocf:heartbeat:Dummy");
+    assertTrue(ok("configure", "history").startsWith("0.6  "), output);
+    assertTrue(ok("configure", "diff").contains("+primitive new "), output);
+    assertTrue(ok("configure", "undo", "--dry-run").contains("[dry run] Restored"), output);
+    ok("configure", "undo");
+    assertEquals(before, section("resources"));
+    ok("configure", "undo");
+    assertTrue(section("resources").contains("id=\"new\""), "the second takes back the first");
+    String error = refused(105, "configure", "undo", "0.99");
+    assertTrue(error.contains("version '0.99' not found"), error);
+  }
+
+  @Test
+  void triesPolicyOnLiveClusterAndPastInputs() throws IOException {
+    ok("configure", "primitive", "new", "ocf:heartbeat:Dummy");
+    Path inputs = Files.createDirectory(folder.resolve("inputs"));
+    Files.writeString(inputs.resolve("pe-input-1"), CibWriter.write(cluster.cib));
+    ok("configure", "location", "l", "new", "inf:", "n1");
+    ok("policy", "try", "--inputs", inputs.toString(), file.toString());
+    assertTrue(output.matches("(?s)now:\\n.*- Start +new .*n1.*1 of 2 decisions differ\n"), output);
+    assertEquals("No custom policies.\n", ok("policy", "list"));
+  }
+}

@@ -1,0 +1,57 @@
+package io.rulemaker.cli.live;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.cib.integration.Integration;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Tests the commands that configure integrations, including those in the documentation. */
+class IntegrationCommandTest extends LiveConnectionTest {
+
+  @Test
+  void documentedCommandsSucceed() throws IOException {
+    List<String> commands =
+        Files.readAllLines(Path.of("../../docs/how-to/integrations.md")).stream()
+            .filter(line -> line.matches("# rulemaker (integration|configure) .*"))
+            .map(line -> line.replace("# rulemaker ", ""))
+            .toList();
+    assertTrue(commands.size() > 7, commands.toString());
+    for (String command : commands) {
+      assertEquals(0, run(command.split(" ")), command + ": " + errors);
+    }
+    assertEquals(8, Integration.of(cluster.cib).size());
+  }
+
+  @Test
+  void listHidesSecrets() {
+    run("integration", "add", "a", "webhook", "url=https://x.org/T0/s3cret", "token=s3cret");
+    assertEquals(0, run("integration", "list"));
+    assertTrue(output.contains("https://x.org/"), output);
+    assertFalse(output.contains("s3cret"), output);
+  }
+
+  @Test
+  void rejectsMissingOrUnknownParameters() {
+    assertEquals(64, run("integration", "add", "a", "webhook"));
+    assertTrue(errors.contains("add url="), errors);
+    assertEquals(64, run("integration", "add", "a", "syslog", "server=x", "port=5"));
+    assertTrue(errors.contains("[port]"), errors);
+    assertEquals(64, run("integration", "add", "a", "pigeon"));
+    assertEquals(64, run("integration", "add", "a", "syslog", "server=x", "events=all"));
+  }
+
+  @Test
+  void removesIntegration() {
+    run("integration", "add", "a", "syslog", "server=x");
+    run("integration", "add", "b", "syslog", "server=y");
+    assertEquals(0, run("integration", "remove", "a"));
+    assertEquals(List.of("b"), Integration.of(cluster.cib).stream().map(Integration::id).toList());
+    refused(105, "integration", "remove", "a");
+  }
+}

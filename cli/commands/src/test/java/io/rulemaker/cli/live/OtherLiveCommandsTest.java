@@ -1,0 +1,311 @@
+package io.rulemaker.cli.live;
+
+import static io.rulemaker.admin.common.AdminException.Kind.UNREACHABLE;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.analysis.history.IncidentFinder;
+import io.rulemaker.analysis.history.TimelineBuilder;
+import io.rulemaker.cli.Main;
+import io.rulemaker.cli.console.Console;
+import io.rulemaker.controller.Event;
+import io.rulemaker.controller.port.PeerLink;
+import io.rulemaker.controller.report.Timeline;
+import io.rulemaker.membership.Command;
+import io.rulemaker.membership.Reply;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Tests the status, node, property, attribute, fence and ticket commands, and the offline commands
+ * with {@code --live}.
+ */
+class OtherLiveCommandsTest extends LiveConnectionTest {
+
+  @Test
+  void statusShowsLeaderResourcesAndPendingNode() {
+    cluster.fencings.add(
+        new Reply.Fencing("n3", "reboot", "n1", 1_795_000_000_000L, "done", "by ipmi", 0));
+    assertEquals(
+        """
+WARNING: Fencing is disabled. A network failure can run a resource on two nodes and corrupt its data. Configure fencing, then run 'rulemaker property set stonith-enabled=true'.
+
+Cluster Summary:
+  * Cluster name: demo
+  * Current DC: n1 (term 65) - partition with quorum
+  * Members connected to n1: n1 n2 n3
+  * Transition: no pending actions
+  * Last change: 2026-11-21T12:00:00Z by test (version 0.5.3)
+  * 3 nodes configured
+  * 6 resource instances configured
+
+Node List:
+  * Node n3: pending
+  * Online: [ n1 n2 ]
+
+Full List of Resources:
+  * Resource Group: web:
+    * vip\t(ocf:heartbeat:IPaddr2):\t Started n1
+    * apache\t(ocf:heartbeat:apache):\t Started n1
+  * Clone Set: ms [st] (promotable):
+    * Promoted: [ n1 ]
+    * Unpromoted: [ n2 ]
+    * Stopped: [ n3 ]
+  * db\t(ocf:heartbeat:Dummy):\t FAILED n2
+
+Failed Resource Actions:
+  * db_start_0 on n2 'Error occurred' (1): call=7, status='Done', exitreason='no space left', last-rc-change='2026-11-18 11:06:40Z', queued=0ms, exec=20ms
+
+Fencing History:
+  * reboot of n3 successful: origin=n1, completed='2026-11-18 11:06:40Z' (by ipmi)
+""",
+        ok("status").replaceFirst("  \\* Last updated: [-\\d]+ [:\\d]+Z\n", ""));
+    assertTrue(ok("status", "-A", "--notes").contains("pingd"));
+    assertTrue(output.contains("a note"));
+  }
+
+  @Test
+  void printsStatusAsJsonAndXml() throws IOException {
+    JsonNode json = new ObjectMapper().readTree(ok("status", "--output-as=json"));
+    assertEquals("n1", json.get("leader").asText());
+    assertEquals(65, json.get("epoch").asInt());
+    assertEquals("0.5.3", json.get("version").asText());
+    assertEquals(3, json.get("nodes").size());
+    assertEquals("no space left", json.get("failures").get(0).get("exitreason").asText());
+    String xml = ok("status", "--output-as=xml");
+    assertTrue(xml.contains("<current_dc present=\"true\" name=\"n1\" id=\"1\" with_quorum"), xml);
+    assertTrue(xml.contains("<resource id=\"vip\" resource_agent=\"ocf:heartbeat:IPaddr2\""), xml);
+    assertTrue(xml.contains("<failure op_key=\"db_start_0\" node=\"n2\""), xml);
+    assertTrue(xml.contains("<attribute name=\"pingd\" value="), xml);
+  }
+
+  @Test
+  void listsAllLinksAndShowsDownLinksInStatus() throws IOException {
+    assertFalse(ok("status").contains("Links"));
+    assertEquals("No redundant links. Connected members: n1, n2, n3\n", ok("cluster", "links"));
+    assertEquals("[ ]\n", ok("cluster", "links", "--output-as=json"));
+    cluster.links.add(new PeerLink("n2", 0, "10.0.0.2:7800", false, 1_795_000_000_000L));
+    cluster.links.add(new PeerLink("n2", 1, "10.1.0.2:7800", true, 1_795_000_000_000L));
+    assertTrue(ok("status").contains("  * Links DOWN from n1: link 0 to n2 (10.0.0.2:7800)\n"));
+    assertEquals(
+        """
+        Links as seen by n1:
+        link 0
+          n2 10.0.0.2:7800 DOWN since 2026-11-18T11:06:40Z
+        link 1
+          n2 10.1.0.2:7800 up
+        """,
+        ok("cluster", "links"));
+    JsonNode json = new ObjectMapper().readTree(ok("status", "--output-as=json")).get("links");
+    assertFalse(json.get(0).get("up").asBoolean());
+    assertTrue(json.get(1).get("up").asBoolean());
+    assertTrue(
+        ok("status", "--output-as=xml")
+            .contains("<link node=\"n2\" number=\"0\" address=\"10.0.0.2:7800\" up=\"false\""));
+  }
+
+  @Test
+  void showsAwaitedMemberWithAddressAndReason() throws IOException {
+    cluster.links.add(
+        new PeerLink("n4", 0, "10.0.0.4:7800", false, 1_795_000_000_000L, "connection refused"));
+    String status = ok("status");
+    assertTrue(
+        status.contains("  * Waiting for: n4 (10.0.0.4:7800): connection refused\n"), status);
+    assertFalse(status.contains("Links DOWN"), status);
+    assertEquals(
+        """
+        No redundant links. Connected members: n1, n2, n3
+        Links as seen by n1:
+        link 0
+          n4 10.0.0.4:7800 not connected since 2026-11-18T11:06:40Z: connection refused
+        """,
+        ok("cluster", "links"));
+  }
+
+  @Test
+  void showsStatusWithoutLeader() {
+    cluster.leader = null;
+    assertTrue(ok("status").contains("Current DC: NONE (term 65)"));
+  }
+
+  @Test
+  void exitsWithNotConnectedWhenNoMemberResponds() {
+    StringWriter err = new StringWriter();
+    int code =
+        Main.run(
+            new String[] {"status"},
+            new Console(new PrintWriter(new StringWriter()), new PrintWriter(err)),
+            whom -> {
+              throw new AdminException(UNREACHABLE, "nobody answers at [" + whom.socket() + "]");
+            });
+    assertEquals(102, code);
+    assertEquals("rulemaker: nobody answers at [null]\n", err.toString());
+  }
+
+  @Test
+  void setsAndClearsStandbyAndMaintenance() {
+    ok("node", "standby");
+    assertTrue(section("nodes").contains("id=\"nodes-1-standby\" name=\"standby\" value=\"on\""));
+    ok("node", "online", "n1");
+    assertFalse(section("nodes").contains("standby"));
+    ok("node", "maintenance", "n2", "n3");
+    assertTrue(section("nodes").contains("id=\"nodes-3-maintenance\""));
+    ok("node", "ready", "n2", "n3");
+    assertFalse(section("nodes").contains("maintenance"));
+    refused(105, "node", "standby", "n9");
+    assertTrue(ok("node", "list").contains("n3: OFFLINE"));
+    assertTrue(ok("node", "list", "--output-as=xml").contains("<node name=\"n1\" id=\"1\""));
+  }
+
+  @Test
+  void standbyUntilRestartSetsTransientAttribute() {
+    ok("node", "standby", "n2", "--until-restart");
+    assertEquals(
+        new Command.Happen(new Event.AttributeChanged("n2", "standby", "on")),
+        heard(Command.Happen.class));
+  }
+
+  @Test
+  void showsAndSetsPermanentAndTransientAttributes() {
+    assertEquals("b\n", ok("node", "attribute", "n2", "rack"));
+    ok("attribute", "--permanent", "-N", "n2", "rack=c");
+    assertEquals("rack=c\n", ok("node", "attribute", "n2"));
+    assertEquals("pingd=100\n", ok("attribute"));
+    cluster.heard.clear();
+    ok("attribute", "--node=n2", "load=5");
+    assertEquals(
+        new Command.Happen(new Event.AttributeChanged("n2", "load", "5")),
+        heard(Command.Happen.class));
+    cluster.heard.clear();
+    ok("attribute", "pingd=");
+    assertEquals(
+        new Command.Happen(new Event.AttributeChanged("n1", "pingd", null)),
+        heard(Command.Happen.class));
+  }
+
+  @Test
+  void listsSetsAndUnsetsProperties() {
+    assertEquals("stonith-enabled=false\ncluster-name=demo\n", ok("property", "list"));
+    ok("property", "set", "maintenance-mode=true", "no-quorum-policy=freeze");
+    assertEquals("freeze\n", ok("property", "get", "no-quorum-policy"));
+    ok("property", "unset", "no-quorum-policy");
+    refused(105, "property", "get", "no-quorum-policy");
+    assertTrue(refused(64, "property", "set", "oops").contains("'oops'"));
+  }
+
+  @Test
+  void fencesNodeManually() {
+    ok("fence", "node", "n2");
+    assertEquals(new Command.FenceNow("n2", "reboot"), heard(Command.FenceNow.class));
+    cluster.heard.clear();
+    ok("node", "fence", "n2", "--action=off");
+    assertEquals(new Command.FenceNow("n2", "off"), heard(Command.FenceNow.class));
+    refused(64, "fence", "node", "n2", "--action=kick");
+    refused(105, "fence", "node", "n9");
+    Reply.Refused lost = new Reply.Refused(Reply.Kind.NO_LEADER, "the leader was lost");
+    cluster.refusals.add(lost);
+    assertTrue(refused(75, "fence", "node", "n2").contains("the leader was lost"));
+    cluster.leader = "n2";
+    for (String outcome : List.of("done", "failed")) {
+      cluster.refusals.add(lost);
+      cluster.meanwhile =
+          () ->
+              cluster.fencings.add(
+                  new Reply.Fencing("n2", "reboot", "n1", 1, outcome, "no power switch", 1));
+      if (outcome.equals("done")) {
+        assertEquals("Fenced n2 (reboot)\n", ok("fence", "node", "n2"));
+      } else {
+        assertTrue(refused(75, "fence", "node", "n2").contains("no power switch"));
+      }
+    }
+  }
+
+  @Test
+  void fenceCheckRequiresLocalMember() {
+    assertTrue(refused(64, "fence", "check").contains("on a cluster member"));
+    cluster.onThisMachine = true;
+    assertTrue(refused(1, "fence", "check").contains("No fence device is configured"));
+  }
+
+  @Test
+  void fenceConfirmRequiresForce() {
+    assertTrue(refused(107, "fence", "confirm", "n3").contains("--force"));
+    assertTrue(cluster.heard.isEmpty());
+    ok("fence", "confirm", "n3", "--force");
+    assertEquals(new Command.ConfirmDown("n3"), heard(Command.ConfirmDown.class));
+  }
+
+  @Test
+  void showsFencingHistory() {
+    cluster.fencings.add(
+        new Reply.Fencing("n3", "off", "n1", 1_795_000_000_000L, "failed", null, 0));
+    cluster.fencings.add(
+        new Reply.Fencing("n2", "off", "n1", 1_795_000_001_000L, "pending", "", 0));
+    assertEquals(
+        "off of n3 failed: origin=n1, completed='2026-11-18 11:06:40Z'\n",
+        ok("fence", "history", "n3"));
+    assertTrue(ok("fence", "history", "--output-as=xml").contains("status=\"pending\""));
+  }
+
+  @Test
+  void tickets() {
+    assertEquals("T\trevoked\n", ok("ticket", "list"));
+    ok("ticket", "grant", "T");
+    assertEquals(
+        new Command.Happen(new Event.TicketChanged("T", true, null)), heard(Command.Happen.class));
+    cluster.heard.clear();
+    ok("ticket", "standby", "T");
+    assertEquals(
+        new Command.Happen(new Event.TicketChanged("T", null, true)), heard(Command.Happen.class));
+    assertTrue(refused(105, "ticket", "revoke", "U").contains("'U'"));
+    ok("ticket", "revoke", "U", "--force");
+  }
+
+  @Test
+  void simulateExplainAndVerifyAcceptLiveCluster() {
+    assertTrue(ok("simulate", "--live", "-R").contains("Transition Summary"));
+    assertTrue(ok("explain", "--live", "web").contains("web"));
+    assertTrue(
+        refused(105, "explain", "--live", "wbe").contains("list the resources with 'status'"));
+    run("verify", "--live");
+    assertTrue(output.contains("warning") || output.contains("No problems found"), output);
+    refused(64, "verify", "--live", "-x", "some.xml");
+  }
+
+  @Test
+  void completionScriptIncludesSubcommands() {
+    String script = ok("completion");
+    assertTrue(script.contains("rulemaker_resource_move"), script);
+  }
+
+  @Test
+  void showsOngoingIncidentAsNotOver() {
+    assertTrue(ok("incident", "show").contains("n3 was lost; resolved after "), output.toString());
+    TimelineBuilder builder = new TimelineBuilder(1_000);
+    long atMs = 1_795_000_000_000L;
+    builder.runs(atMs, Map.of("vip", Set.of("n3")));
+    builder.take(
+        atMs + 5_000,
+        new Event.MembershipChanged("n1", List.of(), List.of("n3"), List.of(), false));
+    Timeline timeline = builder.build().until(atMs + 9_000);
+    cluster.account = new Reply.Incidents(timeline, IncidentFinder.in(timeline), atMs + 60_000);
+    assertEquals(
+        """
+        This member was down until 2026-11-18T11:07:40Z. Run 'rulemaker incident show' on \
+        another member for newer incidents.
+        2026-11-18T11:06:45Z  n3 was lost; ONGOING: vip down since 11:06:44Z (no quorum)
+          downtime: vip for 5.0 s, n3, still down
+        """,
+        ok("incident", "show"));
+    assertTrue(ok("incident", "list").contains("n3 was lost: ONGOING: vip down since "));
+  }
+}

@@ -1,0 +1,125 @@
+package io.rulemaker.cli.live;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.rulemaker.controller.report.RuntimeFacts;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Tests common configuration mistakes: {@code survive} reports the affected resources and a command
+ * that fixes the mistake, and running that command removes the risk.
+ */
+class PlantedFaultsTest extends LiveConnectionTest {
+  private static final String SOUND =
+      """
+      node n1
+      node n2
+      node n3
+      primitive power stonith:fence_ipmilan
+      primitive web ocf:heartbeat:apache op monitor interval=10s
+      location web-here web 100: n1
+      """;
+
+  @TempDir Path folder;
+
+  private void begin(String fault) throws Exception {
+    Path file = folder.resolve("planted.crm");
+    Files.writeString(file, SOUND + fault);
+    cluster.begin(file, List.of("n1", "n2", "n3"));
+    cluster.carriesOut = true;
+  }
+
+  private JsonNode forecast(String loss) throws Exception {
+    run("survive", "--live", "--json");
+    for (JsonNode each : new ObjectMapper().readTree(output)) {
+      if (each.path("failure").asText().equals(loss)) {
+        return each;
+      }
+    }
+    throw new AssertionError("nothing is said of [" + loss + "]: " + output + errors);
+  }
+
+  /**
+   * Asserts that the impact is reported, applies the suggested fix, and asserts that the impact is
+   * gone.
+   *
+   * @param kind the kind of impact, as named in the report
+   */
+  private void isMended(String loss, String kind, String harm, String remedy) throws Exception {
+    JsonNode found = forecast(loss);
+    assertEquals(harm, found.path(kind).toString(), found.toString());
+    assertEquals(remedy, found.path("remedy").asText());
+    ok(remedy.split(" "));
+    assertEquals("[]", forecast(loss).path(kind).toString());
+  }
+
+  @Test
+  void detectsAndFixesForgottenBan() throws Exception {
+    begin("location cli-ban-web-on-n2 web -inf: n2\nlocation cli-ban-web-on-n3 web -inf: n3\n");
+    isMended("node n1 loses power", "stopped", "[\"web\"]", "resource clear web");
+  }
+
+  @Test
+  void detectsAndFixesNodeNotCoveredByFenceDevice() throws Exception {
+    begin("");
+    ok("resource", "param", "power", "pcmk_host_list=n2,n3");
+    isMended(
+        "node n1 loses power",
+        "unfenceable",
+        "[\"n1\"]",
+        "resource param power pcmk_host_list=n2,n3,n1");
+  }
+
+  @Test
+  void detectsAndFixesCloneWithoutInterleave() throws Exception {
+    begin(
+        """
+        primitive lock ocf:pacemaker:controld op monitor interval=10s
+        primitive files ocf:heartbeat:Filesystem op monitor interval=10s
+        clone locks lock
+        clone all-files files
+        order lock-first inf: locks all-files
+        """);
+    isMended(
+        "resource lock fails once",
+        "restarted",
+        "[\"files\"]",
+        "resource meta all-files interleave=true");
+  }
+
+  @Test
+  void detectsAndFixesTwoServicesSharingDisk() throws Exception {
+    String disk = "ocf:heartbeat:Filesystem params device=/dev/drbd1 fstype=ext4 directory=";
+    begin(
+        "primitive data %s/data op monitor interval=10s\n".formatted(disk)
+            + "primitive log %s/log op monitor interval=10s\n".formatted(disk)
+            + "location a data 100: n1\nlocation b log 100: n1\n"
+            + "location c data 50: n3\nlocation d log 50: n2\n");
+    isMended(
+        "node n1 loses power",
+        "multipleActive",
+        "[\"data\",\"log\"]",
+        "configure colocation log-with-data inf: log data");
+  }
+
+  @Test
+  void detectsMissingRedundantLink() throws Exception {
+    begin("");
+    String loss = "the only link between members fails";
+    cluster.playLosses(new RuntimeFacts(1, 1_000, 5_000));
+    JsonNode found = forecast(loss);
+    assertEquals("[\"web\"]", found.path("stopped").toString());
+    assertTrue(found.path("advice").asText().contains("a second network"), found::toString);
+    cluster.playLosses(new RuntimeFacts(2, 1_000, 5_000));
+    assertEquals(0, run("survive", "--live", "--all"), output);
+    assertFalse(output.contains("link"), output);
+  }
+}

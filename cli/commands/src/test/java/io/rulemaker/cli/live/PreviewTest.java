@@ -1,0 +1,95 @@
+package io.rulemaker.cli.live;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.admin.FakeCluster;
+import io.rulemaker.rules.PolicySource;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Verifies that previews match what the cluster would do under its active policies. */
+class PreviewTest extends LiveConnectionTest {
+  private static final PolicySource NEVER_ON_N1 =
+      new PolicySource(
+          "never-on-n1.drl",
+          """
+          package site;
+          import io.rulemaker.rules.fact.ConfiguredResource;
+          import io.rulemaker.rules.place.NodeBan;
+          rule "nothing new on n1"
+          when
+              ConfiguredResource( $new : id, id == "new" )
+          then
+              insertLogical( new NodeBan( $new, "n1", "n1 is full" ) );
+          end
+          """);
+
+  private static final String[] ONLY_ON_N1 = {"configure", "location", "l", "new", "inf:", "n1"};
+
+  @Test
+  void dryRunHonorsUserPolicies() {
+    ok("configure", "primitive", "new", "ocf:heartbeat:Dummy", "meta", "target-role=Stopped");
+    String[] change = {"resource", "start", "new", "--dry-run"};
+    ok(ONLY_ON_N1);
+    assertTrue(startsOnN1(ok(change)), output);
+    assertTrue(output.contains("mainly because of 'l'"), output);
+    cluster.policies = List.of(NEVER_ON_N1);
+    assertFalse(startsOnN1(ok(change)), output);
+  }
+
+  @Test
+  void explainAndSimulateHonorUserPolicies() {
+    ok("configure", "primitive", "new", "ocf:heartbeat:Dummy");
+    ok(ONLY_ON_N1);
+    assertTrue(ok("explain", "--live", "new", "n1").contains("n1."), output);
+    cluster.policies = List.of(NEVER_ON_N1);
+    String said = ok("explain", "--live", "new", "n1");
+    assertTrue(said.contains("new does not run on n1"), said);
+    assertTrue(said.contains("nothing new on n1"), said);
+    assertFalse(startsOnN1(ok("simulate", "--live-check", "-R")), output);
+  }
+
+  /**
+   * The leader clears the failure, because the parameters have changed since the failed operation.
+   */
+  @Test
+  void previewStartsFailedResourceAfterParameterChange() {
+    newOnN1(
+        """
+<lrm_resource id="new" class="ocf" provider="heartbeat" type="Dummy">
+  <lrm_rsc_op id="new_last_failure_0" operation_key="new_start_0" operation="start" transition-key="2:3:0:1" transition-magic="0:6;2:3:0:1" call-id="9" rc-code="6" op-status="0" interval="0" last-rc-change="1795000000" op-digest="0123456789abcdef0123456789abcdef"/>
+</lrm_resource>""");
+    assertTrue(startsOnN1(ok("resource", "param", "new", "state=/run/new", "--dry-run")), output);
+  }
+
+  /** The leader clears the monitor failure but keeps the record that the resource is running. */
+  @Test
+  void previewRestartsRunningResourceWithOldFailure() {
+    newOnN1(
+        """
+<lrm_resource id="new" class="ocf" provider="heartbeat" type="Dummy">
+  <lrm_rsc_op id="new_last_failure_0" operation_key="new_monitor_10000" operation="monitor" transition-key="2:3:0:1" transition-magic="0:7;2:3:0:1" call-id="9" rc-code="7" op-status="0" interval="10000" last-rc-change="1795000000" op-digest="0123456789abcdef0123456789abcdef"/>
+  <lrm_rsc_op id="new_last_0" operation_key="new_start_0" operation="start" transition-key="2:4:0:1" transition-magic="0:0;2:4:0:1" call-id="11" rc-code="0" op-status="0" interval="0" last-rc-change="1795000010" op-digest="0123456789abcdef0123456789abcdef"/>
+</lrm_resource>""");
+    String preview = ok("resource", "param", "new", "state=/run/new", "--dry-run");
+    assertFalse(startsOnN1(preview), preview);
+    assertTrue(preview.contains("Restart"), preview);
+  }
+
+  /**
+   * Configures a resource that prefers n1 with score INFINITY and has the given operation history
+   * there.
+   */
+  private void newOnN1(String history) {
+    ok("configure", "primitive", "new", "ocf:heartbeat:Dummy");
+    ok(ONLY_ON_N1);
+    cluster.cib =
+        FakeCluster.read(
+            cluster.text().replaceFirst("<lrm_resources>", "<lrm_resources>" + history));
+  }
+
+  private static boolean startsOnN1(String summary) {
+    return summary.lines().anyMatch(line -> line.matches(".*Start +new +\\( +n1 \\).*"));
+  }
+}

@@ -1,0 +1,203 @@
+package io.rulemaker.cli.live;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.admin.FakeCluster;
+import io.rulemaker.cib.CibWriter;
+import io.rulemaker.controller.port.PeerLink;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.membership.Voting;
+import io.rulemaker.scheduler.fence.FencingDigest;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Verifies that {@code status} and {@code explain} report when, and why, the cluster needs operator
+ * action.
+ */
+class StatusHintsTest extends LiveConnectionTest {
+  private static final String NOTHING_STARTS = "No resources can start or stop: fencing is enabled";
+
+  /** Sets up a cluster with fencing enabled in which n1, which runs the group web, has failed. */
+  private void lostWithDeviceFor(String hosts) {
+    String member = "crmd=\"online\" join=\"member\" expected=\"member\"";
+    String device =
+        """
+        <primitive id="power" class="stonith" type="fence_x">
+          <instance_attributes id="power-i">
+            <nvpair id="power-h" name="pcmk_host_list" value="%s"/>
+          </instance_attributes>
+        </primitive></resources>"""
+            .formatted(hosts);
+    String ran =
+        """
+<lrm_resource id="power" class="stonith" type="fence_x">
+  <lrm_rsc_op id="power_last_0" operation_key="power_start_0" operation="start" transition-key="2:3:0:1" transition-magic="0:0;2:3:0:1" call-id="3" rc-code="0" op-status="0" interval="0" last-rc-change="1795000000"/>
+</lrm_resource>""";
+    cluster.members = List.of("n2", "n3");
+    cluster.cib =
+        FakeCluster.read(
+            FakeCluster.DOCUMENT
+                .replace("name=\"stonith-enabled\" value=\"false\"", "name=\"a\" value=\"b\"")
+                .replace("</resources>", device)
+                .replace("<lrm_resources>", "<lrm_resources>" + ran)
+                .replaceFirst(
+                    "in_ccm=\"true\" " + member,
+                    "in_ccm=\"false\" crmd=\"offline\" join=\"down\" expected=\"member\""));
+  }
+
+  @Test
+  void statusExplainsThatNothingStartsWithoutFenceDevice() {
+    assertFalse(ok("status").contains(NOTHING_STARTS), output);
+    ok("property", "set", "--force", "stonith-enabled=true");
+    assertTrue(ok("status").contains(NOTHING_STARTS), output);
+  }
+
+  @Test
+  void reportsHealthyOnlyIfNothingNeedsAttention() {
+    cluster.members = List.of("n1");
+    cluster.cib =
+        FakeCluster.read(
+            """
+            <cib validate-with="pacemaker-4.0" epoch="1" have-quorum="1" dc-uuid="1">
+              <configuration><nodes><node id="1" uname="n1"/></nodes></configuration>
+              <status><node_state id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member"/></status>
+            </cib>""");
+    assertTrue(ok("status").contains("Healthy: no pending actions"), output);
+    cluster.settled = false;
+    assertTrue(ok("status").contains("Transition: in progress"), output);
+    cluster.settled = true;
+    cluster.quorate = false;
+    assertTrue(ok("status").contains("Transition: no pending actions"), output);
+  }
+
+  @Test
+  void statusStartsWithWarningWhileFencingIsDisabled() {
+    assertTrue(ok("status").startsWith("WARNING: Fencing is disabled."), output);
+    assertTrue(ok("status", "--output-as=json").contains("fencing-disabled"), output);
+    ok("property", "set", "--force", "stonith-enabled=true");
+    assertFalse(ok("status").contains("WARNING"), output);
+  }
+
+  @Test
+  void onlyFencingWithCurrentDevicesCountsAsVerification() {
+    lostWithDeviceFor("n1 n2 n3");
+    long now = System.currentTimeMillis();
+    String digest = FencingDigest.of(cluster.cib);
+    cluster.fencings.add(new Reply.Fencing("n1", "on", "n2", now, "done", "", 0, digest, null));
+    assertTrue(ok("status").contains("n1 never"), output);
+    Reply.Fencing done = new Reply.Fencing("n1", "off", "n2", now, "done", "", 0, digest, null);
+    cluster.fencings.add(done);
+    assertFalse(ok("status").contains("n1 never"), output);
+    cluster.fencings.add(new Reply.Fencing("n1", "off", "n2", now, "failed", "", 0));
+    assertTrue(ok("status").contains("n1 never"), output);
+    cluster.fencings.add(done);
+    ok("resource", "param", "power", "password=other");
+    assertTrue(ok("status").contains("n1 never"), output);
+  }
+
+  @Test
+  void suggestsFenceConfirmAfterFencingFails() {
+    lostWithDeviceFor("n2 n3");
+    String command = "'rulemaker fence confirm n1 --force'";
+    cluster.fencings.add(new Reply.Fencing("n1", "reboot", "n2", 1, "pending", "", 0));
+    assertFalse(ok("status").contains(command), output);
+    cluster.fencings.add(new Reply.Fencing("n1", "reboot", "n2", 1, "failed", "", 0));
+    assertTrue(ok("status").contains(command), output);
+    assertTrue(
+        ok("explain", "--live", "vip").contains("waits for the fencing of n1, but no fence"),
+        output);
+  }
+
+  @Test
+  void explainsPendingFencingAndCollapsesRepeatedFailures() {
+    lostWithDeviceFor("n1 n2 n3");
+    assertTrue(ok("explain", "--live", "web").contains("only after the fencing of n1"), output);
+    for (int second = 1; second <= 3; second++) {
+      cluster.fencings.add(
+          new Reply.Fencing("n1", "reboot", "n2", second * 1000, "failed", "no answer", 0));
+    }
+    String shown = ok("status");
+    assertTrue(shown.contains("00:00:03Z' (no answer), repeated 3 times"), shown);
+    assertFalse(shown.contains("00:00:02Z"), shown);
+  }
+
+  @Test
+  void statusWithoutQuorumNamesMissingNodesAndRemedy() {
+    String command = "'rulemaker fence confirm n2 --force'";
+    cluster.cib = FakeCluster.read(FakeCluster.DOCUMENT.replaceAll("<node id=\"3\"[^>]*/>", ""));
+    cluster.members = List.of("n1");
+    assertFalse(ok("status").contains(command), output);
+    cluster.quorate = false;
+    assertTrue(ok("status").contains(command), output);
+    cluster.links.add(new PeerLink(PeerLink.WITNESS, 0, "w:7820", false, 0, "refused"));
+    assertFalse(ok("status").contains(command), "one vote of three does not help");
+    assertTrue(output.contains("No quorum without n2 or the witness"), output);
+    cluster.links.clear();
+    cluster.cib = FakeCluster.read(FakeCluster.DOCUMENT);
+    assertFalse(ok("status").contains(command), "the word for one of three does not help");
+    assertTrue(output.contains("No quorum without n2, n3"), output);
+  }
+
+  @Test
+  void statusReportsWhetherWitnessWouldGrantVote() {
+    cluster.links.add(new PeerLink(PeerLink.WITNESS, 0, "w:7820", true, 0));
+    for (Voting.WitnessVerdict verdict : Voting.WitnessVerdict.values()) {
+      cluster.voting = new Voting(List.of(), verdict);
+      boolean grants = ok("status").contains("w:7820 has a vote");
+      assertEquals(verdict == Voting.WitnessVerdict.WOULD_GRANT, grants, output);
+      assertEquals(
+          verdict == Voting.WitnessVerdict.OUTDATED, output.contains("cluster recover"), output);
+    }
+  }
+
+  @Test
+  void statusAdvisesDisasterRecoveryOnlyWithoutQuorum() {
+    cluster.voting = new Voting(List.of("n2", "n3"), null);
+    assertTrue(ok("status").contains("Recovering (no vote yet): n2, n3"), output);
+    assertFalse(output.contains("cluster recover"), output);
+    cluster.quorate = false;
+    assertTrue(ok("status").contains("rulemaker cluster recover"), output);
+  }
+
+  @Test
+  void doesNotReportRecoveredFenceDeviceAsMultipleActive() {
+    lostWithDeviceFor("n1 n2 n3");
+    assertTrue(ok("status").matches("(?s).*power[^\n]*Started \\[ n1 n2 \\].*"), output);
+    assertFalse(output.contains("active on several nodes"), output);
+  }
+
+  @Test
+  void reportsRemedyWhenAllNodesAreOutOfService() {
+    assertFalse(ok("status").contains("stays stopped"), output);
+    cluster.carriesOut = true;
+    ok("node", "standby", "--all", "--force");
+    assertTrue(ok("status").contains("are in standby, so web"), output);
+    assertTrue(output.contains("'rulemaker node online n1'"), output);
+    assertTrue(ok("verify", "--live").contains("are in standby, so web"), output);
+    String first = ok("explain", "--live", "web").lines().findFirst().orElseThrow();
+    assertTrue(
+        first.matches(
+            "web is stopped because all .*nodes are in standby: run .rulemaker"
+                + " node online n1.*"),
+        first);
+    ok("property", "set", "--force", "maintenance-mode=true");
+    first = ok("explain", "--live", "web").lines().findFirst().orElseThrow();
+    assertTrue(first.contains("'rulemaker property set maintenance-mode=false'"), first);
+  }
+
+  @Test
+  void namesMissingNodesAndSuggestsPowerCheckWithoutQuorum() {
+    lostWithDeviceFor("n1 n2 n3");
+    cluster.members = List.of("n2");
+    cluster.quorate = false;
+    String cib = CibWriter.write(cluster.cib).replace("have-quorum=\"1\"", "have-quorum=\"0\"");
+    cluster.cib = FakeCluster.read(cib.replaceAll("(?s)<status>.*</status>", "<status/>"));
+    assertTrue(ok("status").contains("'rulemaker fence check' shows their power state"), output);
+    String first = ok("explain", "--live", "web").lines().findFirst().orElseThrow();
+    assertTrue(
+        first.startsWith("web is stopped because the partition has no quorum: n1 and n2"), first);
+  }
+}

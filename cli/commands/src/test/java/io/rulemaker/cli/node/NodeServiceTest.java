@@ -1,0 +1,267 @@
+package io.rulemaker.cli.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.rulemaker.cib.CibWriter;
+import io.rulemaker.fixtures.FreePorts;
+import io.rulemaker.membership.Command;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.node.archive.ArchiveReader;
+import io.rulemaker.node.https.RemoteMember;
+import io.rulemaker.node.https.SecretFile;
+import io.rulemaker.node.https.ServerCertificate;
+import io.rulemaker.node.https.User;
+import io.rulemaker.node.https.UserRole;
+import io.rulemaker.node.https.UsersFile;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Tests three node services running as processes with real agents: bootstrap, failover, rejoin and
+ * graceful shutdown.
+ */
+@Timeout(420)
+class NodeServiceTest {
+  private static final long TIMEOUT_MS = 90_000;
+
+  @TempDir Path folder;
+  private final List<TestNode> nodes = new ArrayList<>();
+  private DummyResource dummy;
+  private int httpsPort;
+
+  @BeforeEach
+  void bootstrap() throws Exception {
+    assumeTrue(Files.isExecutable(DummyResource.AGENT), "resource-agents is not installed");
+    assumeTrue("root".equals(System.getProperty("user.name")), "agents need root");
+    List<String> names = List.of("s1", "s2", "s3");
+    dummy = new DummyResource(folder, names);
+    List<String> members = new ArrayList<>();
+    for (String name : names) {
+      Path home = Files.createDirectories(folder.resolve(name));
+      nodes.add(new TestNode(name, home));
+      members.add(name + "=127.0.0.1:" + FreePorts.one());
+    }
+    for (TestNode node : nodes) {
+      List<String> words = new ArrayList<>(List.of("cluster"));
+      if (node == nodes.get(0)) {
+        words.addAll(List.of("init", "demo"));
+        words.addAll(members);
+        words.addAll(List.of("--data", node.data().toString()));
+      } else {
+        words.addAll(List.of("join", "--from", nodes.get(0).config().getParent().toString()));
+      }
+      words.addAll(List.of("--node", node.name, "--config", node.config().toString()));
+      node.run(words.toArray(String[]::new));
+      String yaml =
+          Files.readString(node.config()).replace(nodes.get(0).data() + "", node.data() + "");
+      Path socket = node.config().getParent().resolveSibling("node.sock");
+      Files.writeString(node.config(), yaml.replaceAll("(?m)^socket:.*\n", ""));
+      Files.writeString(node.config(), "socket: " + socket + "\n", StandardOpenOption.APPEND);
+    }
+    prepareHttps(nodes.get(0));
+    for (TestNode node : nodes) {
+      node.start();
+    }
+  }
+
+  private void prepareHttps(TestNode node) throws Exception {
+    httpsPort = FreePorts.one();
+    Files.writeString(
+        node.config(), "http:\n  listen: 127.0.0.1:" + httpsPort + "\n", StandardOpenOption.APPEND);
+    Path certificate = node.config().resolveSibling("https.pem");
+    ServerCertificate.make(certificate, List.of("localhost"));
+    Files.writeString(
+        folder.resolve("trust.pem"), ServerCertificate.read(certificate).certificateChainPem());
+    String token = User.newToken();
+    SecretFile.write(folder.resolve("token"), token);
+    User operator = User.make("alice", UserRole.OPERATOR, token);
+    UsersFile.write(node.config().resolveSibling("users"), List.of(operator));
+  }
+
+  private Reply askOverHttps(Command command) throws Exception {
+    try (RemoteMember member =
+        new RemoteMember(
+            "https://localhost:" + httpsPort,
+            folder.resolve("trust.pem"),
+            "alice",
+            folder.resolve("token"))) {
+      return member.ask(command);
+    }
+  }
+
+  @AfterEach
+  void end() throws InterruptedException {
+    for (TestNode node : nodes) {
+      if (node.runs()) {
+        node.killHard();
+      }
+    }
+  }
+
+  @Test
+  void survivesLeaderFailure() throws Exception {
+    await("a cluster of three", () -> agreed(nodes));
+    dummy.configure(nodes.get(1), "");
+    await("the resource runs once", () -> dummy.places().size() == 1);
+    Reply.State state = assertInstanceOf(Reply.State.class, askOverHttps(new Command.Query()));
+    assertEquals(nodes.get(0).name, state.node());
+    assertEquals(Set.of("s1", "s2", "s3"), Set.copyOf(state.members()));
+
+    reportsWithoutSecrets(nodes.get(1));
+
+    TestNode leader = node(nodes.get(0).state().leader());
+    TestNode watcher = without(leader).get(0);
+    Path recording = folder.resolve("recording.jsonl.gz");
+    Process recorder = watcher.begin("record", "--out", recording.toString());
+    await("the recording begins", () -> isWritten(recording));
+    leader.run(
+        "property", "set", "tried=yes", "--undo-after", "5s", "--socket", "" + leader.socket());
+    assertTrue(isTried(watcher));
+    leader.killHard();
+    Files.deleteIfExists(
+        dummy.stateFile(leader.name)); // a real host failure would have stopped the resource
+    List<TestNode> survivors = without(leader);
+    await("the survivors agree", () -> agreed(survivors));
+    await("the resource runs with a survivor", () -> dummy.places().size() == 1);
+    for (TestNode survivor : survivors) {
+      assertTrue(configured(survivor), "the configuration was lost on " + survivor.name);
+    }
+
+    await("an unconfirmed change is reverted", () -> !isTried(watcher));
+
+    leader.start();
+    await("the lost node is back", () -> agreed(nodes));
+    await("it has the configuration", () -> configured(leader));
+    assertEquals(1, dummy.places().size(), "it came back without starting anything twice");
+
+    recorder.destroy();
+    assertTrue(recorder.waitFor(30, TimeUnit.SECONDS), "the recorder ends");
+    assertEquals(0, recorder.exitValue(), watcher::logged);
+    watcher.run("replay", recording.toString());
+    assertTrue(watcher.logged().contains("match the recording"), watcher::logged);
+
+    TestNode host = node(dummy.places().get(0));
+    host.askToEnd();
+    assertEquals(0, host.awaitShutdown(), () -> "a clean leave is a success\n" + host.logged());
+    await(
+        "its resource moved",
+        () -> dummy.places().size() == 1 && !dummy.places().contains(host.name));
+  }
+
+  /** Verifies that the diagnostic report covers all hosts and contains no secrets. */
+  private void reportsWithoutSecrets(TestNode asked) throws IOException {
+    asked.run(
+        "configure",
+        "primitive",
+        "vault",
+        "ocf:heartbeat:Dummy",
+        "params",
+        "admin_password=Tr0ub4dor",
+        "meta",
+        "target-role=Stopped",
+        "--socket",
+        "" + asked.socket());
+    Path archive = folder.resolve("report.tar.gz");
+    asked.run("report", "--socket", "" + asked.socket(), archive.toString());
+    Set<String> names = new TreeSet<>();
+    ArchiveReader.read(
+        archive,
+        (name, size, changedMs, content) -> {
+          names.add(name.substring(name.indexOf('/') + 1).replaceFirst("-\\d+", ""));
+          InputStream plain =
+              name.endsWith(".bz2") ? new BZip2CompressorInputStream(content) : content;
+          String text = new String(plain.readAllBytes(), StandardCharsets.UTF_8);
+          assertFalse(text.contains("Tr0ub4dor"), name);
+          assertFalse(text.contains("PRIVATE KEY"), name);
+        });
+    for (TestNode node : nodes) {
+      assertTrue(names.contains(node.name + "/cib.xml"), names.toString());
+      assertTrue(names.contains(node.name + "/node.yaml"), names.toString());
+    }
+    assertTrue(names.stream().anyMatch(name -> name.endsWith("pengine/pe-input.bz2")), "" + names);
+  }
+
+  private static boolean isTried(TestNode node) {
+    return CibWriter.write(node.state().cib()).contains("name=\"tried\"");
+  }
+
+  /**
+   * Returns whether the start of a recording, including the configuration, has been written to a
+   * file.
+   */
+  private static boolean isWritten(Path recording) {
+    try {
+      return Files.exists(recording) && Files.size(recording) > 500;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  private void await(String what, BooleanSupplier condition) throws InterruptedException {
+    long deadline = System.nanoTime() + TIMEOUT_MS * 1_000_000;
+    while (!condition.getAsBoolean()) {
+      if (System.nanoTime() > deadline) {
+        fail(
+            "not reached: "
+                + what
+                + "\n"
+                + nodes.stream().map(TestNode::told).collect(Collectors.joining("\n")));
+      }
+      Thread.sleep(50);
+    }
+  }
+
+  /** Returns whether exactly these nodes are connected, have quorum and agree on the leader. */
+  private static boolean agreed(List<TestNode> expected) {
+    String leader = null;
+    for (TestNode node : expected) {
+      Reply.State state = node.state();
+      if (state == null
+          || state.leader() == null
+          || !state.quorate()
+          || state.members().size() != expected.size()
+          || leader != null && !leader.equals(state.leader())) {
+        return false;
+      }
+      leader = state.leader();
+    }
+    return true;
+  }
+
+  private TestNode node(String name) {
+    return nodes.stream().filter(node -> node.name.equals(name)).findFirst().orElseThrow();
+  }
+
+  private List<TestNode> without(TestNode lost) {
+    return nodes.stream().filter(node -> node != lost).toList();
+  }
+
+  private static boolean configured(TestNode node) {
+    Reply.State state = node.state();
+    return state != null
+        && state.cib() != null
+        && state.cib().child("configuration").child("resources").child("primitive") != null;
+  }
+}

@@ -1,0 +1,217 @@
+package io.rulemaker.node.https;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.WebSocket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** Controls a headless Chromium through the DevTools protocol. */
+final class Browser implements AutoCloseable {
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final int PATIENCE_MS = 20_000;
+
+  /** Script errors and content security policy violations reported by the browser. */
+  final List<String> complaints = new CopyOnWriteArrayList<>();
+
+  private final Map<Integer, CompletableFuture<JsonNode>> answers = new ConcurrentHashMap<>();
+  private final Process process;
+  private final WebSocket socket;
+  private int asked;
+
+  /** Returns whether Chromium is installed. */
+  static boolean isInstalled() {
+    return Stream.of(System.getenv("PATH").split(":"))
+        .anyMatch(folder -> Files.isExecutable(Path.of(folder, "chromium")));
+  }
+
+  /** Starts Chromium with a dedicated profile directory. */
+  Browser(Path profile) throws Exception {
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                "chromium",
+                "--headless=new",
+                "--disable-gpu",
+                "--hide-scrollbars",
+                "--ignore-certificate-errors",
+                "--remote-debugging-port=0",
+                "--user-data-dir=" + profile,
+                "about:blank"));
+    if (System.getProperty("user.name").equals("root")) {
+      command.add(1, "--no-sandbox"); // root cannot use the sandbox
+    }
+    process = new ProcessBuilder(command).redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
+    socket =
+        HttpClient.newHttpClient()
+            .newWebSocketBuilder()
+            .buildAsync(page(), new Listener())
+            .get(PATIENCE_MS, TimeUnit.MILLISECONDS);
+    for (String domain : List.of("Page", "Runtime", "Network", "Log")) {
+      call(domain + ".enable", Map.of());
+    }
+  }
+
+  /**
+   * Returns the debugger URL of the first page, using the address that Chromium prints when it is
+   * ready.
+   */
+  private URI page() throws Exception {
+    BufferedReader said =
+        new BufferedReader(new InputStreamReader(process.getErrorStream(), StandardCharsets.UTF_8));
+    for (String line = said.readLine(); line != null; line = said.readLine()) {
+      if (line.startsWith("DevTools listening on ws://")) {
+        String host = line.split("/")[2];
+        Thread rest = new Thread(() -> said.lines().forEach(more -> {}), "chromium-says");
+        rest.setDaemon(true);
+        rest.start();
+        HttpRequest list = HttpRequest.newBuilder(URI.create("http://" + host + "/json")).build();
+        String pages = HttpClient.newHttpClient().send(list, BodyHandlers.ofString()).body();
+        for (JsonNode page : JSON.readTree(pages)) {
+          if (page.get("type").asText().equals("page")) {
+            return URI.create(page.get("webSocketDebuggerUrl").asText());
+          }
+        }
+      }
+    }
+    throw new IOException("chromium does not start");
+  }
+
+  /** Calls a method of the protocol, and returns the result. */
+  JsonNode call(String method, Map<String, ?> parameters) throws Exception {
+    int number = ++asked;
+    CompletableFuture<JsonNode> answer = new CompletableFuture<>();
+    answers.put(number, answer);
+    ObjectNode question = JSON.createObjectNode().put("id", number).put("method", method);
+    question.set("params", JSON.valueToTree(parameters));
+    socket.sendText(question.toString(), true).get(PATIENCE_MS, TimeUnit.MILLISECONDS);
+    return answer.get(PATIENCE_MS, TimeUnit.MILLISECONDS);
+  }
+
+  /** Opens a page with the given Authorization header. */
+  void open(String url, String authorization) throws Exception {
+    call("Network.setExtraHTTPHeaders", Map.of("headers", Map.of("Authorization", authorization)));
+    call("Page.navigate", Map.of("url", url));
+  }
+
+  /** Evaluates a JavaScript expression in the page and returns its value. */
+  JsonNode value(String script) throws Exception {
+    return call(
+            "Runtime.evaluate",
+            Map.of("expression", script, "returnByValue", true, "awaitPromise", true))
+        .path("result")
+        .path("value");
+  }
+
+  /** Waits until an expression is true. */
+  void await(String condition) throws Exception {
+    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(PATIENCE_MS);
+    while (!value("Boolean(" + condition + ")").asBoolean()) {
+      if (System.nanoTime() > deadline) {
+        throw new AssertionError(
+            condition
+                + " does not come about; the page says "
+                + value("document.body.innerText")
+                + ", and "
+                + complaints);
+      }
+      Thread.sleep(50);
+    }
+  }
+
+  /** Waits for an enabled element that contains the given text, and clicks it. */
+  void click(String selector, String text) throws Exception {
+    String find =
+        "[...document.querySelectorAll(%s)].find(e => !e.disabled && e.innerText.includes(%s))"
+            .formatted(JSON.writeValueAsString(selector), JSON.writeValueAsString(text));
+    await(find);
+    value(find + ".click()");
+  }
+
+  /** Presses and releases a key, such as {@code Enter}. */
+  void press(String key, int code) throws Exception {
+    for (String type : List.of("keyDown", "keyUp")) {
+      String text = key.equals("Enter") && type.equals("keyDown") ? "\r" : "";
+      call(
+          "Input.dispatchKeyEvent",
+          Map.of("type", type, "key", key, "windowsVirtualKeyCode", code, "text", text));
+    }
+  }
+
+  /** Sets the viewport size and the preferred color scheme. */
+  void look(int width, int height, boolean dark) throws Exception {
+    call(
+        "Emulation.setDeviceMetricsOverride",
+        Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", width < 600));
+    call(
+        "Emulation.setEmulatedMedia",
+        Map.of(
+            "features",
+            List.of(Map.of("name", "prefers-color-scheme", "value", dark ? "dark" : "light"))));
+  }
+
+  /** Saves a screenshot of the page. */
+  void picture(Path file) throws Exception {
+    Thread.sleep(800); // let animations finish
+    String png = call("Page.captureScreenshot", Map.of("format", "png")).get("data").asText();
+    Files.write(file, Base64.getDecoder().decode(png));
+  }
+
+  @Override
+  public void close() throws Exception {
+    List<ProcessHandle> all = new ArrayList<>(process.descendants().toList());
+    process.destroy();
+    process.waitFor(5, TimeUnit.SECONDS);
+    all.forEach(ProcessHandle::destroyForcibly);
+  }
+
+  private final class Listener implements WebSocket.Listener {
+    private final StringBuilder text = new StringBuilder();
+
+    @Override
+    public CompletionStage<?> onText(WebSocket from, CharSequence part, boolean last) {
+      text.append(part);
+      if (last) {
+        try {
+          heard(JSON.readTree(text.toString()));
+        } catch (IOException e) {
+          throw new IllegalStateException(e);
+        }
+        text.setLength(0);
+      }
+      from.request(1);
+      return null;
+    }
+
+    private void heard(JsonNode message) {
+      String method = message.path("method").asText();
+      if (message.has("id")) {
+        answers.remove(message.get("id").asInt()).complete(message.path("result"));
+      } else if (method.equals("Runtime.exceptionThrown")) {
+        complaints.add(message.at("/params/exceptionDetails").toString());
+      } else if (method.equals("Log.entryAdded")
+          && message.at("/params/entry/level").asText().equals("error")) {
+        complaints.add(message.at("/params/entry").toString());
+      }
+    }
+  }
+}

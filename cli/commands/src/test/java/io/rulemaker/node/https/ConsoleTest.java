@@ -1,0 +1,376 @@
+package io.rulemaker.node.https;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.rulemaker.cli.Main;
+import io.rulemaker.cli.console.Console;
+import io.rulemaker.controller.UnconfirmedChange;
+import io.rulemaker.membership.Command;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestReporter;
+import org.junit.jupiter.api.Timeout;
+
+/** Tests the web console in a real browser. */
+@Timeout(120)
+class ConsoleTest extends HttpsTest {
+  private static final int TAB = 9;
+  private static final int ENTER = 13;
+
+  private static Browser browser;
+
+  @BeforeAll
+  static void start() throws Exception {
+    assumeTrue(Browser.isInstalled(), "chromium is not installed");
+    browser = new Browser(shop.resolve("profile"));
+  }
+
+  @AfterAll
+  static void end() throws Exception {
+    if (browser != null) {
+      browser.close();
+    }
+  }
+
+  @BeforeEach
+  void begin() {
+    cluster.carriesOut = true;
+    browser.complaints.clear();
+  }
+
+  @AfterEach
+  void assertNoBrowserErrors() throws Exception {
+    assertEquals(List.of(), browser.complaints);
+    // Leave the page; otherwise it would report the shutdown of this test's cluster.
+    browser.value("location = 'about:blank'");
+  }
+
+  private void open(String user, String token) throws Exception {
+    browser.open("https://localhost:" + address().getPort() + "/", basic(user, token));
+    browser.await("document.querySelector('.node')");
+  }
+
+  /** Returns the text of a node's card, including the resources that run on it. */
+  private String node(String name) throws Exception {
+    String card =
+        "[...document.querySelectorAll('.node')].find(e => e.querySelector('h2').innerText"
+            + ".startsWith('%s')).innerText";
+    return browser.value(card.formatted(name)).asText();
+  }
+
+  /**
+   * After a host fails, the operator sees the failover and can look up the reason for the new
+   * placement.
+   */
+  @Test
+  void showsFailoverAndReasonAfterHostLosesPower() throws Exception {
+    open("alice", alicesToken);
+    browser.await("document.querySelector('.node').innerText.includes('apache')");
+    cluster.losePower("n1");
+    cluster.members(List.of("n2", "n3"));
+    browser.await("document.querySelectorAll('.node.away')[0]?.innerText.includes('n1')");
+    browser.await("document.querySelectorAll('.node')[1].innerText.includes('apache')");
+    browser.click(".group > a", "web");
+    browser.await("document.querySelector('.why .score.chosen b').innerText.includes('n2')");
+    browser.await("document.querySelector('.why').innerText.includes('offline')");
+    assertTrue(cluster.heard.isEmpty(), cluster.heard.toString());
+  }
+
+  @Test
+  void rendersReplayAsStandalonePage() throws Exception {
+    Path page = folder.resolve("replay.html");
+    StringWriter said = new StringWriter();
+    Console console = new Console(new PrintWriter(said), new PrintWriter(said));
+    String scenario = "../../scenarios/apache-vip/power-off.yaml";
+    String[] command = {"replay", "--html", page.toString(), scenario};
+    assertEquals(0, Main.run(command, console), said.toString());
+    browser.open(page.toUri().toString(), basic("alice", alicesToken));
+    browser.await("document.querySelector('.lanes .gap')?.innerText === '2.0 s'");
+  }
+
+  @Test
+  void rendersEveryPage() throws Exception {
+    cluster.playLosses();
+    open("vera", verasToken);
+    browser.click("header nav a", "Failures");
+    browser.click(".map tbody a", "node n1 loses power");
+    browser.await("document.querySelector('dialog dl').innerText.includes('apache')");
+    browser.press("Escape", 27);
+    browser.await("location.hash === '#/failures'");
+    browser.click("header nav a", "Incidents");
+    browser.click(".incidents a", "n3 was lost");
+    browser.await("document.querySelector('.outages').innerText.includes('apache')");
+    browser.click("header nav a", "Timeline");
+    browser.await("document.querySelector('.lanes .fence')");
+    browser.await("document.querySelector('.node').innerText.includes('apache')");
+    browser.value(
+        "(s => { s.value = s.min; s.dispatchEvent(new Event('input', {bubbles: true})) })"
+            + "(document.querySelector('input[type=range]'))");
+    browser.await("document.querySelectorAll('.nodes .node')[2].innerText.includes('apache')");
+    browser.click("header nav a", "Policies");
+    browser.await("document.querySelector('main').innerText.includes('built-in')");
+    assertEquals(0, browser.value("document.querySelectorAll('form').length").asInt());
+  }
+
+  @Test
+  void triesRuleBeforeLoadingIt() throws Exception {
+    open("alice", alicesToken);
+    browser.click("header nav a", "Policies");
+    browser.click(".rule button", "Try");
+    browser.await(
+        "document.querySelector('.rule pre').innerText.includes('of 1 decisions differ')");
+    browser.click(".rule button", "Load");
+    browser.click("dialog button", "Apply");
+    browser.await("document.querySelector('.toast')?.innerText.includes('Loaded site.drl')");
+    assertTrue(cluster.text().contains("site.drl"), cluster.text());
+  }
+
+  /** The operator can type a CLI command into the console. */
+  @Test
+  void previewsTypedCommand() throws Exception {
+    open("alice", alicesToken);
+    browser.value("document.querySelector('header input').focus()");
+    browser.call("Input.insertText", Map.of("text", "resource meta db priority=5"));
+    browser.press("Enter", ENTER);
+    browser.await(
+        "document.querySelector('dialog').textContent.includes('meta attributes of db: priority=5')");
+  }
+
+  /** Runs a dry run through the console's command translation; returns the error, if any. */
+  private String dryRunError(String command) throws Exception {
+    String script =
+        "import('/console/commands.js').then(module => module.execute('%s'.split(' '), true))"
+            + ".then(result => result.dryRun ? '' : 'not a dry run', error => error.message)";
+    return browser.value(script.formatted(command)).asText("no result");
+  }
+
+  /** Includes every command that a button or a suggested remedy can contain. */
+  @Test
+  void translatesCommandsToValidRequests() throws Exception {
+    cluster.members(List.of("n1", "n2"));
+    open("alice", alicesToken);
+    String commands =
+        """
+        resource start db web, resource stop db, resource manage db, resource unmanage db, \
+        resource promote ms, resource demote ms, resource restart vip, resource cleanup, \
+        resource refresh db n2, resource ban web, resource clear web, \
+        resource param vip ip=10.0.0.9, resource utilization db cpu=1, node online n1 n2, \
+        node maintenance n1, node ready n1, node delete n3, node attribute n1 rack=, \
+        node utilization n1 cpu=4, node fence n2, fence node n2, fence confirm n3 --force, \
+        ticket grant T, ticket revoke T, ticket standby T, ticket activate T, \
+        property set maintenance-mode=true, property unset cluster-name, configure delete db, \
+        configure monitor db 11s, configure colocation db-with-web inf: db web""";
+    for (String command : commands.split(", ")) {
+      assertEquals("", dryRunError(command), command);
+    }
+    for (String command : List.of("configure show", "node standby n1 --wait", "fence node n1 n2")) {
+      assertTrue(dryRunError(command).startsWith("The console does not support"), command);
+    }
+    assertEquals(List.of(), cluster.heard);
+  }
+
+  @Test
+  void showsRejectionAndDisablesApplyButton() throws Exception {
+    open("alice", alicesToken);
+    browser.value("location.hash = '#/do/resource/stop/missing'");
+    browser.await("document.querySelector('dialog .problem.bad')?.innerText.includes('missing')");
+    assertTrue(browser.value("document.querySelector('dialog .main').disabled").asBoolean());
+    browser.complaints.removeIf(complaint -> complaint.contains("status of 404"));
+  }
+
+  @Test
+  void operatorMovesResourceAndUndoesMove() throws Exception {
+    open("alice", alicesToken);
+    assertTrue(node("n1").contains("apache"), node("n1"));
+    browser.click(".group > a", "web");
+    browser.click("dialog a.button", "n2");
+    browser.await("document.querySelector('dialog .steps li')");
+    assertTrue(cluster.heard.isEmpty(), "the preview changed the cluster");
+    browser.click("dialog button", "Apply");
+    browser.await("document.querySelectorAll('.node')[1].innerText.includes('apache')");
+    assertFalse(node("n1").contains("apache"), node("n1"));
+    browser.click(".toast a", "Undo");
+    browser.click("dialog button", "Apply");
+    browser.await("!document.querySelector('dialog').open");
+    assertFalse(cluster.text().contains("cli-prefer-web"), cluster.text());
+  }
+
+  @Test
+  void nodeDialogShowsImpactOfNodeFailure() throws Exception {
+    cluster.playLosses();
+    open("alice", alicesToken);
+    browser.click(".node h2 a", "n1");
+    browser.await("/loses power:[^]*vip/.test(document.querySelector('dialog').innerText)");
+  }
+
+  @Test
+  void offersNoActionsToViewer() throws Exception {
+    open("vera", verasToken);
+    browser.click(".chip", "vip");
+    browser.await("document.querySelector('dialog').innerText.includes('IPaddr2')");
+    assertEquals(0, browser.value("document.querySelectorAll('a.button').length").asInt());
+  }
+
+  /** Presses Tab until the element with the given text has the focus, then presses Enter. */
+  private void choose(String words) throws Exception {
+    for (int i = 0; i < 60; i++) {
+      browser.press("Tab", TAB);
+      if (browser.value("document.activeElement.innerText ?? ''").asText().equals(words)) {
+        browser.press("Enter", ENTER);
+        return;
+      }
+    }
+    throw new AssertionError("not reachable by keyboard: [" + words + "]");
+  }
+
+  @Test
+  void supportsKeyboardOnlyOperation() throws Exception {
+    open("alice", alicesToken);
+    choose("vip");
+    browser.await("document.querySelector('dialog').open");
+    browser.press("Escape", 27);
+    browser.await("!document.querySelector('dialog').open");
+    choose("n1");
+    choose("Standby");
+    browser.await("document.querySelector('dialog .steps li')");
+    choose("Apply");
+    browser.await("document.querySelectorAll('.node')[1].innerText.includes('apache')");
+  }
+
+  @Test
+  void pagesFitPhoneWidth() throws Exception {
+    cluster.playLosses();
+    browser.look(390, 800, false);
+    try {
+      open("alice", alicesToken);
+      for (String page : List.of("", "failures", "incidents", "timeline", "policies", "recipes")) {
+        browser.value("location.hash = '#/" + page + "'");
+        browser.await("!/Simulating|Loading/.test(document.body.innerText)");
+        int width = browser.value("document.documentElement.scrollWidth").asInt();
+        assertTrue(width <= 390, "page [" + page + "] is [" + width + "] wide");
+      }
+    } finally {
+      browser.look(1280, 800, false);
+    }
+  }
+
+  @Test
+  void createsServiceFromRecipeForm() throws Exception {
+    open("alice", alicesToken);
+    browser.click("header nav a", "New service");
+    browser.click("summary", "address");
+    browser.value("document.querySelector('details[open] input[name=name]').focus()");
+    browser.call("Input.insertText", Map.of("text", "other"));
+    browser.value("document.querySelector('details[open] input[name=ip]').focus()");
+    browser.call("Input.insertText", Map.of("text", "10.0.0.77"));
+    browser.press("Enter", ENTER);
+    browser.await("document.querySelector('dialog .steps li')");
+    assertFalse(cluster.text().contains("10.0.0.77"), "the preview changed the cluster");
+    assertFalse(
+        browser.value("location.href").asText().contains("10.0.0.77"), "values may be secret");
+    browser.click("dialog button", "Apply");
+    browser.await("document.querySelector('.toast')?.innerText.includes('Configured')");
+    assertTrue(cluster.text().contains("10.0.0.77"), cluster.text());
+  }
+
+  @Test
+  void loadsRuleInShadowModeAndPromotesIt() throws Exception {
+    open("alice", alicesToken);
+    browser.click("header nav a", "Policies");
+    browser.click(".rule button", "Load in shadow mode");
+    browser.click("dialog button", "Apply");
+    browser.await("!document.querySelector('dialog').open");
+    browser.await("document.querySelector('.shadow')?.innerText.includes('site.drl')");
+    browser.click(".shadow a", "Activate");
+    browser.click("dialog button", "Apply");
+    browser.await("!document.querySelector('.shadow')");
+  }
+
+  @Test
+  void confirmsUnconfirmedChange() throws Exception {
+    new UnconfirmedChange("0.4", "0.5", 1_795_000_600_000L).writeTo(cluster.cib);
+    open("alice", alicesToken);
+    browser.click(".problem a", "Keep the change");
+    browser.click("dialog button", "Apply");
+    browser.await("!document.querySelector('dialog').open");
+    assertEquals(List.of(new Command.ConfirmChange()), cluster.heard);
+  }
+
+  /** Returns the time in milliseconds that the page takes to render the result of a script. */
+  private long drawnAfterMs(String script) throws Exception {
+    return browser
+        .value(
+            "new Promise(done => { const begin = performance.now(); "
+                + script
+                + "; requestAnimationFrame(() => requestAnimationFrame("
+                + "() => done(Math.round(performance.now() - begin)))) })")
+        .asLong();
+  }
+
+  /** Requires an idle machine, and measures with a browser that is already running. */
+  @Test
+  @Tag("long")
+  void rendersFirstPageWithinOneSecond(TestReporter reporter) throws Exception {
+    open("alice", alicesToken);
+    List<Long> ms = new ArrayList<>();
+    for (int i = 0; i < 5; i++) {
+      browser.value("location = 'about:blank'");
+      long begin = System.nanoTime();
+      open("alice", alicesToken);
+      ms.add((System.nanoTime() - begin) / 1_000_000);
+    }
+    reporter.publishEntry("time to first render, ms", ms.toString());
+    assertTrue(ms.stream().sorted().toList().get(2) <= 1_000, ms.toString());
+  }
+
+  /** 64 nodes with 1000 resources. */
+  @Test
+  @Tag("long")
+  void staysResponsiveWithLargeCluster(TestReporter reporter) throws Exception {
+    StringBuilder text = new StringBuilder("property stonith-enabled=false\n");
+    List<String> nodes = IntStream.rangeClosed(1, 64).mapToObj(i -> "n" + i).toList();
+    nodes.forEach(node -> text.append("node ").append(node).append('\n'));
+    for (int i = 1; i <= 1000; i++) {
+      text.append("primitive r%d ocf:heartbeat:Dummy op monitor interval=10s\n".formatted(i));
+      text.append("location l%d r%d 100: n%d\n".formatted(i, i, i % 64 + 1));
+    }
+    Path file = folder.resolve("large.crm");
+    Files.writeString(file, text);
+    cluster.begin(file, nodes);
+    long begin = System.nanoTime();
+    open("alice", alicesToken);
+    browser.await("document.querySelectorAll('.chip').length === 1000");
+    long firstMs = (System.nanoTime() - begin) / 1_000_000;
+    String find = "const f = document.querySelector('header input'); f.value = 'r77';";
+    long findMs = drawnAfterMs(find + " f.dispatchEvent(new Event('input', {bubbles: true}))");
+    long whyMs = drawnAfterMs("document.querySelector('.chip').click()");
+    String measured = "first [%d], find [%d], why [%d]".formatted(firstMs, findMs, whyMs);
+    reporter.publishEntry("64 nodes with 1000 resources: ms", measured);
+    assertTrue(firstMs < 10_000 && findMs < 1_000 && whyMs < 1_000, measured);
+  }
+
+  @Test
+  void switchesLanguage() throws Exception {
+    open("alice", alicesToken);
+    browser.value(
+        "(s => { s.value = 'ja'; s.dispatchEvent(new Event('change', {bubbles: true})) })"
+            + "(document.querySelector('header select'))");
+    browser.await("document.body.innerText.includes('リーダー')");
+    browser.await("document.documentElement.lang === 'ja'");
+  }
+}

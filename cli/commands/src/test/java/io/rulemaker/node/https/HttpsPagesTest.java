@@ -1,0 +1,221 @@
+package io.rulemaker.node.https;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.rulemaker.admin.status.StatusView;
+import io.rulemaker.cib.Element;
+import io.rulemaker.membership.Command;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.rules.PolicySet;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Tests the HTTPS endpoints used by operators and monitoring systems. */
+@Timeout(120)
+class HttpsPagesTest extends HttpsTest {
+
+  /** Follows all references from the start page, recursively. */
+  @Test
+  void consoleIsCompleteAndLoadsNothingExternal() throws Exception {
+    Deque<String> wanted = new ArrayDeque<>(List.of("/"));
+    Set<String> seen = new TreeSet<>(wanted);
+    while (!wanted.isEmpty()) {
+      HttpResponse<String> answer = get(wanted.peek());
+      assertEquals(200, answer.statusCode(), wanted.peek());
+      String policy = answer.headers().firstValue("Content-Security-Policy").orElse("");
+      assertTrue(policy.startsWith("default-src 'none'; script-src 'self'; "), policy);
+      assertFalse(policy.contains("unsafe"), policy);
+      String text = answer.body().replace("http://www.w3.org/2000/svg", "");
+      if (!wanted.poll().endsWith("preact.module.js")) {
+        assertFalse(text.contains("://"), "an address elsewhere: " + text);
+      }
+      Matcher references = Pattern.compile("[\"'](?:/console|\\.)(/[\\w.]+)[\"']").matcher(text);
+      while (references.find()) {
+        String path = "/console" + references.group(1);
+        if (seen.add(path)) {
+          wanted.add(path);
+        }
+      }
+    }
+    assertTrue(seen.contains("/console/preact.module.js") && seen.size() > 6, seen.toString());
+  }
+
+  @Test
+  void statusListsMostSevereProblemFirstWithRemedy() throws Exception {
+    cluster.fencings.add(
+        new Reply.Fencing("n2", "off", "n1", 1_795_000_000_000L, "pending", "", 0));
+    JsonNode problems = new ObjectMapper().readTree(get("/api/v1/status").body()).get("problems");
+    assertEquals("ERROR", problems.get(0).get("severity").asText(), problems.toString());
+    assertEquals("failed", problems.get(0).get("kind").asText());
+    assertTrue(problems.get(0).get("subjects").toString().contains("no space left"));
+    assertEquals("[\"resource\",\"cleanup\"]", problems.get(0).get("remedy").toString());
+    assertEquals("fencing-disabled", problems.get(1).get("kind").asText(), problems.toString());
+    assertEquals("fencing", problems.get(2).get("kind").asText(), problems.toString());
+    cluster.leader = null;
+    Thread.sleep(1_100); // the state is cached for one second
+    assertTrue(
+        get("/api/v1/status")
+            .body()
+            .startsWith("{\"problems\":[{\"severity\":\"ERROR\",\"kind\":\"no-leader\""));
+  }
+
+  @Test
+  void streamsEachStatusChange() throws Exception {
+    HttpResponse<Stream<String>> answer =
+        client()
+            .send(
+                request("/api/v1/events")
+                    .header("Authorization", basic("vera", verasToken))
+                    .build(),
+                BodyHandlers.ofLines());
+    try (Stream<String> lines = answer.body()) {
+      Iterator<String> data =
+          lines.filter(line -> line.startsWith("data: ")).map(line -> line.substring(6)).iterator();
+      assertEquals("{\"name\":\"vera\",\"role\":\"viewer\"}", data.next());
+      assertTrue(data.next().contains("\"leader\":\"n1\""));
+      cluster.leader = "n2";
+      assertTrue(data.next().contains("\"leader\":\"n2\""));
+      cluster.cib = new Element("cib");
+      assertTrue(data.next().contains("\"nodes\":[]"));
+    }
+  }
+
+  @Test
+  void statusAndMetricsOmitResourceParameters() throws Exception {
+    for (String path : new String[] {"/api/v1/status", "/metrics"}) {
+      assertFalse(get(path).body().contains("10.0.0.1"), path);
+    }
+  }
+
+  @Test
+  void metricsConformToPrometheusFormat() throws Exception {
+    cluster.fencings.add(
+        new Reply.Fencing("a\"b\\c", "off", "n1", 1_795_000_000_000L, "pending", "", 0));
+    HttpResponse<String> answer = get("/metrics");
+    assertEquals(Metrics.CONTENT_TYPE, answer.headers().firstValue("Content-Type").orElse(""));
+    String declared = "";
+    for (String line : answer.body().split("\n")) {
+      if (line.startsWith("# TYPE ")) {
+        declared = line.split(" ")[2];
+      } else if (!line.startsWith("# HELP ")) {
+        String value = "([^\"\\\\\\n]|\\\\[\"\\\\n])*";
+        String label = "[a-z_]+=\"" + value + "\"";
+        assertTrue(
+            line.matches(declared + "(\\{" + label + "(," + label + ")*})? ([-+0-9.Ee]+|\\+Inf)"),
+            line);
+      }
+    }
+    String metrics = answer.body();
+    assertTrue(metrics.contains("rulemaker_quorate 1.0\n"), metrics);
+    assertTrue(metrics.contains("rulemaker_leader{node=\"n1\"} 1.0\n"), metrics);
+    assertTrue(
+        metrics.contains("rulemaker_node_online{kind=\"member\",node=\"n3\"} 0.0\n"), metrics);
+    assertTrue(
+        metrics.contains(
+            "rulemaker_resource_active{agent=\"ocf:pacemaker:Stateful\",node=\"n1\","
+                + "resource=\"st\",role=\"promoted\"} 1.0\n"),
+        metrics);
+    assertTrue(metrics.contains("rulemaker_failed_operations{node=\"n2\"} 1.0\n"), metrics);
+    assertTrue(metrics.contains("rulemaker_fencing_pending 1.0\n"), metrics);
+    assertTrue(metrics.contains("{node=\"a\\\"b\\\\c\"}"), metrics);
+    assertTrue(metrics.contains("rulemaker_configuration_epoch 5.0\n"), metrics);
+    assertEquals(
+        metrics.lines().filter(line -> !line.startsWith("#")).count(),
+        metrics
+            .lines()
+            .filter(line -> !line.startsWith("#"))
+            .map(line -> line.substring(0, line.lastIndexOf(' ')))
+            .distinct()
+            .count(),
+        "no sample twice");
+  }
+
+  /** The alert rules and the dashboard must refer only to metrics that exist. */
+  @Test
+  void alertsAndDashboardUseOnlyExistingMetrics() throws Exception {
+    Set<String> known = new TreeSet<>();
+    StatusView view =
+        StatusView.of((Reply.State) cluster.ask(new Command.Query()), PolicySet.builtIn());
+    new Metrics(view, 0).snapshots().forEach(metric -> known.add(metric.getMetadata().getName()));
+    for (String file : List.of("alerts.yml", "dashboard.json")) {
+      String text = Files.readString(Path.of("../../docs/monitoring", file));
+      Set<String> watched =
+          Pattern.compile("\\brulemaker_\\w+")
+              .matcher(text)
+              .results()
+              .map(MatchResult::group)
+              .collect(Collectors.toCollection(TreeSet::new));
+      assertTrue(watched.size() > 5, file);
+      watched.removeAll(known);
+      assertEquals(Set.of(), watched, file);
+    }
+  }
+
+  @Test
+  void healthNeedsNoLoginAndRevealsNoDetails() throws Exception {
+    assertEquals(
+        0, run("alice", alicesToken, "property", "set", "--force", "stonith-enabled=true"));
+    Thread.sleep(1_100); // the state is cached for one second
+    HttpResponse<String> answer = send(request("/health"));
+    assertEquals(200, answer.statusCode());
+    assertEquals("ok\n", answer.body());
+    assertEquals(405, send(request("/health").DELETE()).statusCode());
+    HttpResponse<String> head =
+        send(request("/health").method("HEAD", HttpRequest.BodyPublishers.noBody()));
+    assertEquals(200, head.statusCode());
+    assertEquals("", head.body());
+  }
+
+  @Test
+  void healthAndMetricsShowDisabledFencing() throws Exception {
+    HttpResponse<String> answer = send(request("/health"));
+    assertEquals(200, answer.statusCode());
+    assertEquals("degraded: fencing-disabled\n", answer.body());
+    String sample = "rulemaker_safety_warning{kind=\"fencing-disabled\",node=\"\"} 1";
+    assertTrue(get("/metrics").body().contains(sample));
+  }
+
+  @Test
+  void healthFailsWithoutLeader() throws Exception {
+    cluster.leader = null;
+    HttpResponse<String> answer = send(request("/health"));
+    assertEquals(503, answer.statusCode());
+    assertEquals("no-leader\n", answer.body());
+  }
+
+  @Test
+  void explainsResourcePlacement() throws Exception {
+    JsonNode json = new ObjectMapper().readTree(get("/api/v1/resources/vip/explanation").body());
+    assertTrue(json.get("nodes").size() == 3, json.toString());
+    assertEquals(404, get("/api/v1/resources/nothing%3Cb%3E/explanation").statusCode());
+  }
+
+  @Test
+  void rejectsUnknownPathsAndMethods() throws Exception {
+    assertEquals(404, get("/etc/passwd").statusCode());
+    assertEquals(400, get("/..%2f..%2fetc/passwd").statusCode());
+    assertEquals(404, get("/console/../openapi.json").statusCode());
+    assertEquals(404, get("/console/missing.js").statusCode());
+    assertEquals(405, get("/ask").statusCode());
+  }
+}

@@ -1,2 +1,0 @@
-/** Reads and writes archives, and redacts secrets from their contents. */
-package io.rulemaker.cli.archive;

@@ -1,5 +1,0 @@
-/**
- * The protocol between local clients and the node service: commands and replies as frames on a Unix
- * socket.
- */
-package io.rulemaker.cli.channel;

@@ -1,2 +1,0 @@
-/** A node's HTTPS server, including the web console, and the corresponding client. */
-package io.rulemaker.cli.https;

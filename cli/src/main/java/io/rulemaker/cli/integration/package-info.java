@@ -1,2 +1,0 @@
-/** Sends cluster events to external systems and receives messages from them. */
-package io.rulemaker.cli.integration;

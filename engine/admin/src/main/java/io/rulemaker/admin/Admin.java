@@ -1,0 +1,94 @@
+package io.rulemaker.admin;
+
+import io.rulemaker.admin.change.Caller;
+import io.rulemaker.admin.change.Change;
+import io.rulemaker.admin.change.ChangeContext;
+import io.rulemaker.admin.change.ChangeListener;
+import io.rulemaker.admin.change.ChangeOptions;
+import io.rulemaker.admin.change.ChangeResult;
+import io.rulemaker.admin.connection.LiveConnection;
+import io.rulemaker.admin.status.StatusView;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.rules.PolicySet;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+
+/**
+ * The entry point of the admin API, for one caller and one connection. Operations return records
+ * that Jackson can serialize, never print, and report failures with {@link AdminException}.
+ *
+ * <pre>{@code
+ * Admin admin = new Admin(connection, Caller.local());
+ * ChangeResult result = admin.apply(ResourceChanges.stop(List.of("web")), ChangeOptions.DEFAULT);
+ * }</pre>
+ */
+public final class Admin {
+  private final LiveConnection connection;
+  private final Caller caller;
+
+  /** Creates a client. The connection must be authenticated as the caller, and is not closed. */
+  public Admin(LiveConnection connection, Caller caller) {
+    this.connection = connection;
+    this.caller = caller;
+  }
+
+  /** Applies a change from {@link ResourceChanges}, {@link NodeChanges} or a similar class. */
+  public ChangeResult apply(Change change, ChangeOptions options) {
+    return apply(change, options, ChangeListener.NONE);
+  }
+
+  /** Applies a change and reports its progress. */
+  public ChangeResult apply(Change change, ChangeOptions options, ChangeListener listener) {
+    return ChangeContext.execute(change, connection, caller, options, listener);
+  }
+
+  /** Returns the cluster status. Available to viewers. */
+  public StatusView status() {
+    return StatusView.of(connection.state(), PolicySet.builtIn());
+  }
+
+  /**
+   * Returns the queries for the current state of resources, nodes and votes. Available to viewers.
+   */
+  public ClusterQueries cluster() {
+    return new ClusterQueries(connection);
+  }
+
+  /** Returns the queries for the configuration. */
+  public ConfigurationQueries configuration() {
+    caller.requireOperator();
+    return new ConfigurationQueries(connection);
+  }
+
+  /** Returns the queries for user policies. */
+  public PolicyQueries policies() {
+    return new PolicyQueries(connection, caller);
+  }
+
+  /** Returns the queries for past configurations, incidents and diagnostics. */
+  public HistoryQueries history() {
+    return new HistoryQueries(connection, caller);
+  }
+
+  /** Returns the raw state including the whole CIB, as input for simulations and explanations. */
+  public Reply.State state() {
+    caller.requireOperator();
+    return connection.state();
+  }
+
+  /**
+   * Queries the power state of every node through the fence devices of this machine, and records
+   * the outcome in the cluster.
+   *
+   * @param progress receives the result for each node as soon as it is known
+   */
+  public FenceCheck checkFencing(
+      Consumer<FenceCheck.NodeResult> progress, ChangeListener listener) {
+    AtomicReference<FenceCheck> result = new AtomicReference<>();
+    apply(
+        context -> result.set(FenceChecker.run(context, progress)),
+        ChangeOptions.DEFAULT,
+        listener);
+    return result.get();
+  }
+}

@@ -1,0 +1,236 @@
+package io.rulemaker.admin;
+
+import static io.rulemaker.admin.common.AdminException.Kind.CONDITION_NOT_MET;
+
+import io.rulemaker.admin.change.Change;
+import io.rulemaker.admin.change.ChangeContext;
+import io.rulemaker.admin.change.ConvergenceWaiter;
+import io.rulemaker.admin.common.ActiveNodes;
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.admin.common.TransientAttributes;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.edit.ConfigurationEdit;
+import io.rulemaker.cib.edit.NameValueBlocks;
+import io.rulemaker.rules.PolicySet;
+import io.rulemaker.scheduler.ClusterSnapshot;
+import io.rulemaker.scheduler.Scheduler;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Role;
+import io.rulemaker.scheduler.summary.TransitionSummary;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/**
+ * Hands over a running cluster from one cluster manager to another. Nothing is started, stopped or
+ * fenced during the handover, and afterwards every resource must be where it was.
+ */
+public final class Adoption {
+  /** The cluster properties that freeze the cluster during the handover. */
+  private static final Map<String, String> HELD =
+      Map.of("maintenance-mode", "true", "stonith-enabled", "false");
+
+  /** The prefix of the properties that store the values from before the handover. */
+  private static final String FORMER = "before-adoption-";
+
+  private static final String SET = "cluster_property_set";
+
+  private static final long POLL_INTERVAL_MS = 500;
+
+  private Adoption() {}
+
+  /** Returns the CIB's configuration with the properties that freeze the cluster. */
+  public static Element held(Element cib) {
+    ConfigurationEdit edit = new ConfigurationEdit(Cibs.upgraded(cib));
+    hold(edit);
+    return edit.result();
+  }
+
+  private static void hold(ConfigurationEdit edit) {
+    Map<String, String> options = options(edit.result());
+    HELD.forEach(
+        (name, value) -> {
+          if (!options.containsKey(FORMER + name)) {
+            edit.property(FORMER + name, options.getOrDefault(name, ""));
+            edit.property(name, value);
+          }
+        });
+  }
+
+  private static void release(ConfigurationEdit edit) {
+    Map<String, String> options = options(edit.result());
+    for (String name : HELD.keySet()) {
+      String former = options.get(FORMER + name);
+      if (former != null) {
+        edit.property(name, former.isEmpty() ? null : former);
+        edit.property(FORMER + name, null);
+      }
+    }
+  }
+
+  private static Map<String, String> options(Element configuration) {
+    return NameValueBlocks.all(configuration.getOrCreateChild("crm_config"), SET);
+  }
+
+  /** Freezes the cluster and waits until the change has taken effect. */
+  public static Change freeze() {
+    return context ->
+        context.editAndAwait(
+            (edit, state) -> {
+              hold(edit);
+              return "Froze the cluster for the handover";
+            });
+  }
+
+  /**
+   * Returns the actions that the cluster would take if it were unfrozen; empty if nothing would
+   * change. Fence devices are ignored, because they have no process and each cluster manager
+   * registers them itself.
+   *
+   * @param cib the CIB, including the status
+   */
+  public static List<String> actions(Element cib) {
+    Element free = Cibs.upgraded(cib);
+    ConfigurationEdit edit = new ConfigurationEdit(free);
+    release(edit);
+    free.child("configuration").detach();
+    free.insert(0, edit.result().copy());
+    TransitionSummary summary =
+        new Scheduler(PolicySet.builtIn())
+            .schedule(new ClusterSnapshot(free, Cibs.nowSeconds()))
+            .summary();
+    List<String> lines = new ArrayList<>();
+    summary.fencings().forEach(fencing -> lines.add(fencing.toString()));
+    for (TransitionSummary.Row row : summary.rows()) {
+      if (!row.resource().config.fenceDevice()) {
+        lines.add(row.kind() + " " + row.resource().id + " ( " + row.details() + " ) " + row.why());
+      }
+    }
+    return lines;
+  }
+
+  /**
+   * Returns a line for each resource whose location or role has changed.
+   *
+   * @param former the previous cluster manager's CIB, including the status
+   */
+  public static List<String> moved(Element former, Element now) {
+    Map<String, Map<String, Role>> before = places(Cibs.observe(former));
+    Map<String, Map<String, Role>> after = places(Cibs.observe(now));
+    List<String> lines = new ArrayList<>();
+    before.forEach(
+        (resource, place) -> {
+          Map<String, Role> found = after.getOrDefault(resource, Map.of());
+          if (!place.equals(found)) {
+            lines.add(resource + " was " + place + " and is now " + found);
+          }
+        });
+    return lines;
+  }
+
+  /**
+   * Polls until no resource differs from its former location or the timeout expires, and returns
+   * the remaining differences. A cluster manager that has just started is still probing.
+   *
+   * @param seconds the timeout
+   */
+  public static List<String> moved(Element former, Supplier<Element> current, int seconds) {
+    List<String> lines = new ArrayList<>();
+    ConvergenceWaiter.poll(
+        seconds,
+        POLL_INTERVAL_MS,
+        () -> {
+          lines.clear();
+          lines.addAll(moved(former, current.get()));
+          return lines.isEmpty();
+        });
+    return lines;
+  }
+
+  /**
+   * Returns the roles by node for each primitive ID. Clone instances are merged, because it does
+   * not matter which instance runs where.
+   */
+  private static Map<String, Map<String, Role>> places(Cluster cluster) {
+    Map<String, Map<String, Role>> places = new TreeMap<>();
+    for (Resource resource : cluster.resources) {
+      for (Primitive primitive : resource.primitives()) {
+        if (primitive.config.fenceDevice()) {
+          continue;
+        }
+        String id = primitive.id.replaceFirst(":\\d+$", "");
+        Map<String, Role> known = places.computeIfAbsent(id, each -> new TreeMap<>());
+        ActiveNodes.of(primitive)
+            .forEach((node, role) -> known.merge(node, role, (a, b) -> a.above(b) ? a : b));
+      }
+    }
+    return places;
+  }
+
+  /** Returns the transient node attributes set by agents and users, such as promotion scores. */
+  public static Map<String, Map<String, String>> attributes(Element cib) {
+    Map<String, Map<String, String>> all = new LinkedHashMap<>();
+    for (Element state : cib.getOrCreateChild("status").children("node_state")) {
+      String node = state.get("uname", state.id());
+      Map<String, String> own = new LinkedHashMap<>(TransientAttributes.of(cib, node));
+      own.keySet().removeIf(name -> name.matches("shutdown|terminate|probe_complete|#.*"));
+      all.put(node, own);
+    }
+    return all;
+  }
+
+  /**
+   * Unfreezes the cluster if every resource is where it was and would stay there.
+   *
+   * @param former the previous cluster manager's CIB
+   * @param force whether to unfreeze even if these checks fail
+   * @param seconds how long to wait for probes to find all active resources
+   */
+  public static Change finish(Element former, boolean force, int seconds) {
+    return context -> {
+      Element cib = context.state().cib();
+      attributes(former)
+          .forEach(
+              (node, values) ->
+                  values.forEach(
+                      (name, value) -> {
+                        if (!value.equals(TransientAttributes.of(cib, node).get(name))) {
+                          NodeChanges.setTransient(
+                              context,
+                              node,
+                              name,
+                              value,
+                              "Restored " + name + "=" + value + " on " + node);
+                        }
+                      }));
+      require(
+          context,
+          "Resources have moved",
+          moved(former, () -> context.state().cib(), seconds),
+          force);
+      require(context, "The cluster would take actions", actions(context.state().cib()), force);
+      context.edit(
+          (edit, state) -> {
+            release(edit);
+            return "Resumed managing resources after the handover";
+          });
+    };
+  }
+
+  private static void require(
+      ChangeContext context, String problem, List<String> details, boolean force) {
+    details.forEach(line -> context.note("  * " + line.strip()));
+    if (!details.isEmpty() && !force) {
+      throw new AdminException(
+          CONDITION_NOT_MET,
+          "%s (see above), so the cluster remains frozen. Fix the cause, or use --force.",
+          problem);
+    }
+  }
+}

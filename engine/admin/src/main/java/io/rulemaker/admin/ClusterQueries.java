@@ -1,0 +1,155 @@
+package io.rulemaker.admin;
+
+import com.fasterxml.jackson.annotation.JsonValue;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rulemaker.admin.change.ConvergenceWaiter;
+import io.rulemaker.admin.common.ActiveNodes;
+import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.admin.connection.LiveConnection;
+import io.rulemaker.admin.status.LinkStatus;
+import io.rulemaker.admin.status.QuorumStatus;
+import io.rulemaker.admin.status.StatusJson;
+import io.rulemaker.admin.status.TicketState;
+import io.rulemaker.cib.CibVersion;
+import io.rulemaker.cib.value.Score;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Role;
+import io.rulemaker.scheduler.status.FailCounts;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** Queries for the current state of resources, nodes, tickets and votes. */
+public final class ClusterQueries {
+  private final LiveConnection connection;
+
+  ClusterQueries(LiveConnection connection) {
+    this.connection = connection;
+  }
+
+  /** The state of all resources; serialized as in the status. */
+  public record ResourceList(Cluster cluster, List<? extends Resource> resources) {
+    /** Returns only the fence devices, or only the other resources. */
+    public ResourceList only(boolean fenceDevices) {
+      return new ResourceList(
+          cluster,
+          resources.stream()
+              .filter(
+                  each ->
+                      each.primitives().stream().allMatch(p -> p.config.agent().isFenceDevice())
+                          == fenceDevices)
+              .toList());
+    }
+
+    @JsonValue
+    List<ObjectNode> document() {
+      return resources.stream().map(new StatusJson(new ObjectMapper())::resource).toList();
+    }
+  }
+
+  /** The state of all nodes; serialized as in the status. */
+  public record NodeList(Cluster cluster) {
+    @JsonValue
+    JsonNode document() {
+      return new StatusJson(new ObjectMapper()).of(cluster).get("nodes");
+    }
+  }
+
+  /** The role of a resource on each node where it is active. */
+  public record ResourceLocation(String resource, Map<String, String> nodes) {}
+
+  /** Whether a resource is fully active on a node and has not failed. */
+  public record ResourcePresence(String resource, String node, boolean running) {}
+
+  /** The fail count of a primitive on each node where it has failed, formatted as a score. */
+  public record ResourceFailures(String resource, Map<String, String> nodes) {}
+
+  public ResourceList resources() {
+    Cluster cluster = observe();
+    return new ResourceList(cluster, cluster.resources);
+  }
+
+  public NodeList nodes() {
+    return new NodeList(observe());
+  }
+
+  public List<TicketState> tickets() {
+    return TicketState.of(observe());
+  }
+
+  public QuorumStatus quorum() {
+    return QuorumStatus.of(connection.state());
+  }
+
+  public LinkStatus links() {
+    return LinkStatus.of(connection.state());
+  }
+
+  /** Returns where a resource is active or, if requested, where it is promoted. */
+  public ResourceLocation locate(String id, boolean promoted) {
+    Map<String, String> nodes = new LinkedHashMap<>();
+    ActiveNodes.of(ActiveNodes.require(observe(), id))
+        .forEach(
+            (node, role) -> {
+              if (!promoted || role == Role.PROMOTED) {
+                nodes.put(node, role.text());
+              }
+            });
+    return new ResourceLocation(id, nodes);
+  }
+
+  /** Tests whether a resource runs on a node; null stands for the node of the member. */
+  public ResourcePresence runsOn(String id, String node, boolean promoted) {
+    Reply.State state = connection.state();
+    String name = Objects.requireNonNullElse(node, state.node());
+    Resource resource = ActiveNodes.require(Cibs.observe(state.cib()), id);
+    return new ResourcePresence(id, name, ActiveNodes.runsOn(resource, name, promoted));
+  }
+
+  /** Returns the fail counts of a resource on a node; null stands for all of them. */
+  public List<ResourceFailures> failCounts(String id, String node) {
+    Cluster cluster = observe();
+    List<ResourceFailures> failures = new ArrayList<>();
+    for (Resource resource :
+        id == null ? cluster.resources : List.of(ActiveNodes.require(cluster, id))) {
+      for (Primitive primitive : resource.primitives()) {
+        Map<String, String> counts = new LinkedHashMap<>();
+        for (Node each : cluster.nodes) {
+          int count = FailCounts.of(cluster, primitive, each, false, false);
+          if (count > 0 && (node == null || node.equals(each.name))) {
+            counts.put(each.name, Score.text(count));
+          }
+        }
+        if (!counts.isEmpty()) {
+          failures.add(new ResourceFailures(primitive.id, counts));
+        }
+      }
+    }
+    return failures;
+  }
+
+  /** Returns the recent fencing operations on a node, or on all nodes if it is null. */
+  public List<Reply.Fencing> fencings(String node) {
+    return connection.state().fencings().stream()
+        .filter(fencing -> node == null || node.equals(fencing.target()))
+        .toList();
+  }
+
+  /** Waits until the cluster has no pending actions, and returns the CIB version at that point. */
+  public CibVersion awaitIdle(int timeoutSeconds) {
+    CibVersion version = CibVersion.of(connection.state().cib());
+    return CibVersion.of(ConvergenceWaiter.await(connection, version, timeoutSeconds).cib());
+  }
+
+  private Cluster observe() {
+    return Cibs.observe(connection.state().cib());
+  }
+}

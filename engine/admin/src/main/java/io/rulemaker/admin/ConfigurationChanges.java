@@ -1,0 +1,191 @@
+package io.rulemaker.admin;
+
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
+import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
+
+import io.rulemaker.admin.agent.InstalledAgents;
+import io.rulemaker.admin.agent.RecommendedOperations;
+import io.rulemaker.admin.change.Change;
+import io.rulemaker.admin.common.ActiveNodes;
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.admin.recipe.Recipe;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.crmsh.CrmshLoader;
+import io.rulemaker.cib.edit.ConfigurationEdit;
+import io.rulemaker.cib.integration.Integration;
+import io.rulemaker.cib.pcs.PcsChange;
+import io.rulemaker.membership.Command;
+import io.rulemaker.scheduler.model.Resource;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+
+/** Changes to individual objects and to the version of the configuration. */
+public final class ConfigurationChanges {
+  private ConfigurationChanges() {}
+
+  /** Sets cluster properties, and removes those that are null. */
+  public static Change setProperties(Map<String, String> values) {
+    return Change.edit(
+        (edit, state) -> {
+          values.forEach(edit::property);
+          return "Updated the cluster properties: " + ValueSet.describe(values);
+        });
+  }
+
+  /** Applies one crmsh statement, given as its verb and at least one more word (L-40). */
+  public static Change define(List<String> statement) {
+    if (statement.size() < 2 || !CrmshLoader.VERBS.contains(statement.get(0))) {
+      throw new AdminException(
+          INVALID_ARGUMENT,
+          "Invalid statement: expected one of %s, followed by its arguments.",
+          CrmshLoader.VERBS);
+    }
+    return Change.edit(
+        (edit, state) -> {
+          new CrmshLoader(edit.result(), false).statement(statement);
+          return "Configured " + statement.get(0) + " " + statement.get(1);
+        });
+  }
+
+  /** Applies one command in pcs syntax, such as {@code resource create ...}. */
+  public static Change pcs(List<String> words) {
+    boolean creates = Collections.indexOfSubList(words, List.of("resource", "create")) == 0;
+    return context ->
+        context.edit(
+            (edit, state) -> {
+              String description = PcsChange.apply(edit, words);
+              if (creates
+                  && !words.contains("--no-default-ops")
+                  && context.connection().isOnThisMachine()) {
+                addRecommendedOperations(
+                    edit, new ConfigurationEdit(state.cib()), words.subList(2, words.size()));
+              }
+              return description;
+            });
+  }
+
+  private static void addRecommendedOperations(
+      ConfigurationEdit edit, ConfigurationEdit before, List<String> words) {
+    try (InstalledAgents agents = InstalledAgents.standard()) {
+      words.stream()
+          .filter(word -> before.tree().findResource(word) == null)
+          .map(edit.tree()::findResource)
+          .filter(found -> found != null && found.is("primitive"))
+          .findFirst()
+          .ifPresent(resource -> RecommendedOperations.complete(agents, resource, words));
+    }
+  }
+
+  /** Adds the configuration of a recipe; parameters without a value get their default. */
+  public static Change applyRecipe(Recipe recipe, Map<String, String> given) {
+    Map<String, String> values = recipe.values(given);
+    return Change.edit(
+        (edit, state) -> {
+          new CrmshLoader(edit.result(), false)
+              .load(recipe.configuration(values, Cibs.nodeNames(state.cib())));
+          return "Configured " + values.get(Recipe.NAME);
+        });
+  }
+
+  /** Deletes objects, and the constraints that refer to nothing else. */
+  public static Change delete(List<String> ids) {
+    return Change.edit(
+        (edit, state) -> {
+          for (String id : ids) {
+            NodeChanges.rejectMember(state, id);
+            edit.delete(id);
+          }
+          return "Deleted " + String.join(", ", ids);
+        });
+  }
+
+  /** Changes an ID and all references to it. A running resource requires the force option. */
+  public static Change rename(String id, String newId) {
+    return context ->
+        context.edit(
+            (edit, state) -> {
+              Resource resource = Cibs.observe(state.cib()).named(id);
+              if (resource != null
+                  && !ActiveNodes.of(resource).isEmpty()
+                  && !context.options().force()) {
+                throw new AdminException(
+                    INVALID_ARGUMENT,
+                    "Cannot rename '%1$s' while it is running. Run 'rulemaker resource stop %1$s --wait' first.",
+                    id);
+              }
+              edit.rename(id, newId);
+              return "Renamed " + id + " to " + newId;
+            });
+  }
+
+  /** Changes an existing value, addressed as {@code ID.[OPERATION.]NAME}. */
+  public static Change set(String path, String value) {
+    return Change.edit(
+        (edit, state) -> {
+          edit.value(path, value);
+          return "Updated " + path;
+        });
+  }
+
+  /** Restores a configuration version; null reverts the last change. */
+  public static Change undo(String version) {
+    return context -> {
+      String target = version == null ? HistoryQueries.previous(context.connection()) : version;
+      Element configuration = HistoryQueries.configuration(context.connection(), target);
+      long changes =
+          HistoryQueries.stored(context.connection()).stream()
+              .takeWhile(each -> !each.version().equals(target))
+              .count();
+      String description =
+          "Restored configuration version "
+              + target
+              + (changes > 1 ? ", reverting " + changes + " changes" : "");
+      DocumentChanges.replaceWith(description, state -> configuration).run(context);
+    };
+  }
+
+  /** Keeps a change that was applied with an undo delay. */
+  public static Change confirm() {
+    return context -> context.submit(new Command.ConfirmChange(), "Confirmed the change");
+  }
+
+  /** Adds an integration, or replaces the one with the same ID. */
+  public static Change addIntegration(
+      String id, String kind, boolean receives, Map<String, String> parameters) {
+    Integration.Kind type =
+        Integration.Kind.of(kind)
+            .orElseThrow(
+                () ->
+                    new AdminException(
+                        INVALID_ARGUMENT,
+                        "Invalid integration kind '%s': expected one of %s.",
+                        kind,
+                        Integration.Kind.texts()));
+    Integration integration = new Integration(id, type, receives, parameters);
+    if (integration.problem().isPresent()) {
+      throw new AdminException(INVALID_ARGUMENT, integration.problem().get());
+    }
+    return Change.edit(
+        (edit, state) -> {
+          integration.putInto(edit.result());
+          return "Configured integration " + id;
+        });
+  }
+
+  public static Change removeIntegration(String id) {
+    return Change.edit(
+        (edit, state) -> {
+          if (!Integration.remove(edit.result(), id)) {
+            throw unknownIntegration(id);
+          }
+          return "Removed integration " + id;
+        });
+  }
+
+  static AdminException unknownIntegration(String id) {
+    return new AdminException(
+        NOT_FOUND, "Integration '%s' not found. See 'rulemaker integration list'.", id);
+  }
+}

@@ -1,0 +1,127 @@
+package io.rulemaker.admin;
+
+import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
+
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.admin.common.Secrets;
+import io.rulemaker.admin.common.TransientAttributes;
+import io.rulemaker.admin.connection.LiveConnection;
+import io.rulemaker.admin.status.IntegrationStates;
+import io.rulemaker.analysis.verify.ConfigurationVerifier;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.integration.Integration;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.scheduler.model.Problem;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/** Queries for the active configuration. */
+public final class ConfigurationQueries {
+  private final LiveConnection connection;
+
+  ConfigurationQueries(LiveConnection connection) {
+    this.connection = connection;
+  }
+
+  /**
+   * A configured integration.
+   *
+   * @param parameters the parameters, with secrets redacted
+   * @param problem the current failure; empty if there is none
+   */
+  public record IntegrationState(
+      String id, String kind, boolean receives, Map<String, String> parameters, String problem) {}
+
+  /**
+   * Returns the configuration, or the parts that match the selectors of {@link ConfigurationView}.
+   */
+  public ConfigurationView select(List<String> selectors) {
+    return ConfigurationView.of(cib(), selectors);
+  }
+
+  /** Returns the element that defines a resource. */
+  public Element resource(String id) {
+    return ValueSet.PARAMETERS.owner(cib(), id);
+  }
+
+  /**
+   * Returns the values of a resource or node.
+   *
+   * @param owner the resource or node; null for the node of the member
+   * @param names the names to return, all of which must be set; empty for all
+   */
+  public Map<String, String> values(ValueSet set, String owner, List<String> names) {
+    Reply.State state = connection.state();
+    String id = Objects.requireNonNullElse(owner, state.node());
+    return pick(set.read(state.cib(), id), names, set.label() + " of '" + id + "'");
+  }
+
+  /** Like {@link #values}, for the transient attributes of a node. */
+  public Map<String, String> transientAttributes(String node, List<String> names) {
+    Reply.State state = connection.state();
+    String name = Objects.requireNonNullElse(node, state.node());
+    Cibs.requireNode(state.cib(), name);
+    return pick(
+        TransientAttributes.of(state.cib(), name), names, "transient attributes of '" + name + "'");
+  }
+
+  /** Like {@link #values}, for the cluster properties. */
+  public Map<String, String> properties(List<String> names) {
+    return pick(Cibs.properties(cib()), names, "cluster properties");
+  }
+
+  private static Map<String, String> pick(
+      Map<String, String> all, List<String> names, String label) {
+    Map<String, String> picked = new LinkedHashMap<>();
+    for (String name : names.isEmpty() ? all.keySet() : names) {
+      if (!all.containsKey(name)) {
+        throw new AdminException(
+            NOT_FOUND, "'%s' is not set. The %s are %s.", name, label, all.keySet());
+      }
+      picked.put(name, all.get(name));
+    }
+    return picked;
+  }
+
+  /** Validates the configuration. */
+  public List<Problem> verify() {
+    return ConfigurationVerifier.review(Cibs.upgraded(cib()));
+  }
+
+  public List<IntegrationState> integrations() {
+    Element cib = cib();
+    Map<String, String> problems = IntegrationStates.problems(cib);
+    return Integration.of(cib).stream()
+        .map(
+            each ->
+                new IntegrationState(
+                    each.id(),
+                    each.kind().text(),
+                    each.receives(),
+                    redacted(each),
+                    problems.getOrDefault(each.id(), "")))
+        .toList();
+  }
+
+  /** Returns an integration, including its secrets. */
+  public Integration integration(String id) {
+    return Integration.of(cib()).stream()
+        .filter(each -> each.id().equals(id))
+        .findFirst()
+        .orElseThrow(() -> ConfigurationChanges.unknownIntegration(id));
+  }
+
+  static Map<String, String> redacted(Integration integration) {
+    Map<String, String> shown = new TreeMap<>();
+    integration.parameters().forEach((name, value) -> shown.put(name, Secrets.shown(name, value)));
+    return shown;
+  }
+
+  private Element cib() {
+    return connection.state().cib();
+  }
+}

@@ -1,0 +1,222 @@
+package io.rulemaker.admin;
+
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_CONFIGURATION;
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
+import static io.rulemaker.admin.common.AdminException.Kind.OUTDATED;
+import static io.rulemaker.admin.common.AdminException.Kind.TRY_AGAIN;
+
+import io.rulemaker.admin.change.Change;
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.admin.common.ConfigurationSource;
+import io.rulemaker.cib.CibVersion;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.crmsh.IdPreserver;
+import io.rulemaker.cib.edit.ChangeReverter;
+import io.rulemaker.cib.edit.ConfigurationEdit;
+import io.rulemaker.cib.edit.ConfigurationMerger;
+import io.rulemaker.cib.edit.EditException;
+import io.rulemaker.cib.edit.XmlPatch;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.scheduler.policy.ConfiguredPolicies;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+/** Changes that apply a whole document of XML or crmsh statements to the configuration. */
+public final class DocumentChanges {
+  private DocumentChanges() {}
+
+  /** Produces a complete {@code configuration} element. */
+  interface Replacement {
+    Element create(Reply.State state) throws EditException;
+  }
+
+  /** Adds new objects and replaces those with the same ID. */
+  public static Change load(ConfigurationSource source) {
+    Element xml = source.configuration();
+    return Change.edit(
+        (edit, state) -> {
+          if (xml == null) {
+            source.applyTo(edit.result());
+          } else {
+            ConfigurationMerger.into(edit.result(), xml);
+          }
+          return "Loaded " + source.name();
+        });
+  }
+
+  /** Changes only the attributes that the XML specifies. */
+  public static Change merge(ConfigurationSource source) {
+    Element xml = source.requireXml("--merge", INVALID_ARGUMENT);
+    Element given = xml.is("cib") ? source.configuration() : xml;
+    return Change.edit(
+        (edit, state) -> {
+          ConfigurationMerger.overlayOnto(edit.result(), given);
+          return "Merged " + source.name();
+        });
+  }
+
+  /** Replaces the configuration, or the section or object in the source. Nodes are kept. */
+  public static Change replace(ConfigurationSource source) {
+    Element xml = source.configuration();
+    return replaceWith(
+        "Replaced the configuration with " + source.name(),
+        state -> {
+          Element current = Cibs.configuration(state.cib());
+          if (source.isPart()) {
+            if (source.isSection()) {
+              current.getOrCreateChild(xml.children().get(0).name()).removeChildren(child -> true);
+            }
+            ConfigurationMerger.into(current, xml);
+            return current;
+          }
+          Element replacement = xml == null ? empty(current) : xml.copy();
+          ConfigurationMerger.keepNodes(replacement, current);
+          if (xml == null) {
+            source.applyTo(replacement);
+          }
+          return replacement;
+        });
+  }
+
+  /** Applies the differences between two XML documents of the same scope. */
+  public static Change applyDifference(ConfigurationSource base, ConfigurationSource source) {
+    base.requireXml("--base", INVALID_ARGUMENT);
+    source.requireXml("--base", INVALID_ARGUMENT);
+    if (!base.describeScope().equals(source.describeScope())) {
+      throw new AdminException(
+          INVALID_ARGUMENT,
+          "The files must have the same scope, but '%s' covers %s and '%s' covers %s.",
+          base.name(),
+          base.describeScope(),
+          source.name(),
+          source.describeScope());
+    }
+    Element before = base.configuration();
+    Element after = source.configuration();
+    return replaceWith(
+        "Applied the differences between " + base.name() + " and " + source.name(),
+        state -> {
+          Element configuration = Cibs.configuration(state.cib());
+          ChangeReverter.apply(configuration, after, before);
+          return configuration;
+        });
+  }
+
+  /** Applies a patch in the format of {@code crm_diff}, by default only to its source version. */
+  public static Change patch(ConfigurationSource source, boolean anyVersion) {
+    Element xml = source.requireXml("a patch", INVALID_INPUT);
+    return Change.edit(
+        (edit, state) -> {
+          XmlPatch patch = new XmlPatch(xml);
+          String current = CibVersion.of(state.cib()).configuration();
+          if (!anyVersion && patch.source() != null && !patch.source().equals(current)) {
+            throw new AdminException(
+                OUTDATED,
+                "The patch applies to version %s, but the current version is %s. Create it again, or use --any-version.",
+                patch.source(),
+                current);
+          }
+          patch.apply(edit.result());
+          return "Applied the patch " + source.name();
+        });
+  }
+
+  /**
+   * Replaces the configuration with an edited copy, unless it has changed in the meantime.
+   *
+   * @param original the CIB from which the copy was made
+   * @param xml whether the copy is XML rather than crmsh statements
+   */
+  public static Change saveEdited(Element original, ConfigurationSource edited, boolean xml) {
+    return replaceWith(
+        "Edited the configuration",
+        state -> {
+          requireUnchanged(original, state.cib());
+          Element before = Cibs.configuration(original);
+          if (xml) {
+            edited.requireXml("--xml", INVALID_INPUT);
+            return edited.configuration();
+          }
+          Element replacement = empty(before);
+          edited.applyTo(replacement);
+          IdPreserver.restore(replacement, before);
+          return replacement;
+        });
+  }
+
+  /** Replaces objects with their edited crmsh statements. */
+  public static Change saveEdited(List<Element> originals, ConfigurationSource edited) {
+    return Change.edit(
+        (edit, state) -> {
+          originals.forEach(edit::removePrintedOptions);
+          edited.applyTo(edit.result());
+          return "Edited "
+              + originals.stream()
+                  .map(each -> each.get("uname", each.id()))
+                  .collect(Collectors.joining(", "));
+        });
+  }
+
+  /** Deletes everything except the nodes, which are cluster members. */
+  public static Change erase() {
+    return replaceWith(
+        "Erased the configuration",
+        state -> {
+          Element configuration = state.cib().copy().getOrCreateChild("configuration");
+          for (Element section : configuration.children()) {
+            section.removeChildren(child -> !section.is("nodes"));
+          }
+          return configuration;
+        });
+  }
+
+  /** Removing all resources must be forced, because an empty file would stop every service. */
+  static Change replaceWith(String description, Replacement replacement) {
+    return context ->
+        context.edit(
+            (edit, state) -> {
+              int resources = countResources(edit.result());
+              overwrite(edit, replacement.create(state));
+              if (resources > 0
+                  && countResources(edit.result()) == 0
+                  && !context.options().force()
+                  && !context.options().dryRun()) {
+                throw new AdminException(
+                    INVALID_CONFIGURATION,
+                    "This would stop and remove all %s resources, so nothing was changed. Use --force to apply the change anyway.",
+                    resources);
+              }
+              return description;
+            });
+  }
+
+  static void overwrite(ConfigurationEdit edit, Element configuration) {
+    edit.result().removeChildren(child -> true);
+    configuration.children().forEach(section -> edit.result().add(section.copy()));
+  }
+
+  /** An isolated member can reuse a version number, so the time of writing is compared as well. */
+  static void requireUnchanged(Element original, Element current) {
+    if (!CibVersion.of(original).configuration().equals(CibVersion.of(current).configuration())
+        || !Objects.equals(original.get(CibVersion.WRITTEN), current.get(CibVersion.WRITTEN))) {
+      throw new AdminException(
+          TRY_AGAIN, "Another client has changed the configuration in the meantime.");
+    }
+  }
+
+  private static int countResources(Element configuration) {
+    Element section = configuration.child("resources");
+    return section == null ? 0 : section.children().size();
+  }
+
+  /** Returns a configuration with the same sections, all empty except for the policies. */
+  private static Element empty(Element configuration) {
+    Element empty = new Element("configuration");
+    ConfiguredPolicies.keep(configuration, empty);
+    configuration.children().forEach(section -> empty.getOrCreateChild(section.name()));
+    return empty;
+  }
+}

@@ -1,0 +1,91 @@
+package io.rulemaker.admin;
+
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
+import static io.rulemaker.admin.common.AdminException.Kind.TRY_AGAIN;
+import static io.rulemaker.admin.common.AdminException.Kind.UNCONFIRMED;
+
+import io.rulemaker.admin.change.Change;
+import io.rulemaker.admin.change.ChangeContext;
+import io.rulemaker.admin.change.ConvergenceWaiter;
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.membership.Command;
+import io.rulemaker.membership.Reply;
+import java.util.List;
+import java.util.Set;
+
+/** Manual fencing. */
+public final class FencingChanges {
+  private static final Set<String> ACTIONS = Set.of("off", "reboot", "on");
+  private static final int NEW_LEADER_TIMEOUT_SECONDS = 60;
+  private static final long POLL_INTERVAL_MS = 200;
+
+  private FencingChanges() {}
+
+  /**
+   * Fences a node immediately, regardless of the policies, and waits for the result.
+   *
+   * @param action {@code off}, {@code reboot} or {@code on}; null for the configured action
+   */
+  public static Change fence(String node, String action) {
+    if (action != null && !ACTIONS.contains(action)) {
+      throw new AdminException(
+          INVALID_ARGUMENT, "Invalid fencing action '%s': expected off, reboot or on.", action);
+    }
+    return context -> {
+      Reply.State state = context.state();
+      Cibs.requireNode(state.cib(), node);
+      String effective =
+          action != null ? action : Cibs.observe(state.cib()).options().fencingAction;
+      Reply reply = context.connection().ask(new Command.FenceNow(node, effective));
+      String description = "Fenced " + node + " (" + effective + ")";
+      if (node.equals(state.leader()) && reply.isRefused(Reply.Kind.NO_LEADER)) {
+        awaitNewLeader(context, node, state.fencings());
+        context.completed(description);
+      } else {
+        context.accept(reply, description);
+      }
+    };
+  }
+
+  /** A fenced leader cannot reply, so the result appears in the history of the next leader. */
+  private static void awaitNewLeader(
+      ChangeContext context, String node, List<Reply.Fencing> before) {
+    if (!ConvergenceWaiter.poll(
+        NEW_LEADER_TIMEOUT_SECONDS,
+        POLL_INTERVAL_MS,
+        () -> isFenced(context.state(), node, before))) {
+      throw new AdminException(
+          TRY_AGAIN,
+          "The new leader has not reported the result of fencing %1$s within %2$s s. See 'rulemaker fence history %1$s'.",
+          node,
+          NEW_LEADER_TIMEOUT_SECONDS);
+    }
+  }
+
+  private static boolean isFenced(Reply.State state, String node, List<Reply.Fencing> before) {
+    for (Reply.Fencing fencing : state.fencings()) {
+      boolean relevant = fencing.target().equals(node) && !before.contains(fencing);
+      if (relevant && fencing.outcome().equals("done")) {
+        return true;
+      } else if (relevant && fencing.outcome().equals("failed")) {
+        throw new AdminException(TRY_AGAIN, "Failed to fence %s: %s", node, fencing.detail());
+      }
+    }
+    return false;
+  }
+
+  /** Treats a node as fenced on the operator's responsibility. Requires the force option. */
+  public static Change confirmDown(String node) {
+    return context -> {
+      Cibs.requireNode(context.state().cib(), node);
+      if (!context.options().force()) {
+        throw new AdminException(
+            UNCONFIRMED,
+            "If %s is still running, this causes a split brain and can lose data. Verify that it is powered off, then confirm with --force.",
+            node);
+      }
+      context.submit(new Command.ConfirmDown(node), "Confirmed that " + node + " is down");
+    };
+  }
+}

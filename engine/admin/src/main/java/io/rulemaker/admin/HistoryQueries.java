@@ -1,0 +1,140 @@
+package io.rulemaker.admin;
+
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
+import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
+
+import io.rulemaker.admin.change.Caller;
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.admin.connection.LiveConnection;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.crmsh.CrmshPrinter;
+import io.rulemaker.cib.integration.Integration;
+import io.rulemaker.membership.Command;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.rules.PolicySource;
+import io.rulemaker.scheduler.policy.ConfiguredPolicies;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+
+/** Queries for the past, as recorded by the contacted member. Viewers may only read incidents. */
+public final class HistoryQueries {
+  private final LiveConnection connection;
+  private final Caller caller;
+
+  HistoryQueries(LiveConnection connection, Caller caller) {
+    this.connection = connection;
+    this.caller = caller;
+  }
+
+  /**
+   * A configuration change.
+   *
+   * @param version the resulting version, {@code admin_epoch.epoch}
+   * @param what the description of the change
+   * @param origin the program and user that made it
+   */
+  public record Revision(String version, String written, String what, String origin) {
+    static Revision of(Reply.StoredVersion past) {
+      return new Revision(past.version(), past.written(), past.what(), past.origin());
+    }
+  }
+
+  /** Returns the configuration changes, newest first. */
+  public List<Revision> versions() {
+    caller.requireOperator();
+    return stored(connection).stream().map(Revision::of).toList();
+  }
+
+  /** Returns the version before the current one. */
+  public String previousVersion() {
+    caller.requireOperator();
+    return previous(connection);
+  }
+
+  /** Returns a version as crmsh statements, followed by its policies and redacted integrations. */
+  public String text(String version) {
+    caller.requireOperator();
+    Element configuration = configuration(connection, version);
+    StringBuilder text = new StringBuilder(new CrmshPrinter(configuration).all());
+    for (PolicySource policy : ConfiguredPolicies.in(configuration)) {
+      text.append("policy ").append(policy.file()).append('\n').append(policy.text());
+    }
+    for (Integration each : Integration.of(Cibs.with(new Element("cib"), configuration))) {
+      text.append("integration ").append(each.id()).append(' ').append(each.kind().text());
+      ConfigurationQueries.redacted(each)
+          .forEach((name, value) -> text.append(' ').append(name).append('=').append(value));
+      text.append('\n');
+    }
+    return text.toString();
+  }
+
+  /**
+   * Returns an incident with its timeline or, if the ID is null, all incidents and the last day.
+   */
+  public Reply.Incidents incidents(String id) {
+    Reply reply = connection.ask(new Command.GetIncidents(id));
+    if (reply instanceof Reply.Incidents account) {
+      return account;
+    }
+    AdminException failure = AdminException.of(reply);
+    throw id != null && failure.kind() == INVALID_INPUT
+        ? new AdminException(NOT_FOUND, failure.getMessage())
+        : failure;
+  }
+
+  /** Returns the controller's steps after the position in the previous reply; initially 0 and 0. */
+  public Reply.Recorded recording(long epoch, long after) {
+    caller.requireOperator();
+    return connection.ask(new Command.Record(epoch, after), Reply.Recorded.class);
+  }
+
+  /**
+   * Downloads a node's diagnostic archive for a time range in milliseconds since the Unix epoch.
+   *
+   * @return the reason why the node did not provide it; empty on success
+   */
+  public Optional<String> diagnostics(String node, long fromMs, long toMs, OutputStream out)
+      throws IOException {
+    caller.requireOperator();
+    for (long offset = 0; ; ) {
+      Reply reply = connection.ask(new Command.GetDiagnostics(node, fromMs, toMs, offset));
+      if (!(reply instanceof Reply.Chunk chunk)) {
+        return Optional.of(AdminException.of(reply).getMessage());
+      }
+      byte[] content = Base64.getDecoder().decode(chunk.base64());
+      out.write(content);
+      offset += content.length;
+      if (chunk.last()) {
+        return Optional.empty();
+      }
+    }
+  }
+
+  static List<Reply.StoredVersion> stored(LiveConnection connection) {
+    return connection.ask(new Command.GetVersions(null), Reply.Versions.class).versions();
+  }
+
+  static String previous(LiveConnection connection) {
+    List<Reply.StoredVersion> versions = stored(connection);
+    if (versions.size() < 2) {
+      throw new AdminException(NOT_FOUND, "This member has no earlier configuration version.");
+    }
+    return versions.get(1).version();
+  }
+
+  static Element configuration(LiveConnection connection, String version) {
+    List<Reply.StoredVersion> found =
+        connection.ask(new Command.GetVersions(version), Reply.Versions.class).versions();
+    if (found.isEmpty()) {
+      throw new AdminException(
+          NOT_FOUND,
+          "Configuration version '%s' not found on this member. See 'rulemaker configure history'.",
+          version);
+    }
+    return found.get(0).configuration();
+  }
+}

@@ -1,0 +1,221 @@
+package io.rulemaker.admin;
+
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
+import static io.rulemaker.admin.common.AdminException.Kind.TIMEOUT;
+import static io.rulemaker.admin.common.AdminException.Kind.TRY_AGAIN;
+import static io.rulemaker.admin.common.AdminException.Kind.UNCONFIRMED;
+
+import io.rulemaker.admin.change.Change;
+import io.rulemaker.admin.change.ChangeContext;
+import io.rulemaker.admin.change.ConvergenceWaiter;
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.cib.CibVersion;
+import io.rulemaker.controller.Event;
+import io.rulemaker.controller.Members;
+import io.rulemaker.controller.port.PeerLink;
+import io.rulemaker.membership.Command;
+import io.rulemaker.membership.Reply;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntFunction;
+
+/** Changes to the set of voters. */
+public final class MemberChanges {
+  private static final String WITNESS_PROPERTY = "witness";
+  private static final int WITNESS_TIMEOUT_SECONDS = 20;
+  private static final int QUORUM_TIMEOUT_SECONDS = 60;
+  private static final long POLL_INTERVAL_MS = 250;
+
+  private MemberChanges() {}
+
+  /** Adds members, or updates the addresses of existing members. */
+  public static Change add(List<Command.MemberAddress> members) {
+    return context -> {
+      Set<String> existing =
+          Members.of(context.state().cib())
+              .map(all -> all.names(Members.State.MEMBER))
+              .orElse(Set.of());
+      context.connection().ask(new Command.AddMembers(members), Reply.Done.class);
+      for (Command.MemberAddress member : members) {
+        context.completed(
+            existing.contains(member.node())
+                ? "Set the addresses of %s to %s; they take effect when its service restarts"
+                    .formatted(member.node(), member.addresses())
+                : "Added member " + member.node() + "; it gets a vote when its service is running");
+      }
+    };
+  }
+
+  /** Moves all resources off a node and stops its service. The node remains a member. */
+  public static Change leave(String node) {
+    return context -> {
+      Reply reply = context.connection().ask(new Command.Happen(new Event.ShutdownRequested(node)));
+      if (reply instanceof Reply.Refused refused) {
+        throw new AdminException(TRY_AGAIN, refused.text());
+      }
+      context.completed(node + " will leave the cluster once its resources have moved.");
+    };
+  }
+
+  /**
+   * Removes a member and waits until it has left.
+   *
+   * @param keepConfiguration whether its attributes and constraints remain for a replacement host
+   */
+  public static Change remove(String node, boolean keepConfiguration) {
+    return context -> {
+      if (node.equals(context.state().node())) {
+        throw new AdminException(
+            INVALID_ARGUMENT,
+            "Cannot remove the local member '%s'. Run the command on another host.",
+            node);
+      }
+      if (context.options().dryRun()) {
+        context.submit(new Command.RemoveMember(node), "Removed member " + node);
+        return;
+      }
+      requestRemoval(context, node, true);
+      context.note("Removing " + node + ": waiting for its resources to move away");
+      if (!ConvergenceWaiter.poll(
+          context.options().timeoutSeconds(),
+          POLL_INTERVAL_MS,
+          () -> requestRemoval(context, node, false))) {
+        throw new AdminException(
+            TIMEOUT,
+            "Timed out: %s has not left the cluster yet. See 'rulemaker status' for the reason.",
+            node);
+      }
+      context.completed("Removed member " + node);
+      Reply.State state = context.state();
+      if (Members.of(state.cib())
+              .filter(all -> all.names().size() == 2 && !all.twoNode())
+              .isPresent()
+          && witness(state).isEmpty()) {
+        context.note(
+            "Quorum now requires both remaining members. To tolerate the failure of one, run 'rulemaker cluster witness add HOST'.");
+      }
+      if (!keepConfiguration && Cibs.nodeNames(state.cib()).contains(node)) {
+        context.edit(
+            (edit, current) -> {
+              edit.deleteNode(node);
+              return "Deleted the configuration of " + node;
+            });
+      }
+    };
+  }
+
+  /**
+   * Requests a removal and returns whether it is complete. The request must be repeated, because
+   * the leader may change or be the member that leaves.
+   */
+  private static boolean requestRemoval(ChangeContext context, String node, boolean first) {
+    Reply reply = context.connection().ask(new Command.RemoveMember(node));
+    if (reply.isRefused(Reply.Kind.NO_LEADER)) {
+      return false;
+    }
+    boolean removed =
+        !first
+            && Members.of(context.state().cib())
+                .filter(all -> all.names().contains(node))
+                .isEmpty();
+    if (!removed && !(reply instanceof Reply.Done)) {
+      throw AdminException.of(reply);
+    }
+    return removed;
+  }
+
+  /**
+   * Sets the witness and waits until it has a vote.
+   *
+   * @param lookUp given the number of members, returns the witness's address and certificate
+   */
+  public static Change addWitness(IntFunction<String> lookUp) {
+    return context -> {
+      String witness = lookUp.apply(requireAllConnected(context.state()));
+      context.edit(
+          (edit, state) -> {
+            edit.property(WITNESS_PROPERTY, witness);
+            return "Set the witness to " + witness;
+          });
+      if (context.options().dryRun()) {
+        return;
+      }
+      if (!ConvergenceWaiter.poll(
+          WITNESS_TIMEOUT_SECONDS,
+          POLL_INTERVAL_MS,
+          () -> witness(context.state()).filter(PeerLink::up).isPresent())) {
+        throw new AdminException(
+            TIMEOUT,
+            "The witness has no vote yet: %s",
+            witness(context.state()).map(PeerLink::obstacle).orElse("no member has contacted it"));
+      }
+      context.note(
+          "The witness has a vote: if the members are partitioned, one of them continues.");
+    };
+  }
+
+  public static Change removeWitness() {
+    return context -> {
+      requireAllConnected(context.state());
+      context.note(
+          "Without a witness, two members cannot use watchdog fencing and need fence devices.");
+      context.edit(
+          (edit, state) -> {
+            edit.property(WITNESS_PROPERTY, null);
+            return "Removed the witness";
+          });
+    };
+  }
+
+  /** Returns the number of members. A disconnected member would still rely on the old witness. */
+  private static int requireAllConnected(Reply.State state) {
+    List<String> members =
+        Cibs.nodes(state.cib()).stream()
+            .filter(node -> !"remote".equals(node.get("type")))
+            .map(node -> node.get("uname"))
+            .toList();
+    List<String> missing =
+        members.stream().filter(member -> !state.members().contains(member)).toList();
+    if (!missing.isEmpty()) {
+      throw new AdminException(
+          TRY_AGAIN,
+          "Cannot change the witness: all members must be connected. Disconnected: %s.",
+          String.join(", ", missing));
+    }
+    return members.size();
+  }
+
+  private static Optional<PeerLink> witness(Reply.State state) {
+    return state.links().stream().filter(link -> link.node().equals(PeerLink.WITNESS)).findFirst();
+  }
+
+  /** Restores quorum after most members have lost their data. Requires the force option. */
+  public static Change recover() {
+    return context -> {
+      Reply.State state = context.state();
+      if (state.quorate()) {
+        throw new AdminException(
+            INVALID_INPUT,
+            "Cannot recover: the cluster has quorum, and restored members catch up automatically.");
+      }
+      if (!context.options().force()) {
+        throw new AdminException(
+            UNCONFIRMED,
+            "This would continue from configuration version %s with the members %s, and discard all later changes. Make sure that every other member is powered off, then confirm with --force.",
+            CibVersion.of(state.cib()).configuration(),
+            state.members());
+      }
+      context.completed(context.connection().ask(new Command.Recover(), Reply.Done.class).text());
+      if (!ConvergenceWaiter.poll(
+          QUORUM_TIMEOUT_SECONDS, POLL_INTERVAL_MS, () -> context.state().quorate())) {
+        throw new AdminException(
+            TIMEOUT,
+            "The cluster has no quorum yet. Run 'rulemaker status' to see which members it waits for.");
+      }
+      context.note("The cluster has quorum.");
+    };
+  }
+}

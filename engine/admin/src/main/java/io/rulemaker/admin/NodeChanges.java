@@ -1,0 +1,124 @@
+package io.rulemaker.admin;
+
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
+
+import io.rulemaker.admin.change.Change;
+import io.rulemaker.admin.change.ChangeContext;
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.admin.common.TransientAttributes;
+import io.rulemaker.controller.Event;
+import io.rulemaker.membership.Command;
+import io.rulemaker.membership.Reply;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** Changes to the state of nodes. */
+public final class NodeChanges {
+  private static final String STANDBY = "standby";
+  private static final String MAINTENANCE = "maintenance";
+
+  private NodeChanges() {}
+
+  /** Moves all resources off nodes, permanently or until the nodes restart. */
+  public static Change standby(List<String> nodes, boolean untilRestart) {
+    if (!untilRestart) {
+      return attribute(nodes, STANDBY, "on", "Put %s in standby");
+    }
+    return context -> {
+      requireNodes(context.state(), nodes);
+      for (String node : nodes) {
+        setTransient(context, node, STANDBY, "on", "Put " + node + " in standby until it restarts");
+      }
+    };
+  }
+
+  /** Ends both permanent and transient standby. */
+  public static Change online(List<String> nodes) {
+    return context -> {
+      Reply.State state = context.state();
+      requireNodes(state, nodes);
+      for (String node : nodes) {
+        if (TransientAttributes.of(state.cib(), node).containsKey(STANDBY)) {
+          setTransient(context, node, STANDBY, null, "Ended the temporary standby of " + node);
+        }
+      }
+      attribute(nodes, STANDBY, null, "Took %s out of standby").run(context);
+    };
+  }
+
+  /** Stops managing and monitoring the resources on nodes. */
+  public static Change maintenance(List<String> nodes) {
+    return attribute(nodes, MAINTENANCE, "true", "Put %s in maintenance mode");
+  }
+
+  /** Ends maintenance mode. */
+  public static Change ready(List<String> nodes) {
+    return attribute(nodes, MAINTENANCE, null, "Took %s out of maintenance mode");
+  }
+
+  /** Deletes nodes that are no longer members from the configuration. */
+  public static Change delete(List<String> nodes) {
+    return Change.edit(
+        (edit, state) -> {
+          for (String node : nodes) {
+            rejectMember(state, node);
+            edit.deleteNode(node);
+          }
+          return "Deleted " + String.join(", ", nodes);
+        });
+  }
+
+  /**
+   * Sets attributes that last until a node leaves the cluster, and removes those that are null.
+   *
+   * @param node the node; null for the node of the member
+   */
+  public static Change setTransientAttributes(String node, Map<String, String> values) {
+    return context -> {
+      Reply.State state = context.state();
+      String target = Objects.requireNonNullElse(node, state.node());
+      Cibs.requireNode(state.cib(), target);
+      values.forEach(
+          (name, value) ->
+              setTransient(
+                  context,
+                  target,
+                  name,
+                  value,
+                  (value == null ? "Unset " + name : "Set " + name + "=" + value)
+                      + " on "
+                      + target));
+    };
+  }
+
+  /** Rejects the deletion of a member, which would immediately be added again. */
+  static void rejectMember(Reply.State state, String node) {
+    if (state.members().contains(node)) {
+      throw new AdminException(
+          INVALID_ARGUMENT,
+          "Cannot delete '%1$s': it is a member. Run 'rulemaker cluster remove %1$s' on another host.",
+          node);
+    }
+  }
+
+  static void setTransient(
+      ChangeContext context, String node, String name, String value, String description) {
+    context.submit(new Command.Happen(new Event.AttributeChanged(node, name, value)), description);
+  }
+
+  private static void requireNodes(Reply.State state, List<String> nodes) {
+    nodes.forEach(node -> Cibs.requireNode(state.cib(), node));
+  }
+
+  private static Change attribute(List<String> nodes, String name, String value, String format) {
+    return Change.edit(
+        (edit, state) -> {
+          for (String node : nodes) {
+            edit.nodeAttribute(node, name, value);
+          }
+          return format.formatted(String.join(", ", nodes));
+        });
+  }
+}

@@ -1,0 +1,141 @@
+package io.rulemaker.admin;
+
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
+import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
+
+import io.rulemaker.admin.change.Change;
+import io.rulemaker.admin.change.ChangeContext;
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.admin.common.EffectivePolicies;
+import io.rulemaker.rules.PolicySource;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.policy.ConfiguredPolicies;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Changes to the user policies, which take effect on all nodes at once. */
+public final class PolicyChanges {
+  private PolicyChanges() {}
+
+  /**
+   * Loads policies, replacing those with the same file name.
+   *
+   * @param shadow whether the policies are only evaluated, without affecting decisions
+   */
+  public static Change load(List<PolicySource> policies, boolean shadow) {
+    Set<String> names = new HashSet<>();
+    for (PolicySource policy : policies) {
+      if (!names.add(policy.file())) {
+        throw new AdminException(INVALID_ARGUMENT, "Duplicate policy name '%s'.", policy.file());
+      }
+      if (!policy.file().matches(ConfiguredPolicies.NAME)) {
+        throw new AdminException(
+            INVALID_ARGUMENT,
+            "Invalid policy name '%s': expected a file name without a directory.",
+            policy.file());
+      }
+    }
+    return context ->
+        context.edit(
+            (edit, state) -> {
+              if (shadow) {
+                policies.forEach(policy -> ConfiguredPolicies.putShadow(edit.result(), policy));
+                return "Loaded " + names(policies) + " in shadow mode";
+              }
+              policies.forEach(policy -> ConfiguredPolicies.put(edit.result(), policy));
+              Cluster cluster =
+                  Cibs.observe(state.cib(), EffectivePolicies.of(policies, List.of()));
+              EffectivePolicies.warnings(cluster).forEach(context::warn);
+              return "Loaded " + names(policies);
+            });
+  }
+
+  /** Activates the named shadow policies, or all of them if there are no names. */
+  public static Change promote(List<String> names) {
+    return Change.edit(
+        (edit, state) -> {
+          List<PolicySource> promoted = select(ConfiguredPolicies.shadows(state.cib()), names);
+          if (promoted.isEmpty()) {
+            throw new AdminException(
+                NOT_FOUND,
+                "No policy is in shadow mode. Load one with 'rulemaker policy load --shadow FILE'.");
+          }
+          for (PolicySource policy : promoted) {
+            ConfiguredPolicies.removeShadow(edit.result(), policy.file());
+            ConfiguredPolicies.put(edit.result(), policy);
+          }
+          return "Activated " + names(promoted);
+        });
+  }
+
+  /** Removes policies. If a policy also exists in shadow mode, only that version is removed. */
+  public static Change remove(List<String> names) {
+    return Change.edit(
+        (edit, state) -> {
+          List<String> removed = new ArrayList<>();
+          for (String name : names) {
+            if (ConfiguredPolicies.removeShadow(edit.result(), name)) {
+              removed.add(name + " from shadow mode");
+            } else {
+              find(ConfiguredPolicies.of(state.cib()), name);
+              ConfiguredPolicies.remove(edit.result(), name);
+              removed.add(name);
+            }
+          }
+          return "Removed " + String.join(", ", removed);
+        });
+  }
+
+  /** Restores the policies of a configuration version; null reverts the last policy change. */
+  public static Change rollback(String version) {
+    return context -> {
+      String target = version == null ? lastDifferingVersion(context) : version;
+      List<PolicySource> restored =
+          ConfiguredPolicies.in(HistoryQueries.configuration(context.connection(), target));
+      context.edit(
+          (edit, state) -> {
+            ConfiguredPolicies.of(state.cib())
+                .forEach(policy -> ConfiguredPolicies.remove(edit.result(), policy.file()));
+            restored.forEach(policy -> ConfiguredPolicies.put(edit.result(), policy));
+            return "Restored the policies of version " + target + ": [" + names(restored) + "]";
+          });
+    };
+  }
+
+  private static String lastDifferingVersion(ChangeContext context) {
+    List<PolicySource> current = ConfiguredPolicies.of(context.state().cib());
+    return HistoryQueries.stored(context.connection()).stream()
+        .filter(version -> !version.policies().equals(current))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new AdminException(
+                    NOT_FOUND, "This member has no earlier version of the policies."))
+        .version();
+  }
+
+  static List<PolicySource> select(List<PolicySource> policies, List<String> names) {
+    return names.isEmpty() ? policies : names.stream().map(name -> find(policies, name)).toList();
+  }
+
+  private static PolicySource find(List<PolicySource> policies, String name) {
+    return policies.stream()
+        .filter(policy -> policy.file().equals(name))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new AdminException(
+                    NOT_FOUND,
+                    "Policy '%s' not found. The policies are [%s].",
+                    name,
+                    names(policies)));
+  }
+
+  private static String names(List<PolicySource> policies) {
+    return policies.stream().map(PolicySource::file).collect(Collectors.joining(", "));
+  }
+}

@@ -1,0 +1,107 @@
+package io.rulemaker.admin;
+
+import io.rulemaker.admin.analysis.PolicyComparison;
+import io.rulemaker.admin.change.Caller;
+import io.rulemaker.admin.common.EffectivePolicies;
+import io.rulemaker.admin.connection.LiveConnection;
+import io.rulemaker.admin.status.ShadowReport;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.rules.PolicyException;
+import io.rulemaker.rules.PolicySource;
+import io.rulemaker.rules.UserPolicies;
+import io.rulemaker.scheduler.policy.ConfiguredPolicies;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Queries for the user policies of the cluster. Viewers may not read their source. */
+public final class PolicyQueries {
+  private final LiveConnection connection;
+  private final Caller caller;
+
+  PolicyQueries(LiveConnection connection, Caller caller) {
+    this.connection = connection;
+    this.caller = caller;
+  }
+
+  /**
+   * An active policy.
+   *
+   * @param rules the number of rules; 0 if the policy requires a newer version of Rulemaker
+   * @param changes a description of each built-in rule that the policy overrides
+   */
+  public record PolicySummary(String name, int rules, List<String> changes) {}
+
+  /** A configuration change that altered the policies, and the names of the resulting policies. */
+  public record PolicyRevision(HistoryQueries.Revision revision, List<String> policies) {}
+
+  public List<PolicySummary> list() {
+    return ConfiguredPolicies.of(connection.state().cib()).stream()
+        .map(PolicyQueries::summary)
+        .toList();
+  }
+
+  private static PolicySummary summary(PolicySource policy) {
+    try {
+      UserPolicies compiled = UserPolicies.compile(List.of(policy));
+      return new PolicySummary(
+          policy.file(),
+          compiled.size(),
+          compiled.changes().stream()
+              .map(each -> "built-in rule \"" + each.change().rule() + "\" is " + each)
+              .toList());
+    } catch (PolicyException e) {
+      return new PolicySummary(policy.file(), 0, List.of());
+    }
+  }
+
+  /** Returns the source of the named active policies, or of all if there are no names. */
+  public List<PolicySource> sources(List<String> names) {
+    caller.requireOperator();
+    return PolicyChanges.select(ConfiguredPolicies.of(connection.state().cib()), names);
+  }
+
+  /** Returns what the policies in shadow mode would have done. */
+  public ShadowReport shadow() {
+    return ShadowReport.of(connection.state());
+  }
+
+  /** Returns the policy changes, newest first. */
+  public List<PolicyRevision> history() {
+    caller.requireOperator();
+    List<Reply.StoredVersion> versions = HistoryQueries.stored(connection);
+    List<PolicyRevision> changes = new ArrayList<>();
+    for (int i = 0; i < versions.size(); i++) {
+      Reply.StoredVersion version = versions.get(i);
+      List<PolicySource> earlier =
+          i + 1 < versions.size() ? versions.get(i + 1).policies() : List.of();
+      if (!version.policies().equals(earlier)) {
+        changes.add(
+            new PolicyRevision(
+                HistoryQueries.Revision.of(version),
+                version.policies().stream().map(PolicySource::file).toList()));
+      }
+    }
+    return changes;
+  }
+
+  /**
+   * Compares the decisions of the active policies with those after loading other policies.
+   *
+   * @param savedInputs a directory of scheduler inputs to evaluate before the current state; may be
+   *     null
+   */
+  public PolicyComparison compare(List<PolicySource> candidates, Path savedInputs) {
+    caller.requireOperator();
+    Reply.State state = connection.state();
+    List<PolicySource> all = new ArrayList<>(candidates);
+    state.policies().stream()
+        .filter(old -> candidates.stream().noneMatch(each -> each.file().equals(old.file())))
+        .forEach(all::add);
+    return PolicyComparison.of(
+        EffectivePolicies.of(state.policies(), List.of()),
+        EffectivePolicies.of(all, List.of()),
+        savedInputs,
+        state.cib());
+  }
+}

@@ -1,0 +1,315 @@
+package io.rulemaker.admin;
+
+import static io.rulemaker.admin.common.AdminException.Kind.ALREADY_EXISTS;
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
+import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
+
+import io.rulemaker.admin.change.Change;
+import io.rulemaker.admin.change.ChangeContext;
+import io.rulemaker.admin.change.ExpectedState;
+import io.rulemaker.admin.common.ActiveNodes;
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.cib.CibVersion;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.edit.ConfigurationEdit;
+import io.rulemaker.cib.edit.ConfigurationTree;
+import io.rulemaker.cib.edit.MoveTarget;
+import io.rulemaker.cib.edit.NameValueBlocks;
+import io.rulemaker.controller.Event;
+import io.rulemaker.membership.Command;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.scheduler.model.Resource;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.Period;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Changes to the state and placement of resources. Moves and bans use the location constraints that
+ * other tools also recognize (L-39).
+ */
+public final class ResourceChanges {
+  private static final String TARGET_ROLE = "target-role";
+  private static final String IS_MANAGED = "is-managed";
+  private static final String META = "meta_attributes";
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+  private ResourceChanges() {}
+
+  public static Change start(List<String> ids) {
+    return request(ids, TARGET_ROLE, null, "Started", "Requested start of ");
+  }
+
+  public static Change stop(List<String> ids) {
+    return request(ids, TARGET_ROLE, "Stopped", null, "Requested stop of ");
+  }
+
+  public static Change promote(String id) {
+    return request(List.of(id), TARGET_ROLE, "Promoted", null, "Requested promotion of ");
+  }
+
+  public static Change demote(String id) {
+    return request(List.of(id), TARGET_ROLE, "Unpromoted", null, "Requested demotion of ");
+  }
+
+  public static Change manage(List<String> ids) {
+    return request(ids, IS_MANAGED, null, "true", "Resumed managing ");
+  }
+
+  public static Change unmanage(List<String> ids) {
+    return request(ids, IS_MANAGED, "false", null, "Stopped managing ");
+  }
+
+  /**
+   * Sets a meta attribute.
+   *
+   * @param value the value; null to remove the attribute and restore the default
+   * @param explicit the value to set instead of null if {@code rsc_defaults} defines the attribute
+   */
+  private static Change request(
+      List<String> ids, String name, String value, String explicit, String verb) {
+    return context ->
+        context.edit(
+            (edit, state) -> {
+              Element defaults = edit.result().child("rsc_defaults");
+              boolean hasDefault =
+                  defaults != null && NameValueBlocks.get(defaults, META, name) != null;
+              List<String> owners = new ArrayList<>();
+              for (String id : ids) {
+                String owner =
+                    edit.request(id, name, value == null && hasDefault ? explicit : value);
+                owners.add(owner);
+                if (value == null) {
+                  warnIfOverridden(context, edit.tree().resource(owner), name);
+                }
+              }
+              return verb + String.join(", ", owners);
+            });
+  }
+
+  private static void warnIfOverridden(ChangeContext context, Element resource, String name) {
+    for (Element parent = resource.parent();
+        ConfigurationTree.isResource(parent);
+        parent = parent.parent()) {
+      String value = NameValueBlocks.get(parent, META, name);
+      if ("false".equalsIgnoreCase(value) || "Stopped".equalsIgnoreCase(value)) {
+        context.warn(
+            "%s is still affected by %s=%s on its %s %s"
+                .formatted(resource.id(), name, value, parent.name(), parent.id()));
+      }
+    }
+  }
+
+  /**
+   * Stops and starts a resource and its dependents, and waits for both steps.
+   *
+   * @param node if not null, the resource must run on this node only
+   */
+  public static Change restart(String id, String node) {
+    return context -> {
+      Set<String> nodes = activeNodes(context.state(), id);
+      if (nodes.isEmpty()) {
+        throw new AdminException(
+            NOT_FOUND,
+            "Resource '%1$s' is not running. Start it with 'rulemaker resource start %1$s'.",
+            id);
+      }
+      if (node != null && !nodes.equals(Set.of(node))) {
+        throw new AdminException(
+            INVALID_ARGUMENT,
+            "Cannot restart '%1$s' on %2$s only: it runs on %3$s. To restart it everywhere, run 'rulemaker resource restart %1$s'.",
+            id,
+            node,
+            nodes);
+      }
+      Map<String, String> replaced = new LinkedHashMap<>();
+      try {
+        context.editAndAwait(
+            (edit, state) -> {
+              Map<String, String> before = targetRoles(edit);
+              String owner = edit.request(id, TARGET_ROLE, "Stopped");
+              before.entrySet().removeAll(targetRoles(edit).entrySet());
+              replaced.clear();
+              replaced.putAll(before);
+              return "Requested stop of " + owner;
+            });
+      } finally {
+        // Restore the target roles even if the stop timed out, so that the resource is not left
+        // stopped.
+        if (!replaced.isEmpty()) {
+          context.editAndAwait(
+              (edit, state) -> {
+                for (Map.Entry<String, String> role : replaced.entrySet()) {
+                  edit.meta(role.getKey(), TARGET_ROLE, role.getValue());
+                }
+                return "Requested start of " + id;
+              });
+        }
+      }
+    };
+  }
+
+  /** Returns the target role set directly on each resource, or null where there is none. */
+  private static Map<String, String> targetRoles(ConfigurationEdit edit) {
+    Map<String, String> roles = new LinkedHashMap<>();
+    for (Element resource : edit.tree().resources()) {
+      roles.put(resource.id(), NameValueBlocks.get(resource, META, TARGET_ROLE));
+    }
+    return roles;
+  }
+
+  /** Clears the failures of a resource on a node; null stands for all of them. */
+  public static Change cleanup(String id, String node) {
+    return clearHistory(id, node, true);
+  }
+
+  /** Like {@link #cleanup}, but clears the whole operation history, which triggers new probes. */
+  public static Change refresh(String id, String node) {
+    return clearHistory(id, node, false);
+  }
+
+  private static Change clearHistory(String id, String node, boolean failuresOnly) {
+    return context -> {
+      Element cib = context.state().cib();
+      // A deleted resource can still have history.
+      if (id != null && ActiveNodes.find(Cibs.observe(cib), id) == null) {
+        new ConfigurationEdit(cib).tree().resource(id);
+      }
+      if (node != null) {
+        Cibs.requireNode(cib, node);
+      }
+      context.submit(
+          new Command.Happen(new Event.HistoryCleared(id, node, failuresOnly)),
+          "Cleared the %s of %s%s"
+              .formatted(
+                  failuresOnly ? "failures" : "operation history",
+                  id == null ? "all resources" : id,
+                  node == null ? "" : " on " + node));
+      if (context.options().await()) {
+        context.await(CibVersion.of(cib), ExpectedState.of(id == null ? failed(cib) : Set.of(id)));
+      }
+    };
+  }
+
+  private static Set<String> failed(Element cib) {
+    Set<String> ids = new LinkedHashSet<>();
+    Cibs.observe(cib).failedOperations.forEach(operation -> ids.add(operation.xml().parent().id()));
+    return ids;
+  }
+
+  /**
+   * Moves a resource with a location constraint.
+   *
+   * @param node the destination; null to ban the resource from its current node
+   * @param lifetime an ISO 8601 duration after which the constraint expires; null for never
+   * @param promoted whether only the promoted role moves
+   */
+  public static Change move(String id, String node, String lifetime, boolean promoted) {
+    if (node == null) {
+      return ban(id, null, lifetime, promoted);
+    }
+    String expiry = expiry(lifetime);
+    return Change.edit(
+        (edit, state) -> {
+          Resource resource = ActiveNodes.find(Cibs.observe(state.cib()), id);
+          if (resource != null
+              && ActiveNodes.of(resource).size() == 1
+              && ActiveNodes.runsOn(resource, node, promoted)) {
+            throw new AdminException(
+                ALREADY_EXISTS,
+                "Resource '%s' is already running on %s. To keep it there, add a location constraint.",
+                id,
+                node);
+          }
+          edit.move(id, target(node, promoted, expiry));
+          return "Requested move of " + id + " to " + node + until(id, expiry);
+        });
+  }
+
+  /** Bans a resource from a node, or from its current node if that is null. See {@link #move}. */
+  public static Change ban(String id, String node, String lifetime, boolean promoted) {
+    String expiry = expiry(lifetime);
+    return Change.edit(
+        (edit, state) -> {
+          String banned = node == null ? currentNode(state.cib(), id, promoted) : node;
+          edit.ban(id, target(banned, promoted, expiry));
+          return "Banned "
+              + id
+              + (promoted ? " from promotion on " : " from ")
+              + banned
+              + until(id, expiry);
+        });
+  }
+
+  /** Removes the constraints of moves and bans for a node, or for all nodes if it is null. */
+  public static Change clear(String id, String node, boolean expiredOnly) {
+    String expiredAt = expiredOnly ? TIME.format(Instant.now()) : null;
+    return Change.edit(
+        (edit, state) -> "Removed " + String.join(", ", edit.clear(id, node, expiredAt)));
+  }
+
+  private static Set<String> activeNodes(Reply.State state, String id) {
+    Resource resource = ActiveNodes.find(Cibs.observe(state.cib()), id);
+    return resource == null ? Set.of() : ActiveNodes.of(resource).keySet();
+  }
+
+  private static String currentNode(Element cib, String id, boolean promoted) {
+    Resource resource = ActiveNodes.require(Cibs.observe(cib), id);
+    List<String> nodes =
+        promoted
+            ? ActiveNodes.promotedOn(resource)
+            : List.copyOf(ActiveNodes.of(resource).keySet());
+    if (nodes.size() != 1) {
+      throw new AdminException(
+          INVALID_ARGUMENT,
+          "Resource '%s' is %s on %s. Specify a node.",
+          id,
+          promoted ? "promoted" : "running",
+          nodes);
+    }
+    return nodes.get(0);
+  }
+
+  private static MoveTarget target(String node, boolean promoted, String expiry) {
+    return new MoveTarget(node, promoted ? "Promoted" : "Started", expiry);
+  }
+
+  private static String until(String id, String expiry) {
+    return " until " + (expiry == null ? "'rulemaker resource clear " + id + "'" : expiry);
+  }
+
+  private static String expiry(String lifetime) {
+    if (lifetime == null) {
+      return null;
+    }
+    try {
+      int time = lifetime.indexOf('T');
+      String days = time < 0 ? lifetime : lifetime.substring(0, time);
+      ZonedDateTime end = ZonedDateTime.now(ZoneOffset.UTC);
+      if (days.length() > 1) {
+        end = end.plus(Period.parse(days));
+      }
+      if (time >= 0) {
+        end = end.plus(Duration.parse("P" + lifetime.substring(time)));
+      }
+      return TIME.format(end);
+    } catch (DateTimeException e) {
+      throw new AdminException(
+          INVALID_ARGUMENT,
+          "Invalid lifetime '" + lifetime + "': expected a duration such as PT30M, PT8H or P2D.",
+          e);
+    }
+  }
+}

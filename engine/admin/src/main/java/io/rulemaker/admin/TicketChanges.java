@@ -1,0 +1,50 @@
+package io.rulemaker.admin;
+
+import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
+
+import io.rulemaker.admin.change.Change;
+import io.rulemaker.admin.change.ChangeContext;
+import io.rulemaker.admin.change.ChangeResult;
+import io.rulemaker.admin.change.TicketAction;
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.admin.status.TicketState;
+import io.rulemaker.controller.Event;
+import io.rulemaker.membership.Command;
+import java.util.List;
+
+/** Changes to tickets, which authorize this site to run the resources that depend on them. */
+public final class TicketChanges {
+  private TicketChanges() {}
+
+  /** Changes a ticket. A ticket that has no state and no constraint requires the force option. */
+  public static Change of(String ticket, TicketAction action) {
+    return context -> {
+      List<String> known =
+          TicketState.of(Cibs.observe(context.state().cib())).stream()
+              .map(TicketState::id)
+              .toList();
+      if (!context.options().force() && !known.contains(ticket)) {
+        throw new AdminException(
+            NOT_FOUND,
+            "No constraint refers to ticket '%s'. The tickets are %s. Use --force to change it anyway.",
+            ticket,
+            known);
+      }
+      switch (action) {
+        case GRANT -> submit(context, ticket, true, null, "Granted");
+        case REVOKE -> submit(context, ticket, false, null, "Revoked");
+        case STANDBY -> submit(context, ticket, null, true, "Enabled standby for");
+        case ACTIVATE -> submit(context, ticket, null, false, "Activated");
+      }
+      context.undoWith(new ChangeResult.Undo(null, ticket, action.inverse()));
+    };
+  }
+
+  private static void submit(
+      ChangeContext context, String ticket, Boolean granted, Boolean standby, String verb) {
+    context.submit(
+        new Command.Happen(new Event.TicketChanged(ticket, granted, standby)),
+        verb + " ticket " + ticket);
+  }
+}

@@ -1,0 +1,153 @@
+package io.rulemaker.admin.agent;
+
+import io.rulemaker.agents.AgentMetadataSource;
+import io.rulemaker.agents.AgentSettings;
+import io.rulemaker.agents.metadata.AgentMetadata;
+import io.rulemaker.agents.metadata.MetadataException;
+import io.rulemaker.agents.process.ProcessRunner;
+import io.rulemaker.cib.value.AgentId;
+import io.rulemaker.fencing.FenceAgents;
+import io.rulemaker.fencing.GlueAgents;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The OCF, LSB and fence agents installed on this machine, for use by configuration commands. */
+public final class InstalledAgents implements AutoCloseable {
+  /** The timeout in milliseconds for fetching one agent's metadata. */
+  private static final long METADATA_TIMEOUT_MS = 5_000;
+
+  private static final long KILL_GRACE_MS = 1_000;
+
+  /** The agent classes. */
+  public static final List<String> STANDARDS =
+      List.of("lsb", "ocf", "service", "systemd", "stonith");
+
+  private static final List<Path> UNITS =
+      List.of(Path.of("/etc/systemd/system"), Path.of("/usr/lib/systemd/system"));
+
+  private final AgentSettings settings;
+  private final Path fenceAgentDirectory;
+  private final ProcessRunner processes = new ProcessRunner(KILL_GRACE_MS, 1);
+  private final AgentMetadataSource scripts;
+  private final FenceAgents fenceAgents;
+
+  /**
+   * Creates an instance for the agents in the given locations.
+   *
+   * @param fenceAgents the directory of the fence agents
+   */
+  InstalledAgents(AgentSettings settings, Path fenceAgents) {
+    this.settings = settings;
+    this.fenceAgentDirectory = fenceAgents;
+    this.scripts = AgentMetadataSource.forOcfAgents(settings, processes, METADATA_TIMEOUT_MS);
+    this.fenceAgents = new FenceAgents(fenceAgents, processes);
+  }
+
+  /** Returns an instance for the default agent directories. */
+  public static InstalledAgents standard() {
+    return new InstalledAgents(AgentSettings.standard(), Path.of("/usr/sbin"));
+  }
+
+  /** Returns the providers of OCF agents on this machine. */
+  public List<String> providers() {
+    return names(settings.ocfRoot().resolve("resource.d"), Files::isDirectory);
+  }
+
+  /**
+   * Returns the names of the agents of a class.
+   *
+   * @param provider the provider; used only for OCF agents
+   */
+  public List<String> list(String standard, String provider) {
+    return switch (standard) {
+      case "ocf" ->
+          names(
+              settings.ocfRoot().resolve("resource.d").resolve(provider), AgentSettings::isProgram);
+      case "lsb" -> names(settings.initDirectory(), AgentSettings::isProgram);
+      case "stonith" ->
+          Stream.concat(
+                  names(fenceAgentDirectory, AgentSettings::isProgram).stream()
+                      .filter(name -> name.startsWith("fence_")),
+                  GlueAgents.SCRIPT_DIRECTORIES.stream()
+                      .flatMap(directory -> names(directory, AgentSettings::isProgram).stream())
+                      .map(name -> GlueAgents.EXTERNAL_PREFIX + name)
+                      .filter(fenceAgents::has))
+              .distinct()
+              .toList();
+      default ->
+          UNITS.stream()
+              .flatMap(directory -> names(directory, Files::isRegularFile).stream())
+              .filter(name -> name.endsWith(".service"))
+              .map(name -> name.substring(0, name.length() - ".service".length()))
+              .distinct()
+              .toList();
+    };
+  }
+
+  /**
+   * Returns the sorted names of the matching entries in a directory; empty if the directory does
+   * not exist.
+   */
+  private static List<String> names(Path directory, Predicate<Path> wanted) {
+    try (Stream<Path> files = Files.list(directory)) {
+      return files
+          .filter(file -> wanted.test(file) && !file.getFileName().toString().startsWith("."))
+          .map(file -> file.getFileName().toString())
+          .sorted()
+          .toList();
+    } catch (IOException e) {
+      return List.of();
+    }
+  }
+
+  /**
+   * Returns whether an agent is not installed. Always false for systemd units and similar classes,
+   * which only systemd can check.
+   */
+  public boolean lacks(AgentId agent) {
+    return switch (agent.standard()) {
+      case "ocf", "lsb" -> !settings.has(agent);
+      case "stonith" -> !fenceAgents.has(agent.type());
+      default -> false;
+    };
+  }
+
+  /** Returns whether the agent's class has metadata that declares parameters. */
+  public boolean hasParameterMetadata(AgentId agent) {
+    return agent.standard().equals("ocf") || agent.standard().equals("stonith");
+  }
+
+  /**
+   * Runs an agent to fetch its metadata, blocking until it responds.
+   *
+   * @throws MetadataException if the agent times out or provides no usable metadata; the message is
+   *     a single line for the user
+   */
+  public AgentMetadata metadata(AgentId agent) throws MetadataException {
+    CompletableFuture<AgentMetadata> answer =
+        agent.standard().equals("stonith") ? fenceAgents.metadata(agent.type()) : scripts.of(agent);
+    try {
+      return answer.get(METADATA_TIMEOUT_MS + KILL_GRACE_MS, TimeUnit.MILLISECONDS);
+    } catch (ExecutionException e) {
+      throw new MetadataException(e.getCause().getMessage(), e);
+    } catch (TimeoutException e) {
+      throw new MetadataException("agent '" + agent + "' timed out", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new MetadataException("interrupted", e);
+    }
+  }
+
+  @Override
+  public void close() {
+    processes.close();
+  }
+}

@@ -1,0 +1,87 @@
+package io.rulemaker.admin.agent;
+
+import io.rulemaker.agents.metadata.AgentMetadata.Operation;
+import io.rulemaker.agents.metadata.MetadataException;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.AgentId;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Adds the operations that an agent recommends to a new resource, as pcs does. For example, a file
+ * system may need a minute to start, while the default timeout is 20 seconds.
+ */
+public final class RecommendedOperations {
+  /** The agent actions that the cluster invokes. */
+  private static final Set<String> USED =
+      Set.of(
+          "start",
+          "stop",
+          "monitor",
+          "promote",
+          "demote",
+          "notify",
+          "migrate_to",
+          "migrate_from",
+          "reload-agent");
+
+  private RecommendedOperations() {}
+
+  /**
+   * Adds the recommended operations that a resource lacks.
+   *
+   * @param typed the arguments of the command that created the resource; a monitor not specified
+   *     there is only a default and is replaced by the agent's monitors
+   */
+  public static void complete(InstalledAgents agents, Element resource, List<String> typed) {
+    AgentId agent =
+        new AgentId(resource.get("class"), resource.get("provider"), resource.get("type"));
+    if (!"ocf".equals(agent.standard()) || agents.lacks(agent)) {
+      return;
+    }
+    try {
+      complete(resource, typed, agents.metadata(agent).actions());
+    } catch (MetadataException e) {
+      return; // the subsequent agent check reports the error
+    }
+  }
+
+  /** Adds the operations that a resource lacks, given the actions from the agent's metadata. */
+  static void complete(Element resource, List<String> typed, List<Operation> advised) {
+    Element operations = resource.getOrCreateChild("operations");
+    boolean monitors = advised.stream().anyMatch(each -> isMonitor(each.name()));
+    if (monitors && !typed.contains("monitor")) {
+      operations.removeChildren(known -> isMonitor(known.get("name")));
+    }
+    Set<String> named = new HashSet<>();
+    operations.children("op").forEach(known -> named.add(known.get("name")));
+    Set<String> ids = new HashSet<>();
+    for (Operation each : advised) {
+      String interval = isMonitor(each.name()) ? orElse(each.interval(), "10s") : "0s";
+      String id = resource.id() + "-" + each.name() + "-interval-" + interval;
+      boolean deeper = each.depth() != null && !each.depth().equals("0");
+      if (USED.contains(each.name()) && !named.contains(each.name()) && !deeper && ids.add(id)) {
+        operations
+            .add(new Element("op"))
+            .set("name", each.name())
+            .set("interval", interval)
+            .set("timeout", each.timeout())
+            .set("role", role(each.role()))
+            .set("id", id);
+      }
+    }
+  }
+
+  private static boolean isMonitor(String name) {
+    return "monitor".equals(name);
+  }
+
+  private static String orElse(String text, String absent) {
+    return text == null ? absent : text;
+  }
+
+  private static String role(String written) {
+    return "Master".equals(written) ? "Promoted" : "Slave".equals(written) ? "Unpromoted" : written;
+  }
+}

@@ -1,0 +1,105 @@
+package io.rulemaker.admin.analysis;
+
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
+
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.analysis.survive.DecisionDifference;
+import io.rulemaker.cib.CibException;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.text.ClusterReader;
+import io.rulemaker.rules.PolicySet;
+import io.rulemaker.scheduler.ClusterSnapshot;
+import io.rulemaker.scheduler.Scheduler;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The result of scheduling the same inputs with two policy sets.
+ *
+ * @param decisions the number of inputs
+ */
+public record PolicyComparison(int decisions, List<Difference> differences) {
+
+  /** The actions for one input that only the active policies, or only the other ones, schedule. */
+  public record Difference(String input, List<String> removed, List<String> added) {}
+
+  /**
+   * Compares the decisions for saved scheduler inputs, oldest first, and then for the current CIB.
+   *
+   * @param savedInputs the directory of the inputs; null for none
+   */
+  public static PolicyComparison of(
+      PolicySet active, PolicySet other, Path savedInputs, Element cib) {
+    List<Difference> all = new ArrayList<>();
+    try {
+      for (Path file : savedInputs == null ? List.<Path>of() : inputs(savedInputs)) {
+        Element saved = ClusterReader.read(file, ClusterReader.Status.NONE);
+        all.add(
+            compare(active, other, file.getFileName().toString(), saved, decidedAt(saved, file)));
+      }
+    } catch (IOException | CibException e) {
+      throw new AdminException(
+          INVALID_INPUT, "Cannot read the inputs in '" + savedInputs + "': " + e.getMessage(), e);
+    }
+    all.add(compare(active, other, "now", cib, Cibs.nowSeconds()));
+    return new PolicyComparison(
+        all.size(),
+        all.stream().filter(each -> !each.removed.isEmpty() || !each.added.isEmpty()).toList());
+  }
+
+  private static Difference compare(
+      PolicySet active, PolicySet other, String input, Element cib, long now) {
+    DecisionDifference difference =
+        DecisionDifference.of(summary(active, cib, now), summary(other, cib, now));
+    return new Difference(input, difference.onlyThen(), difference.onlyNow());
+  }
+
+  private static List<String> summary(PolicySet policies, Element cib, long now) {
+    return new Scheduler(policies)
+        .schedule(new ClusterSnapshot(Cibs.upgraded(cib), now))
+        .summary()
+        .lines();
+  }
+
+  /** Returns the differences and their count as text. */
+  public List<String> lines() {
+    List<String> lines = new ArrayList<>();
+    for (Difference difference : differences) {
+      lines.add(difference.input + ":");
+      difference.removed.forEach(line -> lines.add("  - " + line));
+      difference.added.forEach(line -> lines.add("  + " + line));
+    }
+    lines.add(
+        differences.size()
+            + " of "
+            + decisions
+            + (decisions == 1 ? " decision differs" : " decisions differ"));
+    return lines;
+  }
+
+  /** Returns the scheduler input files in a directory, oldest first. */
+  public static List<Path> inputs(Path directory) throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
+      return files
+          .filter(file -> file.getFileName().toString().matches("pe-[a-z]+-\\d+(\\..*)?"))
+          .sorted(Comparator.comparing(file -> file.toFile().lastModified()))
+          .toList();
+    }
+  }
+
+  /**
+   * Returns the recorded scheduling time in epoch seconds, or else the file's modification time.
+   */
+  public static long decidedAt(Element cib, Path file) {
+    String recorded = cib.get("execution-date", "");
+    return recorded.matches("\\d{1,12}")
+        ? Long.parseLong(recorded)
+        : file.toFile().lastModified() / 1000;
+  }
+}

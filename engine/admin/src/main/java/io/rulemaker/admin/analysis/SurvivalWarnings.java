@@ -1,0 +1,82 @@
+package io.rulemaker.admin.analysis;
+
+import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.admin.common.EffectivePolicies;
+import io.rulemaker.analysis.survive.FailureReport;
+import io.rulemaker.cib.CibException;
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.report.FailureForecast;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.rules.PolicySet;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** Finds the failures that a cluster no longer survives after a change. */
+public final class SurvivalWarnings {
+  /**
+   * The maximum number of failures to simulate while the user waits. The leader simulates the rest
+   * later, and the status shows the result.
+   */
+  private static final int MAX_SIMULATED_FAILURES = 100;
+
+  private static final long MAX_SIMULATION_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+  private static final int MAX_LINES = 3;
+
+  private SurvivalWarnings() {}
+
+  /**
+   * Simulates failures before and after a configuration change.
+   *
+   * @param state the cluster state before the change
+   * @param configuration the new {@code configuration} element
+   * @return warnings about the failures whose impact is worse than before, most severe first
+   */
+  public static List<String> after(Reply.State state, Element configuration) {
+    return between(state, Cibs.upgraded(Cibs.with(state.cib(), configuration)));
+  }
+
+  /**
+   * Simulates failures before and after a change, and returns warnings about those with a worse
+   * impact.
+   *
+   * @param changed the CIB after the change, in the latest schema
+   */
+  public static List<String> between(Reply.State state, Element changed) {
+    long begin = System.nanoTime();
+    long now = Cibs.nowSeconds();
+    FailureReport after = report(state, changed, now, EffectivePolicies.after(state, changed));
+    FailureReport before =
+        report(
+            state, Cibs.upgraded(state.cib()),
+            now, EffectivePolicies.of(state.policies(), List.of()));
+    List<FailureForecast> worse =
+        after.findRegressions(
+            before, MAX_SIMULATED_FAILURES, () -> System.nanoTime() - begin < MAX_SIMULATION_NANOS);
+    List<String> lines =
+        new ArrayList<>(worse.stream().limit(MAX_LINES).map(SurvivalWarnings::line).toList());
+    if (worse.size() > MAX_LINES) {
+      int more = worse.size() - MAX_LINES;
+      lines.add(more + " more failures would have a worse impact; see 'rulemaker survive --live'");
+    }
+    return lines;
+  }
+
+  private static FailureReport report(
+      Reply.State state, Element cib, long now, PolicySet policies) {
+    try {
+      return new FailureReport(cib, now, policies, state.surroundings());
+    } catch (CibException e) {
+      throw new IllegalStateException("Cannot read a CIB that passed validation", e);
+    }
+  }
+
+  private static String line(FailureForecast forecast) {
+    boolean stops = !forecast.stopped().isEmpty();
+    return "after this change, "
+        + String.join(", ", stops ? forecast.stopped() : forecast.multipleActive())
+        + (stops ? " would stop if " : " could be active on several nodes if ")
+        + forecast.failure();
+  }
+}

@@ -1,0 +1,25 @@
+package io.rulemaker.admin.change;
+
+import io.rulemaker.cib.edit.ConfigurationEdit;
+import io.rulemaker.cib.edit.EditException;
+import io.rulemaker.membership.Reply;
+
+/** A requested change to the cluster. Creating one has no effect until it is applied. */
+@FunctionalInterface
+public interface Change {
+
+  /** Performs the steps of the change. */
+  void run(ChangeContext context) throws EditException;
+
+  /** Returns a change that consists of a single configuration edit. */
+  static Change edit(Edit edit) {
+    return context -> context.edit(edit);
+  }
+
+  /** An edit of the configuration. It runs again if it conflicts with a concurrent change. */
+  @FunctionalInterface
+  interface Edit {
+    /** Edits the configuration and returns a description for the result and the history. */
+    String apply(ConfigurationEdit edit, Reply.State state) throws EditException;
+  }
+}

@@ -1,0 +1,203 @@
+package io.rulemaker.admin.change;
+
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_CONFIGURATION;
+
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.connection.LiveConnection;
+import io.rulemaker.cib.CibVersion;
+import io.rulemaker.cib.CibWriter;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.edit.ConfigurationEdit;
+import io.rulemaker.cib.edit.EditException;
+import io.rulemaker.cib.value.Require;
+import io.rulemaker.membership.Command;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.rules.PolicyFailure;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The execution of one {@link Change}, and its only access to the cluster. In a dry run, the
+ * connection is a {@link Preview}, so no step can reach the member.
+ */
+public final class ChangeContext {
+  /**
+   * Enough for a burst of scripts; more conflicts mean that a client never stops making changes.
+   */
+  private static final int MAX_ATTEMPTS = 10;
+
+  private final LiveConnection connection;
+  private final Caller caller;
+  private final ChangeOptions options;
+  private final ChangeListener listener;
+  private final List<String> messages = new ArrayList<>();
+  private final Set<String> warnings = new LinkedHashSet<>();
+  private boolean changed;
+  private ChangeResult.Undo undo;
+
+  private ChangeContext(
+      LiveConnection connection, Caller caller, ChangeOptions options, ChangeListener listener) {
+    this.connection = options.dryRun() ? new Preview(connection) : connection;
+    this.caller = caller;
+    this.options = options;
+    this.listener = listener;
+  }
+
+  /** Authorizes and runs a change. */
+  public static ChangeResult execute(
+      Change change,
+      LiveConnection connection,
+      Caller caller,
+      ChangeOptions options,
+      ChangeListener listener) {
+    caller.requireOperator();
+    ChangeContext context = new ChangeContext(connection, caller, options, listener);
+    try {
+      change.run(context);
+      return context.result();
+    } catch (EditException e) {
+      throw AdminException.of(e);
+    } catch (Require.InvalidFieldException e) {
+      throw new AdminException(INVALID_ARGUMENT, e.getMessage(), e);
+    } catch (PolicyFailure e) {
+      throw new AdminException(INVALID_CONFIGURATION, e.getMessage(), e);
+    }
+  }
+
+  private ChangeResult result() {
+    ChangeResult.Prediction prediction = null;
+    if (connection instanceof Preview preview) {
+      prediction = preview.prediction();
+      preview.survivalWarnings().forEach(this::warn);
+    }
+    return new ChangeResult(
+        changed,
+        options.dryRun(),
+        List.copyOf(messages),
+        List.copyOf(warnings),
+        prediction,
+        options.dryRun() ? null : undo);
+  }
+
+  public ChangeOptions options() {
+    return options;
+  }
+
+  /** Returns the connection, for queries and for commands whose rejection the change handles. */
+  public LiveConnection connection() {
+    return connection;
+  }
+
+  /** Returns the current state or, in a dry run, the state after the previous steps. */
+  public Reply.State state() {
+    return connection.state();
+  }
+
+  /** Edits, validates and commits the configuration, then waits if the options request it. */
+  public void edit(Change.Edit edit) throws EditException {
+    update(edit, true, options.await());
+  }
+
+  /** Like {@link #edit}, but always waits. */
+  public void editAndAwait(Change.Edit edit) throws EditException {
+    update(edit, true, true);
+  }
+
+  /**
+   * Like {@link #edit}, but skips the client-side validation, for callers that cannot afford it.
+   */
+  public void editUnvalidated(Change.Edit edit) throws EditException {
+    update(edit, false, options.await());
+  }
+
+  /** Retries the edit on the new version after a conflict, so that neither change is lost. */
+  private void update(Change.Edit change, boolean validate, boolean await) throws EditException {
+    for (int attempt = 1; ; attempt++) {
+      Reply.State state = state();
+      ConfigurationEdit edit = new ConfigurationEdit(state.cib());
+      String description = change.apply(edit, state);
+      Element before = state.cib().child("configuration");
+      CibVersion version = CibVersion.of(state.cib());
+      if (before != null && CibWriter.write(before).equals(CibWriter.write(edit.result()))) {
+        note("Nothing to change: the configuration is already as requested.");
+        if (await) {
+          await(version, ExpectedState.of(edit.tree().named()));
+        }
+        return;
+      }
+      if (validate && !connection.isDraft()) {
+        new ChangeValidator(state, options.force(), this::warn)
+            .validate(edit.result(), attempt == 1, connection.isOnThisMachine());
+      }
+      String origin = "rulemaker on " + state.node() + " by " + caller.name();
+      Reply reply =
+          connection.ask(
+              Command.ChangeConfiguration.of(
+                  state.cib(), edit.result(), description, origin, options.undoAfterMs()));
+      if (reply.isRefused(Reply.Kind.CONFLICT) && attempt < MAX_ATTEMPTS) {
+        continue;
+      }
+      accept(reply, description);
+      undoWith(new ChangeResult.Undo(version.configuration(), null, null));
+      if (options.undoAfterMs() > 0 && !options.dryRun()) {
+        note(
+            "The change will be reverted in %s s unless you run 'rulemaker configure confirm'."
+                .formatted(options.undoAfterMs() / 1000));
+      }
+      if (await) {
+        await(
+            version.afterConfigurationChange(),
+            ExpectedState.by(before, edit.result(), edit.tree().named()));
+      }
+      return;
+    }
+  }
+
+  /** Sends a command that does not change the configuration, and fails if it is rejected. */
+  public void submit(Command command, String description) {
+    accept(connection.ask(command), description);
+  }
+
+  /**
+   * Records the reply to a command that was sent over {@link #connection}; fails on a rejection.
+   */
+  public void accept(Reply reply, String description) {
+    if (!(reply instanceof Reply.Done done)) {
+      throw AdminException.of(reply);
+    }
+    completed(description);
+    done.warnings().forEach(this::warn);
+  }
+
+  /** Records a step that changed the cluster. */
+  public void completed(String description) {
+    changed = true;
+    note(description);
+  }
+
+  /** Records how to revert the change. The first step wins, because it knows the original state. */
+  public void undoWith(ChangeResult.Undo step) {
+    undo = undo == null ? step : undo;
+  }
+
+  /** Waits until the cluster has converged on a version, and fails unless it is as expected. */
+  public void await(CibVersion version, ExpectedState expected) {
+    expected.require(ConvergenceWaiter.await(connection, version, options.timeoutSeconds()));
+  }
+
+  /** Adds a message to the result. */
+  public void note(String message) {
+    messages.add(message);
+    listener.message(message);
+  }
+
+  /** Adds a warning to the result, unless it is a duplicate. */
+  public void warn(String warning) {
+    if (warnings.add(warning)) {
+      listener.warning(warning);
+    }
+  }
+}

@@ -1,0 +1,100 @@
+package io.rulemaker.admin.change;
+
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_CONFIGURATION;
+
+import io.rulemaker.admin.agent.AgentCheck;
+import io.rulemaker.admin.agent.InstalledAgents;
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.admin.common.EffectivePolicies;
+import io.rulemaker.analysis.guard.OscillationDetector;
+import io.rulemaker.analysis.verify.ConfigurationVerifier;
+import io.rulemaker.cib.Element;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.rules.PolicyFailure;
+import io.rulemaker.scheduler.ClusterSnapshot;
+import io.rulemaker.scheduler.Scheduler;
+import io.rulemaker.scheduler.model.Problem;
+import io.rulemaker.scheduler.model.Problem.Severity;
+import io.rulemaker.scheduler.policy.ConfiguredPolicies;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Validates a new configuration before it is sent. Only new errors block a change, so that an
+ * invalid configuration can be repaired step by step.
+ *
+ * @param force whether errors are reported as warnings
+ */
+record ChangeValidator(Reply.State state, boolean force, Consumer<String> warnings) {
+
+  /**
+   * Throws {@link AdminException} if the configuration introduces errors.
+   *
+   * @param thorough whether to also run the slow checks of agents and policies
+   * @param local whether the member's agents are on this machine and can be inspected
+   */
+  void validate(Element configuration, boolean thorough, boolean local) {
+    Element changed = Cibs.upgraded(Cibs.with(state.cib(), configuration));
+    verify(changed);
+    if (thorough && local) {
+      try (InstalledAgents agents = InstalledAgents.standard()) {
+        AgentCheck.problems(agents, state.cib().child("configuration"), configuration)
+            .forEach(problem -> warnings.accept(problem.toString()));
+      }
+    }
+    if (thorough && !force) {
+      verifyPolicies(changed);
+    }
+  }
+
+  private void verify(Element changed) {
+    Set<Problem> known = new HashSet<>(ConfigurationVerifier.verify(Cibs.upgraded(state.cib())));
+    Element before = state.cib().getOrCreateChild("configuration").child("crm_config");
+    Element after = changed.getOrCreateChild("configuration").child("crm_config");
+    boolean sameProperties = before != null && after != null && before.contentEquals(after);
+    List<Problem> errors = new ArrayList<>();
+    for (Problem problem : ConfigurationVerifier.verify(changed)) {
+      if (known.contains(problem)) {
+        continue;
+      }
+      // Adding the first resource can expose problems in properties that did not change.
+      boolean exposed = sameProperties && String.valueOf(problem.where()).startsWith("<crm_config");
+      if (problem.severity() == Severity.ERROR && !force && !exposed) {
+        errors.add(problem);
+      } else {
+        warnings.accept(problem.toString());
+      }
+    }
+    if (!errors.isEmpty()) {
+      String more = errors.size() > 1 ? " (and " + (errors.size() - 1) + " more)" : "";
+      throw rejected(errors.get(0) + more, null);
+    }
+  }
+
+  /** Rejects policies that fail to produce a decision or that would never converge. */
+  private void verifyPolicies(Element changed) {
+    if (ConfiguredPolicies.of(changed).equals(ConfiguredPolicies.of(state.cib()))) {
+      return;
+    }
+    ClusterSnapshot snapshot = new ClusterSnapshot(changed.copy(), Cibs.nowSeconds());
+    try {
+      OscillationDetector.check(
+          snapshot, new Scheduler(EffectivePolicies.after(state, changed)).schedule(snapshot));
+    } catch (PolicyFailure e) {
+      throw rejected(e.getMessage(), e);
+    }
+  }
+
+  private static AdminException rejected(String problem, Throwable cause) {
+    return new AdminException(
+        INVALID_CONFIGURATION,
+        "Validation failed, nothing was changed: "
+            + problem
+            + "; use --force to apply the change anyway",
+        cause);
+  }
+}

@@ -1,0 +1,64 @@
+package io.rulemaker.admin.change;
+
+import static io.rulemaker.admin.common.AdminException.Kind.TIMEOUT;
+
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.connection.LiveConnection;
+import io.rulemaker.cib.CibVersion;
+import io.rulemaker.membership.Reply;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+
+/** Polls the cluster until it reaches a state. */
+public final class ConvergenceWaiter {
+  private static final long POLL_INTERVAL_MS = 100;
+
+  private ConvergenceWaiter() {}
+
+  /** Waits until the cluster has no pending actions for a version or a later one. */
+  public static Reply.State await(
+      LiveConnection connection, CibVersion version, int timeoutSeconds) {
+    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(timeoutSeconds);
+    boolean wasIdle = false;
+    while (true) {
+      Reply.State state = connection.state();
+      boolean idle =
+          state.leader() != null
+              && state.settled()
+              && CibVersion.of(state.cib()).compareTo(version) >= 0;
+      // Require two idle polls: a member can appear idle between an event and its actions.
+      if (idle && wasIdle) {
+        return state;
+      }
+      wasIdle = idle;
+      if (System.nanoTime() > deadline) {
+        throw new AdminException(
+            TIMEOUT,
+            "Timed out after %s s: the cluster still has pending actions. See 'rulemaker status'.",
+            timeoutSeconds);
+      }
+      pause(POLL_INTERVAL_MS);
+    }
+  }
+
+  /** Polls a condition at the given interval, and returns whether it became true in time. */
+  public static boolean poll(int timeoutSeconds, long intervalMs, BooleanSupplier condition) {
+    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(timeoutSeconds);
+    while (!condition.getAsBoolean()) {
+      if (System.nanoTime() > deadline) {
+        return false;
+      }
+      pause(intervalMs);
+    }
+    return true;
+  }
+
+  private static void pause(long ms) {
+    try {
+      Thread.sleep(ms);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new AdminException(TIMEOUT, "Interrupted while waiting for the cluster.", e);
+    }
+  }
+}

@@ -1,0 +1,253 @@
+package io.rulemaker.admin.change;
+
+import static io.rulemaker.admin.common.AdminException.Kind.CONDITION_NOT_MET;
+
+import io.rulemaker.admin.common.ActiveNodes;
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.admin.common.EffectivePolicies;
+import io.rulemaker.admin.common.ExplainedDecision;
+import io.rulemaker.cib.CibWriter;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.ExitText;
+import io.rulemaker.cib.value.Integers;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.scheduler.model.Clone;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.FailedOperationEntry;
+import io.rulemaker.scheduler.model.Group;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Role;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The state that a change is expected to produce, checked by {@code --wait}: named or changed
+ * resources are running, or stopped if so requested; moved resources are on their new node; standby
+ * nodes have no active resources.
+ */
+public record ExpectedState(Set<String> resources, List<Element> places, Set<String> nodes) {
+  /** Returns the expectation that the given resources are in their configured state. */
+  public static ExpectedState of(Set<String> resources) {
+    return new ExpectedState(resources, List.of(), Set.of());
+  }
+
+  /**
+   * Returns the expected result of a configuration change.
+   *
+   * @param named the resources that the operator named, whether or not they changed; if empty, the
+   *     changed resources are used
+   */
+  static ExpectedState by(Element before, Element after, Set<String> named) {
+    Set<String> resources = new LinkedHashSet<>(named);
+    if (named.isEmpty()) {
+      changed(before, after, "resources").forEach(resource -> resources.add(resource.id()));
+      changed(after, before, "resources").forEach(resource -> resources.add(resource.id()));
+    }
+    List<Element> places =
+        changed(before, after, "constraints").stream().filter(c -> c.is("rsc_location")).toList();
+    Set<String> nodes = new HashSet<>();
+    changed(before, after, "nodes").forEach(node -> nodes.add(node.get("uname")));
+    return new ExpectedState(resources, places, nodes);
+  }
+
+  /** Returns the elements of a section that are in {@code after} but not in {@code before}. */
+  private static List<Element> changed(Element before, Element after, String section) {
+    Set<String> known = new HashSet<>();
+    Element old = before == null ? null : before.child(section);
+    if (old != null) {
+      old.children().forEach(element -> known.add(CibWriter.write(element)));
+    }
+    Element now = after == null ? null : after.child(section);
+    return now == null
+        ? List.of()
+        : now.children().stream()
+            .filter(element -> !known.contains(CibWriter.write(element)))
+            .toList();
+  }
+
+  /**
+   * Fails with the reasons if any expectation is not met.
+   *
+   * @param state the state of the cluster after it has converged
+   */
+  void require(Reply.State state) {
+    ExplainedDecision explained =
+        ExplainedDecision.of(
+            Cibs.upgraded(state.cib()),
+            EffectivePolicies.of(state.policies(), List.of()),
+            Cibs.nowSeconds());
+    List<String> unmet = new ArrayList<>();
+    for (String id : resources) {
+      Resource resource = explained.find(id);
+      if (resource != null) {
+        add(unmet, describeDeviation(explained, resource));
+      }
+    }
+    if (unmet.isEmpty()) {
+      places.forEach(constraint -> add(unmet, describeMisplacement(explained, constraint)));
+      nodes.forEach(
+          node -> add(unmet, describeRemainingResources(explained.decision().cluster(), node)));
+    }
+    if (!unmet.isEmpty()) {
+      throw new AdminException(
+          CONDITION_NOT_MET, "The cluster has no pending actions, but " + String.join("; ", unmet));
+    }
+  }
+
+  private static void add(List<String> list, String text) {
+    if (text != null) {
+      list.add(text);
+    }
+  }
+
+  /** Describes how a resource deviates from its expected state; returns null if it does not. */
+  private static String describeDeviation(ExplainedDecision explained, Resource resource) {
+    List<String> active = new ArrayList<>(ActiveNodes.of(resource).keySet());
+    if (resource.seen.removed() || shouldBeStopped(resource)) {
+      return active.isEmpty()
+          ? null
+          : "%s should be stopped but is running on %s%s"
+              .formatted(resource.id, active, why(explained, resource, null));
+    }
+    boolean runs = runs(resource) && !hasFailedElsewhere(explained, resource, active);
+    if (runs || !resource.config.managed()) {
+      return null;
+    }
+    String what = active.isEmpty() ? " is not running" : " is only partially running, on " + active;
+    return resource.id + what + why(explained, resource, null);
+  }
+
+  /** Returns whether a clone has failed on an online node where no instance is now active. */
+  private static boolean hasFailedElsewhere(
+      ExplainedDecision explained, Resource resource, List<String> active) {
+    Cluster cluster = explained.decision().cluster();
+    return resource instanceof Clone
+        && failures(cluster, resource).stream()
+            .map(failed -> cluster.nodes.named(failed.node()))
+            .anyMatch(node -> node != null && node.online() && !active.contains(node.name));
+  }
+
+  private static boolean shouldBeStopped(Resource resource) {
+    for (Resource r = resource; r != null; r = r.parent) {
+      if (r.config.requestedRole() == Role.STOPPED) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * Returns whether every part of a resource that should run is running; for a clone, one instance
+   * is enough.
+   */
+  private static boolean runs(Resource resource) {
+    if (resource instanceof Primitive primitive) {
+      return !primitive.hasFailed() && !primitive.seen.activeOn.isEmpty();
+    }
+    if (resource instanceof Group) {
+      // Group members after a stopped member do not run.
+      return resource.children().stream()
+          .takeWhile(child -> !shouldBeStopped(child))
+          .allMatch(ExpectedState::runs);
+    }
+    boolean promoted =
+        resource.config.requestedRole() != Role.PROMOTED
+            || !ActiveNodes.promotedOn(resource).isEmpty();
+    return promoted && resource.children().stream().anyMatch(ExpectedState::runs);
+  }
+
+  /**
+   * Describes how a resource violates a mandatory (INFINITY or -INFINITY) location constraint;
+   * returns null if it does not.
+   */
+  private static String describeMisplacement(ExplainedDecision explained, Element constraint) {
+    Element rule = constraint.child("rule");
+    Element expression = rule == null ? null : rule.child("expression");
+    String name = expression == null ? constraint.get("node") : expression.get("value");
+    String score = (rule == null ? constraint : rule).get("score", "");
+    Node node = name == null ? null : explained.decision().cluster().nodes.named(name);
+    Resource resource =
+        constraint.has("rsc") && node != null ? explained.find(constraint.get("rsc")) : null;
+    if (resource == null || shouldBeStopped(resource)) {
+      return null;
+    }
+    boolean promoted = "Promoted".equals(constraint.get("role"));
+    boolean there = ActiveNodes.runsOn(resource, node.name, promoted);
+    String runs = resource.id + (promoted ? " is promoted on " : " is running on ");
+    if (score.equals("-INFINITY") && there) {
+      return runs + node.name + why(explained, resource, null);
+    }
+    return score.equals("INFINITY") && !there
+        ? resource.id + " is not on " + node.name + why(explained, resource, node)
+        : null;
+  }
+
+  private static String describeRemainingResources(Cluster cluster, String name) {
+    Node node = cluster.nodes.named(name);
+    return node == null || !node.standby() || node.active.isEmpty()
+        ? null
+        : name + " is in standby but still runs " + node.active;
+  }
+
+  /** Returns the reason as a clause: the failed operations, or else the scheduler's explanation. */
+  private static String why(ExplainedDecision explained, Resource resource, Node place) {
+    List<String> reasons = texts(failures(explained.decision().cluster(), resource));
+    if (reasons.isEmpty() && place != null) {
+      reasons.addAll(explained.explainer().obstacles(resource, place));
+    }
+    if (reasons.isEmpty()) {
+      reasons.addAll(explained.explainer().resource(resource).conditions());
+    }
+    if (reasons.isEmpty()) {
+      reasons.add(explained.explainer().resource(resource).decision());
+    }
+    reasons.removeIf(String::isEmpty);
+    String more = " (see 'rulemaker explain --live " + resource.id + "')";
+    return (reasons.isEmpty() ? "" : ": " + String.join(", ", reasons)) + more;
+  }
+
+  private static List<FailedOperationEntry> failures(Cluster cluster, Resource resource) {
+    Set<String> own = new HashSet<>();
+    for (Primitive primitive : resource.primitives()) {
+      own.add(primitive.id);
+      own.add(primitive.historyId());
+    }
+    return cluster.failedOperations.stream()
+        .filter(failed -> own.contains(failed.xml().parent().id()))
+        .toList();
+  }
+
+  /** Describes failed operations, merging identical failures on several nodes into one entry. */
+  private static List<String> texts(List<FailedOperationEntry> failures) {
+    record Ending(String operation, String how) {}
+    Map<Ending, Set<String>> nodes = new LinkedHashMap<>();
+    for (FailedOperationEntry failed : failures) {
+      Element entry = failed.xml();
+      String reason = entry.get("exit-reason", "");
+      String how =
+          "'"
+              + ExitText.of(Integers.parse(entry.get("rc-code"), -1))
+              + "'"
+              + (reason.isEmpty() ? "" : " (" + reason + ")");
+      nodes
+          .computeIfAbsent(
+              new Ending(entry.get("operation", "an operation"), how), any -> new LinkedHashSet<>())
+          .add(failed.node());
+    }
+    List<String> texts = new ArrayList<>();
+    nodes.forEach(
+        (ending, where) ->
+            texts.add(
+                "%s on %s failed with %s"
+                    .formatted(ending.operation(), String.join(", ", where), ending.how())));
+    return texts;
+  }
+}

@@ -1,0 +1,104 @@
+package io.rulemaker.admin.common;
+
+import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
+
+import io.rulemaker.scheduler.model.Clone;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Group;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Role;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Determines from the status where a resource is active. */
+public final class ActiveNodes {
+  private ActiveNodes() {}
+
+  /**
+   * Returns the nodes where a resource is active.
+   *
+   * @return the highest role of any of its primitives on each node, by node name, in status order
+   */
+  public static Map<String, Role> of(Resource resource) {
+    Map<String, Role> places = new LinkedHashMap<>();
+    for (Primitive primitive : resource.primitives()) {
+      if (primitive.config.internal()) {
+        continue;
+      }
+      for (Node node : primitive.seen.activeOn) {
+        places.merge(node.name, shown(primitive), (a, b) -> a.above(b) ? a : b);
+      }
+    }
+    return places;
+  }
+
+  /**
+   * Returns the role to display; a started instance of a promotable clone is shown as unpromoted.
+   */
+  private static Role shown(Primitive primitive) {
+    boolean unpromoted = primitive.role() == Role.STARTED && primitive.top().config.promotable();
+    return unpromoted ? Role.UNPROMOTED : primitive.role();
+  }
+
+  /** Like {@link #of}, but returns only the nodes where the resource is promoted. */
+  public static List<String> promotedOn(Resource resource) {
+    List<String> nodes = new ArrayList<>();
+    of(resource)
+        .forEach(
+            (node, role) -> {
+              if (role == Role.PROMOTED) {
+                nodes.add(node);
+              }
+            });
+    return nodes;
+  }
+
+  /**
+   * Returns whether a resource is fully active on a node: all members of a group, or any instance
+   * of a clone. Failed resources do not count, because they may not be providing service.
+   *
+   * @param promoted whether only the promoted role counts
+   */
+  public static boolean runsOn(Resource resource, String node, boolean promoted) {
+    if (resource instanceof Primitive primitive) {
+      return !primitive.hasFailed()
+          && (!promoted || primitive.role() == Role.PROMOTED)
+          && primitive.seen.activeOn.stream().anyMatch(active -> active.name.equals(node));
+    }
+    List<? extends Resource> children = resource.children();
+    return resource instanceof Group
+        ? !children.isEmpty() && children.stream().allMatch(c -> runsOn(c, node, promoted))
+        : children.stream().anyMatch(c -> runsOn(c, node, promoted));
+  }
+
+  /** Like {@link #find}, but fails if the resource does not exist. */
+  public static Resource require(Cluster cluster, String id) {
+    Resource resource = find(cluster, id);
+    if (resource == null) {
+      throw new AdminException(
+          NOT_FOUND, "Resource '%s' not found. See 'rulemaker resource list'.", id);
+    }
+    return resource;
+  }
+
+  /**
+   * Returns the resource with the given ID, or null if there is none. For the child of a clone,
+   * returns the clone.
+   */
+  public static Resource find(Cluster cluster, String id) {
+    Resource exact = cluster.resource(id);
+    if (exact != null) {
+      return exact;
+    }
+    for (Resource top : cluster.resources) {
+      if (top instanceof Clone clone && id.equals(clone.settings.child().id())) {
+        return clone;
+      }
+    }
+    return cluster.named(id);
+  }
+}

@@ -1,0 +1,172 @@
+package io.rulemaker.admin.common;
+
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
+
+import io.rulemaker.cib.CibException;
+import io.rulemaker.cib.CibReader;
+import io.rulemaker.cib.CibWriter;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.crmsh.CrmshLoader;
+import io.rulemaker.cib.edit.EditException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Configuration text supplied by a user: XML or crmsh statements. */
+public record ConfigurationSource(String name, String text) {
+  private static final Pattern XML =
+      Pattern.compile("(?s)\\s*(?:<\\?.*?\\?>|<!--.*?-->|\\s)*<([\\w-]+).*");
+
+  private static final Set<String> SECTIONS =
+      Set.of(
+          "crm_config",
+          "nodes",
+          "resources",
+          "constraints",
+          "rsc_defaults",
+          "op_defaults",
+          "fencing-topology",
+          "tags",
+          "alerts",
+          "acls");
+
+  /**
+   * Reads a file, or standard input if the name is {@code -}. An argument that is itself XML is
+   * used as the text.
+   */
+  public static ConfigurationSource read(String file) {
+    if (file.stripLeading().startsWith("<")) {
+      return new ConfigurationSource("the XML argument", file);
+    }
+    try {
+      byte[] bytes =
+          file.equals("-") ? System.in.readAllBytes() : Files.readAllBytes(Path.of(file));
+      return new ConfigurationSource(file, new String(bytes, StandardCharsets.UTF_8));
+    } catch (NoSuchFileException e) {
+      throw new AdminException(INVALID_INPUT, "Cannot read '" + file + "': no such file.", e);
+    } catch (IOException e) {
+      throw new AdminException(INVALID_INPUT, "Cannot read '" + file + "': " + e.getMessage(), e);
+    }
+  }
+
+  /** Returns the XML root element, or null if the text is not XML. */
+  Element xml() {
+    Matcher root = XML.matcher(text);
+    if (!root.matches()) {
+      return null;
+    }
+    try {
+      return CibReader.parse(text.strip(), name, root.group(1));
+    } catch (CibException e) {
+      throw new AdminException(INVALID_INPUT, e.getMessage(), e);
+    }
+  }
+
+  /**
+   * Returns the XML root element, and fails if the text is not XML as the given option or command
+   * requires.
+   */
+  public Element requireXml(String requiredBy, AdminException.Kind kind) {
+    Element root = xml();
+    if (root == null) {
+      throw new AdminException(kind, "Invalid input '%s': %s requires XML.", name, requiredBy);
+    }
+    return root;
+  }
+
+  /**
+   * Returns the configuration in the XML, upgraded to the latest schema.
+   *
+   * @return a new {@code <configuration>} element; null if the text is not XML
+   */
+  public Element configuration() {
+    Element root = xml();
+    if (root == null) {
+      return null;
+    }
+    if (root.is("configuration")) {
+      return root;
+    }
+    if (root.is("cib")) {
+      Element configuration = Cibs.upgraded(root).child("configuration");
+      configuration.detach();
+      return configuration;
+    }
+    Element configuration = new Element("configuration");
+    String section = CrmshLoader.sectionOf(root.name());
+    if (section != null) {
+      configuration.add(new Element(section)).add(root);
+    } else if (SECTIONS.contains(root.name())) {
+      configuration.add(root);
+    } else {
+      throw new AdminException(
+          INVALID_INPUT,
+          "Invalid root element <%s> in '%s': expected <cib>, <configuration>, a section or a top-level object.",
+          root.name(),
+          name);
+    }
+    return configuration;
+  }
+
+  /**
+   * Restricts the XML to one section.
+   *
+   * @param scope the name of a section, or {@code configuration} for all sections
+   * @return a source that contains only that section, or an element of it
+   */
+  public ConfigurationSource within(String scope) {
+    Element configuration = configuration();
+    if (configuration != null && scope.equals("configuration")) {
+      return this;
+    }
+    Element section = configuration == null ? null : configuration.child(scope);
+    if (section == null) {
+      throw new AdminException(
+          INVALID_ARGUMENT,
+          "'%s' contains nothing for the section '%s'. Specify the section that it belongs to.",
+          name,
+          scope);
+    }
+    return isPart() ? this : new ConfigurationSource(name, CibWriter.write(section));
+  }
+
+  /**
+   * Describes what the XML covers: the whole configuration, one section or one element. Returns an
+   * empty string for crmsh statements.
+   */
+  public String describeScope() {
+    Element root = xml();
+    if (root == null) {
+      return "";
+    }
+    return isPart()
+        ? "<" + root.name() + (isSection() ? ">" : " id=" + root.id() + ">")
+        : "the whole configuration";
+  }
+
+  /** Returns whether the XML is one section of a configuration. */
+  public boolean isSection() {
+    return SECTIONS.contains(root());
+  }
+
+  /** Returns whether the XML is a section or an element that belongs in one. */
+  public boolean isPart() {
+    return isSection() || CrmshLoader.sectionOf(root()) != null;
+  }
+
+  private String root() {
+    Matcher root = XML.matcher(text);
+    return root.matches() ? root.group(1) : "";
+  }
+
+  /** Applies the crmsh statements to a configuration. */
+  public void applyTo(Element configuration) throws EditException {
+    new CrmshLoader(configuration, true).load(text);
+  }
+}

@@ -1,0 +1,74 @@
+package io.rulemaker.admin.common;
+
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_CONFIGURATION;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.rules.PolicyException;
+import io.rulemaker.rules.PolicySet;
+import io.rulemaker.rules.PolicySource;
+import io.rulemaker.rules.UserPolicies;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.policy.ConfiguredPolicies;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Assembles the policies that a command evaluates: the built-in policies plus user policies. */
+public final class EffectivePolicies {
+  private EffectivePolicies() {}
+
+  /**
+   * Returns the policies that would be active after a change: those in the changed configuration,
+   * plus those that the contacted member loads from local files.
+   *
+   * @param changed the CIB after the change
+   */
+  public static PolicySet after(Reply.State state, Element changed) {
+    List<PolicySource> before = ConfiguredPolicies.of(state.cib());
+    List<PolicySource> after = ConfiguredPolicies.of(changed);
+    if (after.equals(before)) {
+      return of(state.policies(), List.of());
+    }
+    List<PolicySource> all = new ArrayList<>(after);
+    state.policies().stream()
+        .filter(policy -> !before.contains(policy))
+        .filter(policy -> after.stream().noneMatch(each -> each.file().equals(policy.file())))
+        .forEach(all::add);
+    return of(all, List.of());
+  }
+
+  /**
+   * Combines the built-in policies with user policies.
+   *
+   * @param active the active policies of the running cluster; empty for a recorded cluster
+   * @param files additional policy files or directories to try
+   */
+  public static PolicySet of(List<PolicySource> active, List<Path> files) {
+    if (active.isEmpty() && files.isEmpty()) {
+      return PolicySet.builtIn();
+    }
+    try {
+      List<PolicySource> sources = new ArrayList<>(active);
+      sources.addAll(PolicySource.read(files));
+      return PolicySet.builtIn().with(UserPolicies.compile(sources));
+    } catch (PolicyException e) {
+      throw new AdminException(INVALID_CONFIGURATION, String.join("\n", e.problems()), e);
+    }
+  }
+
+  /** Returns warnings about the user policies with which a cluster was observed. */
+  public static List<String> warnings(Cluster cluster) {
+    List<String> warnings = new ArrayList<>();
+    List<String> nodes = cluster.nodes.stream().map(node -> node.name).toList();
+    cluster
+        .policies
+        .user()
+        .ifPresent(
+            user -> {
+              warnings.addAll(user.warnings());
+              warnings.addAll(user.unknownNames(nodes, cluster.resourcesById.keySet()));
+            });
+    return warnings;
+  }
+}

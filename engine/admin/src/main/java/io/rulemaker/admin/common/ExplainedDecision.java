@@ -1,0 +1,60 @@
+package io.rulemaker.admin.common;
+
+import io.rulemaker.analysis.explain.Explainer;
+import io.rulemaker.analysis.explain.PlacementReasons;
+import io.rulemaker.cib.Element;
+import io.rulemaker.rules.PolicySet;
+import io.rulemaker.scheduler.ClusterSnapshot;
+import io.rulemaker.scheduler.Decision;
+import io.rulemaker.scheduler.Scheduler;
+import io.rulemaker.scheduler.model.Clone;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.place.ScoreListener;
+
+/**
+ * A decision together with its explanation.
+ *
+ * @param decision the decision
+ * @param explainer provides the reasons for it
+ */
+public record ExplainedDecision(Decision decision, Explainer explainer) {
+
+  /**
+   * Runs the scheduler on a CIB and records the reasons for its decision.
+   *
+   * @param cib the CIB, in the newest schema
+   * @param nowSeconds the decision time, in epoch seconds
+   */
+  public static ExplainedDecision of(Element cib, PolicySet policies, long nowSeconds) {
+    PlacementReasons recording = new PlacementReasons();
+    Scheduler scheduler = new Scheduler(policies);
+    ClusterSnapshot snapshot = new ClusterSnapshot(cib, nowSeconds);
+    Decision decision =
+        scheduler.decide(scheduler.observe(snapshot, recording), ScoreListener.NONE);
+    return new ExplainedDecision(decision, new Explainer(decision, recording));
+  }
+
+  /**
+   * Returns the resource with the given ID, or else the top-level resource that contains instances
+   * of that name, or null.
+   */
+  public Resource find(String name) {
+    Resource resource = decision.cluster().resource(name);
+    if (resource != null) {
+      return resource;
+    }
+    return decision.cluster().resources.stream()
+        .filter(top -> isWithin(top, name))
+        .findFirst()
+        .orElse(null);
+  }
+
+  /**
+   * Returns whether a top-level resource, such as a clone or bundle, contains instances of the
+   * named resource.
+   */
+  private static boolean isWithin(Resource top, String name) {
+    return top instanceof Clone clone && name.equals(clone.settings.child().id())
+        || top.primitives().stream().anyMatch(p -> name.equals(p.config.definition().id()));
+  }
+}

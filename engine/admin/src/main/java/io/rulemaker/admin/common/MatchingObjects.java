@@ -1,0 +1,120 @@
+package io.rulemaker.admin.common;
+
+import io.rulemaker.cib.CibWriter;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.edit.ConfigurationEdit;
+import io.rulemaker.cib.edit.ConfigurationTree;
+import io.rulemaker.cib.edit.EditException;
+import java.io.IOException;
+import java.io.StringReader;
+import java.util.ArrayList;
+import java.util.List;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.parsers.ParserConfigurationException;
+import javax.xml.xpath.XPathConstants;
+import javax.xml.xpath.XPathExpressionException;
+import javax.xml.xpath.XPathFactory;
+import org.w3c.dom.Document;
+import org.w3c.dom.Node;
+import org.w3c.dom.NodeList;
+import org.xml.sax.InputSource;
+import org.xml.sax.SAXException;
+
+/** Selects CIB elements as {@code cibadmin} does: by XPath, or by tag and attributes. */
+public final class MatchingObjects {
+  private MatchingObjects() {}
+
+  /** Returns the elements at or below the root that match an XPath, in document order. */
+  public static List<Element> find(Element root, String path) throws EditException {
+    try {
+      Document document =
+          DocumentBuilderFactory.newDefaultInstance()
+              .newDocumentBuilder()
+              .parse(new InputSource(new StringReader(CibWriter.write(root))));
+      NodeList found =
+          (NodeList)
+              XPathFactory.newDefaultInstance()
+                  .newXPath()
+                  .evaluate(path, document, XPathConstants.NODESET);
+      List<Element> elements = new ArrayList<>();
+      for (int i = 0; i < found.getLength(); i++) {
+        if (found.item(i) instanceof org.w3c.dom.Element element) {
+          elements.add(counterpart(root, element));
+        }
+      }
+      return elements;
+    } catch (XPathExpressionException e) {
+      throw new EditException("Invalid XPath expression '" + path + "'.");
+    } catch (ParserConfigurationException | SAXException | IOException e) {
+      throw new IllegalStateException("Cannot parse the serialized CIB: " + e, e);
+    }
+  }
+
+  /** Returns the element that corresponds to a DOM element, by its position in the tree. */
+  private static Element counterpart(Element root, org.w3c.dom.Element element) {
+    if (!(element.getParentNode() instanceof org.w3c.dom.Element parent)) {
+      return root;
+    }
+    int position = 0;
+    for (Node n = element.getPreviousSibling(); n != null; n = n.getPreviousSibling()) {
+      position += n instanceof org.w3c.dom.Element ? 1 : 0;
+    }
+    return counterpart(root, parent).children().get(position);
+  }
+
+  /** Returns the configuration elements that match an XPath written for the whole CIB. */
+  public static List<Element> find(ConfigurationEdit edit, String path) throws EditException {
+    Element configuration = edit.result();
+    Element cib = new Element("cib");
+    cib.add(configuration);
+    try {
+      return find(cib, path);
+    } finally {
+      configuration.detach();
+    }
+  }
+
+  /**
+   * Returns the elements under the root that have the same tag as {@code wanted} and all of its
+   * attributes.
+   */
+  public static List<Element> like(Element root, Element wanted) {
+    List<Element> found = new ArrayList<>();
+    root.walk(
+        element -> {
+          boolean[] same = {element.is(wanted.name())};
+          wanted.forEachAttribute((name, value) -> same[0] &= value.equals(element.get(name)));
+          if (same[0]) {
+            found.add(element);
+          }
+        });
+    return found;
+  }
+
+  /**
+   * Deletes an element from a configuration. Deleting a resource or node also deletes objects that
+   * refer only to it, as {@code configure delete} does. An element that is already deleted is
+   * skipped.
+   */
+  public static void delete(ConfigurationEdit edit, Element element) throws EditException {
+    Element top = element;
+    while (top.parent() != null) {
+      top = top.parent();
+    }
+    if (top != edit.result() && !element.is("cib")) {
+      return;
+    }
+    if (element.parent() == null || element.parent() == edit.result()) {
+      throw new EditException(
+          element
+              + " is a section and cannot be deleted. To delete everything except the nodes, use 'rulemaker configure erase'.");
+    }
+    if (element.is("node") && element.get("uname") != null) {
+      edit.deleteNode(element.get("uname"));
+    } else if (ConfigurationTree.isResource(element)) {
+      edit.delete(element.id());
+    } else {
+      element.detach();
+    }
+  }
+}

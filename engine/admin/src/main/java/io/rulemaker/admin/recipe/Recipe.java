@@ -1,0 +1,199 @@
+package io.rulemaker.admin.recipe;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import io.rulemaker.common.yaml.YamlException;
+import io.rulemaker.common.yaml.YamlFile;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A configuration template for an application, in which {@code {NAME}} stands for the value of a
+ * parameter. A token {@code K={NAME}} is omitted if the parameter has no value.
+ *
+ * @param title a one-line title
+ * @param prepare the prerequisites on every node; null if there are none
+ * @param parameters the parameters by name, in display order
+ * @param configuration statements in crmsh syntax
+ */
+public record Recipe(
+    String title,
+    String prepare,
+    @JsonSetter(contentNulls = Nulls.FAIL) Map<String, Parameter> parameters,
+    String configuration) {
+
+  /** The names of the built-in recipes; the first is a good starting point. */
+  public static final List<String> NAMES =
+      List.of(
+          "web",
+          "nginx",
+          "haproxy",
+          "tomcat",
+          "mariadb",
+          "mariadb-replicated",
+          "postgresql",
+          "redis",
+          "samba",
+          "filesystem",
+          "service",
+          "address",
+          "ping");
+
+  /** The parameter that every recipe has, from which the resource names are derived. */
+  public static final String NAME = "name";
+
+  /** The placeholder for the names of all cluster nodes. */
+  private static final String NODES = "nodes";
+
+  private static final Pattern OPTION = Pattern.compile(" +[\\w-]+=\\{([\\w-]+)\\}");
+  private static final Pattern PLACE = Pattern.compile("(=?)\\{([\\w-]+)\\}");
+  private static final Pattern PLAIN = Pattern.compile("[\\w./:@%+,-]+");
+
+  /**
+   * A recipe parameter.
+   *
+   * @param about a one-line description
+   * @param kind the type of its value
+   * @param value the default; null if the parameter is required, empty if it is optional and has no
+   *     default
+   */
+  public record Parameter(
+      String about, @JsonProperty("is") ParameterType kind, @JsonProperty("default") String value) {
+    public Parameter {
+      kind = kind == null ? ParameterType.TEXT : kind;
+    }
+
+    /** Returns whether a value must be given. */
+    public boolean required() {
+      return value == null;
+    }
+  }
+
+  public Recipe {
+    parameters = parameters == null ? Map.of() : new LinkedHashMap<>(parameters);
+  }
+
+  /**
+   * Reads a built-in recipe or a recipe file.
+   *
+   * @param name one of {@link #NAMES}, or a path that ends with {@code .yml} or {@code .yaml}
+   * @throws RecipeException if the recipe does not exist or is invalid
+   */
+  public static Recipe read(String name) throws RecipeException {
+    boolean file = name.endsWith(".yml") || name.endsWith(".yaml");
+    if (!file && !NAMES.contains(name)) {
+      throw new RecipeException(
+          "there is no recipe [" + name + "]; there are " + String.join(", ", NAMES));
+    }
+    try (InputStream builtIn = file ? null : Recipe.class.getResourceAsStream(name + ".yml")) {
+      YamlFile yaml =
+          file
+              ? YamlFile.read(Path.of(name))
+              : new YamlFile(name, new String(builtIn.readAllBytes(), StandardCharsets.UTF_8));
+      return yaml.bind(Recipe.class).checked(name);
+    } catch (YamlException e) {
+      throw new RecipeException(e.getMessage(), e);
+    } catch (IOException e) {
+      throw new RecipeException("cannot read the recipe [" + name + "]: " + e, e);
+    }
+  }
+
+  private Recipe checked(String file) throws RecipeException {
+    if (title == null || configuration == null || !parameters.containsKey(NAME)) {
+      throw new RecipeException(
+          file + ": a recipe needs [title], [configuration] and a parameter [" + NAME + "]");
+    }
+    Matcher place = PLACE.matcher(configuration);
+    while (place.find()) {
+      if (!parameters.containsKey(place.group(2)) && !place.group(2).equals(NODES)) {
+        throw new RecipeException(file + ": there is no parameter [" + place.group(2) + "]");
+      }
+    }
+    return this;
+  }
+
+  /**
+   * Returns the values of all parameters: the given ones, completed with defaults.
+   *
+   * @throws RecipeException if a parameter is unknown, missing or invalid
+   */
+  public Map<String, String> values(Map<String, String> given) throws RecipeException {
+    for (String name : given.keySet()) {
+      if (!parameters.containsKey(name)) {
+        throw new RecipeException(
+            "there is no parameter [" + name + "]; there are " + parameters.keySet());
+      }
+    }
+    List<String> missing = new ArrayList<>();
+    Map<String, String> values = new LinkedHashMap<>();
+    for (Map.Entry<String, Parameter> each : parameters.entrySet()) {
+      Parameter parameter = each.getValue();
+      String value = given.getOrDefault(each.getKey(), parameter.value());
+      if (value == null || value.isEmpty() && parameter.required()) {
+        missing.add(each.getKey() + "=… (" + parameter.about() + ")");
+      } else if (!value.isEmpty() && !parameter.kind().fits(value)) {
+        throw new RecipeException(
+            "%s [%s] has to be %s"
+                .formatted(
+                    each.getKey(),
+                    parameter.kind() == ParameterType.PASSWORD ? "…" : value,
+                    parameter.kind().description()));
+      } else {
+        values.put(each.getKey(), value);
+      }
+    }
+    if (!missing.isEmpty()) {
+      throw new RecipeException("give " + String.join(", ", missing));
+    }
+    return values;
+  }
+
+  /**
+   * Returns the configuration with the placeholders substituted.
+   *
+   * @param values the values of all parameters, as returned by {@link #values}
+   * @param nodes the names of the cluster's nodes
+   */
+  public String configuration(Map<String, String> values, List<String> nodes) {
+    Map<String, String> all = new LinkedHashMap<>(values);
+    all.put(NODES, String.join(" ", nodes));
+    String text =
+        OPTION
+            .matcher(configuration)
+            .replaceAll(
+                option ->
+                    all.get(option.group(1)).isEmpty()
+                        ? ""
+                        : Matcher.quoteReplacement(option.group()));
+    return PLACE
+        .matcher(text)
+        .replaceAll(
+            place -> {
+              String value = all.get(place.group(2));
+              boolean quoted = !place.group(1).isEmpty() && !PLAIN.matcher(value).matches();
+              return Matcher.quoteReplacement(
+                  place.group(1) + (quoted ? '"' + value + '"' : value));
+            });
+  }
+
+  /** Returns the values for display, with passwords masked. */
+  public Map<String, String> shown(Map<String, String> values) {
+    Map<String, String> shown = new LinkedHashMap<>(values);
+    parameters.forEach(
+        (name, parameter) -> {
+          if (parameter.kind() == ParameterType.PASSWORD && !values.get(name).isEmpty()) {
+            shown.put(name, "******");
+          }
+        });
+    return shown;
+  }
+}

@@ -1,0 +1,87 @@
+package io.rulemaker.admin.status;
+
+import io.rulemaker.admin.common.TransientAttributes;
+import io.rulemaker.cib.Element;
+import io.rulemaker.fencing.sbd.SbdProblems;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.scheduler.fence.FenceDeviceCoverage;
+import io.rulemaker.scheduler.fence.FencingDigest;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Node;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Determines when a device was last verified to be able to fence each node, by a check or by a
+ * fencing operation.
+ */
+public final class FenceVerificationHistory {
+  /**
+   * The transient attribute that records a node's last check: {@code SECONDS:DIGEST}, with the
+   * {@link FencingDigest} of the devices that passed, or {@code SECONDS:failed}.
+   */
+  public static final String ATTRIBUTE = "fence-proof";
+
+  private FenceVerificationHistory() {}
+
+  /** The outcome of a check or a fencing operation. */
+  private record Evidence(long atSeconds, boolean proves) {}
+
+  /** Returns the attribute's value for a check. */
+  public static String value(boolean passed, long nowSeconds, Element cib) {
+    return nowSeconds + ":" + (passed ? FencingDigest.of(cib) : "failed");
+  }
+
+  /**
+   * Returns the time of the last verification, in seconds since the Unix epoch, for each node that
+   * is fenced by devices; 0 if there is none. A change to the devices, a failed check or a failed
+   * fencing operation invalidates earlier verifications. The map is empty if fencing is disabled or
+   * unavailable.
+   */
+  public static Map<String, Long> of(Reply.State state, Cluster cluster) {
+    Map<String, Long> proofs = new TreeMap<>();
+    if (cluster.options().fencingEnabled && cluster.fencingAvailable()) {
+      String digest = FencingDigest.of(state.cib());
+      FenceDeviceCoverage reach = new FenceDeviceCoverage(cluster);
+      for (Node node : cluster.nodes) {
+        if (!node.isGuest()) {
+          Evidence last = lastEvidence(state, node.name, digest);
+          proofs.put(node.name, last.proves() && !reach.isUnfenceable(node) ? last.atSeconds() : 0);
+        }
+      }
+    }
+    // Earlier successes do not count while the node cannot be fenced.
+    SbdProblems.byNode(state.cib(), cluster).keySet().forEach(node -> proofs.replace(node, 0L));
+    return proofs;
+  }
+
+  private static Evidence lastEvidence(Reply.State state, String node, String digest) {
+    String checked = TransientAttributes.of(state.cib(), node).get(ATTRIBUTE);
+    Evidence last = new Evidence(0, false);
+    if (checked != null && checked.matches("\\d{1,12}:.+")) {
+      String[] parts = checked.split(":", 2);
+      last = new Evidence(Long.parseLong(parts[0]), parts[1].equals(digest));
+    }
+    for (Reply.Fencing fencing : state.fencings()) {
+      boolean ended = fencing.outcome().equals("done") || fencing.outcome().equals("failed");
+      boolean done = fencing.outcome().equals("done");
+      // Unfencing proves nothing, but a device that fails to unfence may fail to fence, too.
+      boolean counts = ended && !(done && fencing.action().equals("on"));
+      if (counts && fencing.target().equals(node) && fencing.atMs() / 1000 >= last.atSeconds()) {
+        last = new Evidence(fencing.atMs() / 1000, done && digest.equals(fencing.deviceDigest()));
+      }
+    }
+    return last;
+  }
+
+  /** Formats the age of a verification for display. */
+  static String age(long provenAt, long now) {
+    long minutes = Math.max(0, now - provenAt) / 60;
+    if (provenAt == 0) {
+      return "never";
+    }
+    return minutes < 120
+        ? minutes + " min ago"
+        : minutes < 2880 ? minutes / 60 + " h ago" : minutes / 1440 + " days ago";
+  }
+}

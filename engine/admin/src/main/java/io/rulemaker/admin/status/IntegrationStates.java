@@ -1,0 +1,49 @@
+package io.rulemaker.admin.status;
+
+import io.rulemaker.cib.Element;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * Reads the states of integrations, which the leader stores in private node attributes: the {@link
+ * Progress}, followed by a space and the problem if there is one.
+ */
+public final class IntegrationStates {
+  /** The prefix of the attribute names; the rest is the ID of the integration. */
+  public static final String ATTRIBUTE_PREFIX = "integration-";
+
+  private IntegrationStates() {}
+
+  /** Returns each state by ID. If several leaders have recorded a state, the newest is used. */
+  public static Map<String, String> of(Element cib) {
+    Map<String, String> states = new LinkedHashMap<>();
+    cib.getOrCreateChild("status")
+        .walk(
+            pair -> {
+              String name = pair.get("name", "");
+              if (pair.is("nvpair")
+                  && name.startsWith(ATTRIBUTE_PREFIX)
+                  && pair.parent().is("private_attributes")) {
+                states.merge(
+                    name.substring(ATTRIBUTE_PREFIX.length()),
+                    pair.get("value", ""),
+                    IntegrationStates::newer);
+              }
+            });
+    return states;
+  }
+
+  private static String newer(String one, String other) {
+    Progress first = Progress.parse(one.split(" ", 2)[0]);
+    Progress second = Progress.parse(other.split(" ", 2)[0]);
+    return first.and(second).equals(first) ? one : other;
+  }
+
+  /** Returns the current problem of each failing integration, by ID. */
+  public static Map<String, String> problems(Element cib) {
+    Map<String, String> problems = of(cib);
+    problems.values().removeIf(state -> !state.contains(" "));
+    problems.replaceAll((id, state) -> state.split(" ", 2)[1]);
+    return problems;
+  }
+}

@@ -1,0 +1,70 @@
+package io.rulemaker.admin.status;
+
+import io.rulemaker.analysis.report.OutlineWriter;
+import io.rulemaker.cib.Element;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Primitive;
+import java.util.Comparator;
+import java.util.List;
+
+/** Lists the most recent and the recurring operations on each node, like {@code crm_mon -o}. */
+public final class OperationList {
+  private OperationList() {}
+
+  /**
+   * Writes the operations section.
+   *
+   * @param status the {@code <status>} element
+   */
+  public static void write(Element status, Cluster cluster, OutlineWriter out) {
+    out.spacer();
+    out.begin("Operations");
+    for (Element node : status.children("node_state")) {
+      out.begin("Node: " + node.get("uname"));
+      node.walk(
+          element -> {
+            if (element.is("lrm_resource")) {
+              history(element, cluster, out);
+            }
+          });
+      out.end();
+    }
+    out.end();
+  }
+
+  private static void history(Element history, Cluster cluster, OutlineWriter out) {
+    List<Element> operations =
+        history.children("lrm_rsc_op").stream()
+            .filter(each -> !isProbe(each))
+            .sorted(Comparator.comparingInt(OperationList::call))
+            .toList();
+    if (operations.isEmpty()) {
+      return;
+    }
+    String threshold =
+        cluster.resource(history.id()) instanceof Primitive primitive
+            ? " migration-threshold=" + cluster.migrationThreshold(primitive) + ":"
+            : "";
+    out.begin((history.id() + ":" + threshold).replaceFirst(":$", ""));
+    for (Element each : operations) {
+      String interval = each.get("interval", "0");
+      out.item(
+          "("
+              + call(each)
+              + ") "
+              + each.get("operation")
+              + (interval.equals("0") ? "" : ": interval=\"" + interval + "ms\"")
+              + (each.get("rc-code", "0").equals("0") ? "" : " rc=" + each.get("rc-code")));
+    }
+    out.end();
+  }
+
+  private static boolean isProbe(Element operation) {
+    return "monitor".equals(operation.get("operation"))
+        && operation.get("interval", "0").equals("0");
+  }
+
+  private static int call(Element operation) {
+    return Integer.parseInt(operation.get("call-id", "0"));
+  }
+}

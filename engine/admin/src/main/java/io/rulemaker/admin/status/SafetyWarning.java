@@ -1,0 +1,83 @@
+package io.rulemaker.admin.status;
+
+import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.controller.PrivateAttributes;
+import io.rulemaker.fencing.sbd.SbdProblems;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.scheduler.config.ClusterProperties;
+import io.rulemaker.scheduler.model.Cluster;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * A condition that is harmless for now, but would turn the next failure into an outage or a split
+ * brain. The status, the web console, the metrics and the health endpoint all show the same
+ * warnings.
+ *
+ * @param node the affected node; null if the whole cluster is affected
+ * @param message the condition, its consequence and its fix, in one line
+ */
+public record SafetyWarning(Kind kind, String node, String message) {
+  /** The private node attribute that holds the reason why the data directory is not writable. */
+  public static final String STORAGE_ATTRIBUTE = "rulemaker-storage-error";
+
+  private static final SafetyWarning FENCING_DISABLED =
+      new SafetyWarning(
+          Kind.FENCING_DISABLED,
+          null,
+          "Fencing is disabled. A network failure can run a resource on two nodes and corrupt its"
+              + " data. Configure fencing, then run 'rulemaker property set stonith-enabled=true'.");
+
+  /** The type of a warning. */
+  public enum Kind {
+    FENCING_DISABLED,
+    DATA_DIRECTORY_UNWRITABLE,
+    SBD_NOT_READY;
+
+    /** Returns the stable machine-readable identifier, such as {@code sbd-not-ready}. */
+    public String id() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+  }
+
+  /** Returns all current warnings. */
+  public static List<SafetyWarning> of(Reply.State state, Cluster cluster) {
+    List<SafetyWarning> warnings = new ArrayList<>(withoutSbd(state));
+    SbdProblems.byNode(state.cib(), cluster)
+        .forEach(
+            (node, problem) ->
+                warnings.add(
+                    new SafetyWarning(
+                        Kind.SBD_NOT_READY, node, "SBD cannot fence " + node + ": " + problem)));
+    return warnings;
+  }
+
+  /**
+   * Returns all warnings except those about SBD, which require an expensive observation of all
+   * resources.
+   */
+  public static List<SafetyWarning> withoutSbd(Reply.State state) {
+    List<SafetyWarning> warnings = new ArrayList<>();
+    if (!ClusterProperties.of(state.cib(), Cibs.nowSeconds()).fencingEnabled()) {
+      warnings.add(FENCING_DISABLED);
+    }
+    PrivateAttributes.byNode(state.cib(), STORAGE_ATTRIBUTE)
+        .forEach((node, reason) -> warnings.add(unwritable(node, reason)));
+    return warnings;
+  }
+
+  private static SafetyWarning unwritable(String node, String reason) {
+    return new SafetyWarning(
+        Kind.DATA_DIRECTORY_UNWRITABLE,
+        node,
+        ("The data directory of %s is not writable (%s). The node cannot store changes or follow a"
+                + " new leader, so it may be fenced when the leader changes. Fix its disk.")
+            .formatted(node, reason));
+  }
+
+  /** Returns the line that commands print. */
+  public String line() {
+    return "WARNING: " + message;
+  }
+}

@@ -1,0 +1,96 @@
+package io.rulemaker.admin.status;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rulemaker.analysis.report.HealthStatus;
+import io.rulemaker.analysis.report.InstanceCounts;
+import io.rulemaker.analysis.report.NodeListFormatter;
+import io.rulemaker.scheduler.model.Bundle;
+import io.rulemaker.scheduler.model.Clone;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Group;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Observation;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
+import java.util.Locale;
+import java.util.Objects;
+
+/** Renders the cluster status as JSON. */
+public record StatusJson(ObjectMapper mapper) {
+  /** Returns the status of an observed cluster. */
+  public ObjectNode of(Cluster cluster) {
+    ObjectNode status = mapper.createObjectNode();
+    status.put("quorate", cluster.quorate);
+    status.put("maintenanceMode", cluster.options().maintenanceMode);
+    InstanceCounts counts = InstanceCounts.of(cluster);
+    status
+        .putObject("instances")
+        .put("total", counts.total())
+        .put("disabled", counts.disabled())
+        .put("blocked", counts.blocked());
+    ArrayNode nodes = status.putArray("nodes");
+    cluster.nodes.forEach(node -> nodes.add(node(cluster, node)));
+    ArrayNode resources = status.putArray("resources");
+    cluster.resources.forEach(resource -> resources.add(resource(resource)));
+    return status;
+  }
+
+  private ObjectNode node(Cluster cluster, Node node) {
+    ObjectNode json =
+        mapper
+            .createObjectNode()
+            .put("name", node.name)
+            .put("id", node.id)
+            .put("kind", NodeListFormatter.kind(node))
+            .put("state", NodeListFormatter.state(node))
+            .put("online", node.online())
+            .put("unclean", node.unclean())
+            .put("standby", node.standby())
+            .put("maintenance", node.maintenance())
+            .put("pending", node.pending())
+            .put("shuttingDown", node.shuttingDown())
+            .put("health", HealthStatus.of(cluster, node).name().toLowerCase(Locale.ROOT));
+    ArrayNode active = json.putArray("active");
+    node.active.forEach(primitive -> active.add(primitive.id));
+    return json;
+  }
+
+  /** Returns the status of a resource and its children. */
+  public ObjectNode resource(Resource resource) {
+    Observation seen = resource.seen;
+    ObjectNode json = mapper.createObjectNode().put("id", resource.id).put("kind", kind(resource));
+    if (resource instanceof Primitive) {
+      json.put("class", resource.config.agent().agentClass())
+          .put("provider", resource.config.agent().provider())
+          .put("type", resource.config.agent().type())
+          .put("role", resource.role().text())
+          .put("failed", resource.hasFailed())
+          .put("failureIgnored", seen.failureIgnored())
+          .put("removed", seen.removed())
+          .put("pending", Objects.toString(seen.pendingTask(), null));
+      ArrayNode nodes = json.putArray("nodes");
+      seen.activeOn.forEach(node -> nodes.add(node.name));
+    }
+    json.put("managed", resource.isManaged())
+        .put("maintenance", seen.maintenance())
+        .put("blocked", resource.isBlocked())
+        .put("disabled", resource.config.disabled());
+    if (!(resource instanceof Primitive)) {
+      ArrayNode children = json.putArray("children");
+      resource.children().forEach(child -> children.add(resource(child)));
+    }
+    return json;
+  }
+
+  private static String kind(Resource resource) {
+    if (resource instanceof Group) {
+      return "group";
+    }
+    if (resource instanceof Clone) {
+      return resource.config.promotable() ? "promotable clone" : "clone";
+    }
+    return resource instanceof Bundle ? "bundle" : "primitive";
+  }
+}

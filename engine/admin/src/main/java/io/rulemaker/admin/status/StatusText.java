@@ -1,0 +1,366 @@
+package io.rulemaker.admin.status;
+
+import io.rulemaker.analysis.report.InstanceCounts;
+import io.rulemaker.analysis.report.OutlineWriter;
+import io.rulemaker.analysis.report.StatusReport;
+import io.rulemaker.analysis.report.StatusReport.Section;
+import io.rulemaker.cib.CibVersion;
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.Members;
+import io.rulemaker.controller.PolicyRecord;
+import io.rulemaker.controller.UnconfirmedChange;
+import io.rulemaker.controller.port.PeerLink;
+import io.rulemaker.controller.report.ResilienceSummary;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.rules.PolicyException;
+import io.rulemaker.rules.PolicySource;
+import io.rulemaker.rules.UserPolicies;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.policy.ConfiguredPolicies;
+import io.rulemaker.scheduler.summary.OperatorHints;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * Renders the status of the running cluster as text, in the layout of {@code crm_mon -1}.
+ *
+ * @param notes whether to show the leader's most recent notes
+ * @param byNode whether to group resources by node
+ */
+public record StatusText(
+    Reply.State state, Cluster cluster, Set<Section> sections, boolean notes, boolean byNode) {
+  /** The prefix of the {@link #simple} line when the cluster is healthy. */
+  static final String HEALTHY_PREFIX = "CLUSTER OK: ";
+
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+  public void write(Consumer<String> lines) {
+    OutlineWriter out = new OutlineWriter(lines);
+    List<SafetyWarning> warnings = SafetyWarning.of(state, cluster);
+    if (!warnings.isEmpty()) {
+      warnings.forEach(warning -> lines.accept(warning.line()));
+      lines.accept("");
+    }
+    List<String> hints = hints();
+    out.begin("Cluster Summary");
+    summary(out, hints.isEmpty() && warnings.isEmpty());
+    out.end();
+    out.spacer();
+    StatusReport report = new StatusReport(cluster, true, sections);
+    report.writeHeader(out);
+    if (byNode) {
+      report.writeByNode(out);
+    } else {
+      report.write(out);
+    }
+    if (!hints.isEmpty()) {
+      out.spacer();
+      out.begin("Action Required");
+      hints.forEach(out::item);
+      out.end();
+    }
+    fencings(state.fencings(), out);
+    if (notes) {
+      out.spacer();
+      out.begin("Notes");
+      state.notes().forEach(out::item);
+      out.end();
+    }
+  }
+
+  /** Returns the problems that require operator action. */
+  private List<String> hints() {
+    List<String> hints = new ArrayList<>(OperatorHints.of(cluster));
+    quorumHint().ifPresent(hints::add);
+    hints.addAll(new VotingText(state).problems());
+    hints.addAll(unfenced());
+    IntegrationStates.problems(state.cib())
+        .forEach((id, problem) -> hints.add("Integration " + id + " is failing: " + problem));
+    UnconfirmedChange.of(state.cib())
+        .ifPresent(
+            change ->
+                hints.add(
+                    "The change to version %s will be reverted at %s unless you run 'rulemaker configure confirm'."
+                        .formatted(
+                            change.after(), Instant.ofEpochSecond(change.untilMs() / 1000))));
+    return hints;
+  }
+
+  /** If there is no quorum, names the missing members and explains how to restore it. */
+  private Optional<String> quorumHint() {
+    List<String> members =
+        cluster.nodes.stream()
+            .filter(node -> !node.remote)
+            .map(node -> node.name)
+            .sorted()
+            .toList();
+    String missing =
+        members.stream()
+            .filter(name -> !state.members().contains(name))
+            .collect(Collectors.joining(", "));
+    if (state.quorate() || state.leader() == null || missing.isEmpty()) {
+      return Optional.empty();
+    }
+    String remedy =
+        ". Power on the hosts that are off" + powerCheckHint() + ", or repair the network. ";
+    String start = "No quorum without " + missing;
+    if (state.links().stream().anyMatch(l -> l.node().equals(PeerLink.WITNESS) && l.awaited())) {
+      return Optional.of(
+          start
+              + " or the witness"
+              + remedy
+              + "If both are permanently lost, see the troubleshooting guide.");
+    }
+    boolean twoNode =
+        members.size() <= 2 && Members.of(state.cib()).map(Members::twoNode).orElse(true);
+    return Optional.of(
+        start
+            + remedy
+            + (twoNode
+                ? "If you have verified that it is powered off, run 'rulemaker fence confirm "
+                    + missing
+                    + " --force' to start its resources here."
+                : "A majority of the " + members.size() + " members must be connected."));
+  }
+
+  /**
+   * Returns a hint on how to check which hosts are powered on; empty if no fence device is
+   * configured.
+   */
+  private String powerCheckHint() {
+    boolean device =
+        cluster.resources.stream()
+            .flatMap(top -> top.primitives().stream())
+            .anyMatch(each -> each.config.fenceDevice());
+    return device ? " ('rulemaker fence check' shows their power state)" : "";
+  }
+
+  /**
+   * Returns a hint for each failed node whose last fencing attempt failed, which requires operator
+   * intervention.
+   */
+  private List<String> unfenced() {
+    Map<String, String> outcomes = new HashMap<>();
+    state.fencings().forEach(fencing -> outcomes.put(fencing.target(), fencing.outcome()));
+    List<String> hints = new ArrayList<>();
+    for (Node node : cluster.nodes) {
+      if (node.unclean() && !node.online() && "failed".equals(outcomes.get(node.name))) {
+        hints.add(
+            ("%1$s is lost and could not be fenced, so its resources cannot start elsewhere. Repair the fence device (test it with 'rulemaker fence check') and run 'rulemaker fence node %1$s'. If you have verified that the host is powered off, run 'rulemaker fence confirm %1$s --force' instead.")
+                .formatted(node.name));
+      }
+    }
+    return hints;
+  }
+
+  private void summary(OutlineWriter out, boolean noProblems) {
+    if (cluster.options().clusterName != null) {
+      out.item("Cluster name", cluster.options().clusterName);
+    }
+    String leader = state.leader() == null ? "NONE" : state.leader();
+    out.item(
+        "Current DC",
+        leader
+            + " (term "
+            + state.epoch()
+            + ") - partition "
+            + (state.quorate() ? "with quorum" : "WITHOUT quorum"));
+    out.item("Members connected to " + state.node(), String.join(" ", state.members()));
+    PolicyRecord policies = PolicyRecord.of(state.cib());
+    boolean healthy =
+        noProblems
+            && state.settled()
+            && policies.undecided() == null
+            && cluster.failedOperations.isEmpty()
+            && simple(state, cluster).startsWith(HEALTHY_PREFIX);
+    out.item(
+        healthy ? "Healthy" : "Transition", state.settled() ? "no pending actions" : "in progress");
+    if (policies.undecided() != null) {
+      out.item("SCHEDULER FAILED, resources are frozen", policies.undecided());
+    }
+    for (PolicyRecord.SetAside one : policies.setAside()) {
+      String until = Instant.ofEpochMilli(one.untilMs()).truncatedTo(ChronoUnit.SECONDS).toString();
+      out.item("Policies DISABLED until they are changed, a cleanup or " + until, one.why());
+    }
+    policies
+        .unusableBy()
+        .forEach(
+            (node, why) ->
+                out.item("Policies REJECTED by " + node + ", which keeps the last valid set", why));
+    ShadowReport.of(state).summary().ifPresent(text -> out.item("Policies in shadow mode", text));
+    for (String rule : unsafeRuleOverrides(state)) {
+      out.item("DATA AT RISK, safety rule overridden", rule);
+    }
+    ResilienceSummary survival = state.findings().survival();
+    if (survival != null) {
+      out.item("Survives any single failure", survival.answer());
+    }
+    out.item("Last updated", TIME.format(Instant.now()));
+    out.item("Last change", lastChange(state.cib()));
+    Map<String, Long> proofs = FenceVerificationHistory.of(state, cluster);
+    if (!proofs.isEmpty()) {
+      List<String> ages = new ArrayList<>();
+      proofs.forEach(
+          (node, at) -> ages.add(node + " " + FenceVerificationHistory.age(at, cluster.now)));
+      out.item("Fencing last verified", String.join(", ", ages));
+    }
+    state.links().stream()
+        .filter(PeerLink::awaited)
+        .forEach(
+            link ->
+                out.item(
+                    "Waiting for", link.node() + " (" + link.address() + "): " + link.obstacle()));
+    state.links().stream()
+        .filter(link -> link.node().equals(PeerLink.WITNESS) && link.up())
+        .forEach(
+            link -> out.item("Witness", link.address() + " " + new VotingText(state).witness()));
+    if (!state.voting().recovering().isEmpty()) {
+      out.item("Recovering (no vote yet)", String.join(", ", state.voting().recovering()));
+    }
+    String down =
+        state.links().stream()
+            .filter(PeerLink::down)
+            .map(
+                link ->
+                    "link " + link.number() + " to " + link.node() + " (" + link.address() + ")")
+            .collect(Collectors.joining(", "));
+    if (!down.isEmpty()) {
+      out.item("Links DOWN from " + state.node(), down);
+    }
+    int nodes = cluster.nodes.size();
+    out.item(nodes + (nodes == 1 ? " node configured" : " nodes configured"));
+    int instances = InstanceCounts.of(cluster).total();
+    out.item(
+        instances
+            + (instances == 1 ? " resource instance" : " resource instances")
+            + " configured");
+  }
+
+  /**
+   * Returns the one-line status that monitoring systems expect from {@code crm_mon
+   * --simple-status}.
+   */
+  static String simple(Reply.State state, Cluster cluster) {
+    List<String> wrong = new ArrayList<>();
+    if (state.leader() == null) {
+      wrong.add("No DC");
+    }
+    if (!state.quorate()) {
+      wrong.add("no quorum");
+    }
+    for (Node node : cluster.nodes) {
+      if (!node.online()) {
+        wrong.add("offline node: " + node.name);
+      }
+    }
+    for (SafetyWarning warning : SafetyWarning.of(state, cluster)) {
+      if (warning.node() != null) {
+        wrong.add(warning.kind().id() + ": " + warning.node());
+      }
+    }
+    // Existing monitoring checks expect OK from a cluster that deliberately runs without fencing.
+    String fencing = cluster.options().fencingEnabled ? "" : ", FENCING DISABLED";
+    return wrong.isEmpty()
+        ? HEALTHY_PREFIX
+            + cluster.nodes.size()
+            + " nodes online, "
+            + InstanceCounts.of(cluster).total()
+            + " resource instances configured"
+            + fencing
+        : "CLUSTER WARN: " + String.join(", ", wrong) + fencing;
+  }
+
+  /** Returns the overrides of data-protecting built-in rules in the active policies. */
+  private static List<String> unsafeRuleOverrides(Reply.State state) {
+    List<PolicySource> policies = new ArrayList<>(ConfiguredPolicies.of(state.cib()));
+    state.policies().stream().filter(each -> !policies.contains(each)).forEach(policies::add);
+    if (policies.stream().noneMatch(each -> each.text().contains("@EndangersData"))) {
+      return List.of();
+    }
+    try {
+      return UserPolicies.compile(policies).changes().stream()
+          .filter(change -> change.change().endangers())
+          .map(change -> "\"" + change.change().rule() + "\" is " + change)
+          .toList();
+    } catch (PolicyException e) {
+      return List.of("this version of Rulemaker cannot compile the policies: " + e.getMessage());
+    }
+  }
+
+  private static String lastChange(Element cib) {
+    String when = cib.get("cib-last-written", "unknown");
+    String client = cib.get("update-client");
+    return when + (client == null ? "" : " by " + client) + " (version " + CibVersion.of(cib) + ")";
+  }
+
+  /**
+   * Writes the fencing history section, newest first, or nothing if it is empty. Consecutive
+   * identical failures, as from a broken device, are collapsed into one line.
+   */
+  static void fencings(List<Reply.Fencing> fencings, OutlineWriter out) {
+    if (fencings.isEmpty()) {
+      return;
+    }
+    out.spacer();
+    out.begin("Fencing History");
+    int next = fencings.size() - 1;
+    while (next >= 0) {
+      Reply.Fencing newest = fencings.get(next);
+      int times = 0;
+      while (next >= 0 && isRepeated(fencings.get(next), newest)) {
+        times++;
+        next--;
+      }
+      out.item(line(newest) + (times > 1 ? ", repeated " + times + " times" : ""));
+    }
+    out.end();
+  }
+
+  private static boolean isRepeated(Reply.Fencing one, Reply.Fencing later) {
+    return one == later
+        || "failed".equals(one.outcome())
+            && "failed".equals(later.outcome())
+            && one.target().equals(later.target())
+            && one.action().equals(later.action())
+            && one.origin().equals(later.origin())
+            && Objects.equals(one.detail(), later.detail());
+  }
+
+  /** Formats a fencing operation as one line. */
+  public static String line(Reply.Fencing fencing) {
+    String detail = fencing.detail();
+    return fencing.action()
+        + " of "
+        + fencing.target()
+        + " "
+        + outcome(fencing.outcome())
+        + ": origin="
+        + fencing.origin()
+        + ("pending".equals(fencing.outcome()) ? ", since='" : ", completed='")
+        + TIME.format(Instant.ofEpochMilli(fencing.atMs()))
+        + "'"
+        + (detail == null || detail.isEmpty() ? "" : " (" + detail + ")");
+  }
+
+  private static String outcome(String outcome) {
+    return switch (outcome) {
+      case "done" -> "successful";
+      case "confirmed" -> "confirmed by an operator";
+      default -> outcome;
+    };
+  }
+}

@@ -1,0 +1,79 @@
+package io.rulemaker.admin.status;
+
+import com.fasterxml.jackson.annotation.JsonValue;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.admin.connection.LiveConnection;
+import io.rulemaker.analysis.report.StatusReport.Section;
+import io.rulemaker.cib.CibWriter;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.rules.PolicySet;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Node;
+import java.util.EnumSet;
+import java.util.Set;
+
+/**
+ * The status of the running cluster, in all output formats. No format includes resource parameters,
+ * which may be passwords.
+ *
+ * @param state the state reported by a member
+ * @param cluster the scheduler's view of that state
+ */
+public record StatusView(Reply.State state, Cluster cluster) {
+
+  /**
+   * Creates a view of a member's reported state at the current time.
+   *
+   * @throws AdminException if there is no configuration yet, or its schema is unknown
+   */
+  public static StatusView of(Reply.State state, PolicySet policies) {
+    LiveConnection.requireConfiguration(state);
+    Cluster cluster = Cibs.observe(state.cib(), policies);
+    if (!state.members().isEmpty()) {
+      cluster.nodes.forEach(node -> adjust(node, state));
+    }
+    return new StatusView(state, cluster);
+  }
+
+  /**
+   * Adjusts how an offline node is displayed. A connected member that the leader has not admitted
+   * yet is shown as pending, regardless of the CIB. Without a leader, no member is shown as
+   * unclean.
+   */
+  private static void adjust(Node node, Reply.State state) {
+    boolean connected = state.members().contains(node.name);
+    if (!node.online() && !node.isRemoteNode() && (connected || state.leader() == null)) {
+      node.unclean(false);
+      node.pending(connected);
+    }
+  }
+
+  /** Returns the text output of {@code rulemaker status}, including fail counts and notes. */
+  public String text() {
+    StringBuilder text = new StringBuilder();
+    Set<Section> sections = EnumSet.of(Section.FAILED_ACTIONS, Section.MIGRATION_SUMMARY);
+    new StatusText(state, cluster, sections, true, false)
+        .write(line -> text.append(line).append('\n'));
+    return text.toString();
+  }
+
+  /** Returns the status as a JSON tree that callers may extend. */
+  @JsonValue
+  public ObjectNode document() {
+    return StatusDocuments.json(state, cluster);
+  }
+
+  /** The one-line status that monitoring systems expect from {@code crm_mon --simple-status}. */
+  public record Summary(boolean healthy, String text) {}
+
+  public Summary summary() {
+    String text = StatusText.simple(state, cluster);
+    return new Summary(text.startsWith(StatusText.HEALTHY_PREFIX), text);
+  }
+
+  /** Returns the XML output of {@code rulemaker status}. */
+  public String xml() {
+    return CibWriter.write(StatusDocuments.xml(state, cluster));
+  }
+}

@@ -1,0 +1,47 @@
+package io.rulemaker.admin.status;
+
+import io.rulemaker.membership.Reply;
+import io.rulemaker.membership.Voting.WitnessVerdict;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Describes recovering members and the vote of the witness for {@code status}. */
+record VotingText(Reply.State state) {
+  /**
+   * Returns the state of a connected witness, as the rest of a sentence that begins with its
+   * address.
+   */
+  String witness() {
+    String refuses = "would NOT vote for " + state.node() + ": ";
+    return switch (verdict()) {
+      case WOULD_GRANT -> "has a vote, and would grant it to " + state.node();
+      case OUTDATED -> refuses + "it has recorded a newer configuration";
+      case NOT_A_VOTER -> refuses + "it becomes a voter when all members are connected";
+      case RECOVERING -> refuses + "this member is recovering";
+      case UNKNOWN -> "has not replied; whether it would vote for " + state.node() + " is unknown";
+    };
+  }
+
+  /** Returns the problems that require operator action, one line each. */
+  List<String> problems() {
+    List<String> problems = new ArrayList<>();
+    List<String> recovering = state.voting().recovering();
+    if (!recovering.isEmpty() && !state.quorate()) {
+      problems.add(
+          "members with an empty or restored disk cannot vote until they have caught up: "
+              + String.join(", ", recovering)
+              + ". Start the other members; if their data is lost, run 'rulemaker cluster recover'");
+    }
+    if (verdict() == WitnessVerdict.OUTDATED) {
+      problems.add(
+          "the witness refuses its vote, because the configuration of "
+              + state.node()
+              + " is outdated. Start the other member; if its data is lost, run 'rulemaker cluster recover'");
+    }
+    return problems;
+  }
+
+  private WitnessVerdict verdict() {
+    return state.voting().witness() == null ? WitnessVerdict.UNKNOWN : state.voting().witness();
+  }
+}

@@ -1,0 +1,137 @@
+package io.rulemaker.admin;
+
+import static io.rulemaker.admin.common.AdminException.Kind.DENIED;
+import static io.rulemaker.admin.common.AdminException.Kind.TRY_AGAIN;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.rulemaker.admin.change.Caller;
+import io.rulemaker.admin.change.Change;
+import io.rulemaker.admin.change.ChangeListener;
+import io.rulemaker.admin.change.ChangeOptions;
+import io.rulemaker.admin.change.ChangeResult;
+import io.rulemaker.admin.change.TicketAction;
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.cib.CibWriter;
+import io.rulemaker.membership.Command;
+import io.rulemaker.rules.PolicySource;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+
+/** Verifies the guarantees that the API gives for every change. */
+class AdminTest {
+  private static final ChangeOptions FORCED = ChangeOptions.DEFAULT.withForce(true);
+  private static final ChangeOptions DRY_RUN = FORCED.withDryRun(true);
+  private static final String POLICY = "package site; rule \"none\" when then end";
+
+  private final FakeCluster cluster = new FakeCluster();
+  private final Admin operator = new Admin(cluster, new Caller("alice", Caller.Role.OPERATOR));
+  private final Admin viewer = new Admin(cluster, new Caller("vera", Caller.Role.VIEWER));
+
+  /** Returns a change for each kind of command that the API sends to a member. */
+  private static List<Change> changes() {
+    return List.of(
+        ResourceChanges.move("web", "n2", null, false),
+        ResourceChanges.cleanup("db", null),
+        NodeChanges.standby(List.of("n1"), true),
+        TicketChanges.of("T", TicketAction.GRANT),
+        FencingChanges.fence("n2", "off"),
+        FencingChanges.confirmDown("n3"),
+        ConfigurationChanges.confirm(),
+        PolicyChanges.load(List.of(new PolicySource("site.drl", POLICY)), true),
+        DocumentChanges.erase(),
+        MemberChanges.add(List.of(new Command.MemberAddress("n4", List.of()))),
+        MemberChanges.remove("n2", false));
+  }
+
+  private static AdminException.Kind failure(Executable operation) {
+    return assertThrows(AdminException.class, operation).kind();
+  }
+
+  @Test
+  void dryRunSendsNothingToTheMember() {
+    cluster.members(List.of("n1", "n2"));
+    for (Change change : changes()) {
+      ChangeResult result = operator.apply(change, DRY_RUN);
+      assertTrue(result.changed() && result.dryRun(), result.toString());
+      assertNull(result.undo());
+      assertEquals(List.of(), cluster.heard);
+    }
+  }
+
+  @Test
+  void dryRunPredictsEffects() {
+    ChangeResult result = operator.apply(FencingChanges.fence("n1", null), DRY_RUN);
+    assertEquals(List.of("n1"), result.prediction().fenced());
+    assertTrue(
+        result.prediction().effects().stream().anyMatch(each -> each.service().equals("vip")));
+  }
+
+  @Test
+  void viewerCannotChangeOrPreviewAnything() {
+    for (Change change : changes()) {
+      assertEquals(DENIED, failure(() -> viewer.apply(change, FORCED)));
+      assertEquals(DENIED, failure(() -> viewer.apply(change, DRY_RUN)));
+    }
+    assertEquals(List.of(), cluster.heard);
+  }
+
+  @Test
+  void viewerReadsStatusButNoParameters() throws IOException {
+    for (Object result : List.of(viewer.status(), viewer.cluster().resources())) {
+      String json = new ObjectMapper().writeValueAsString(result);
+      assertTrue(json.contains("vip") && !json.contains("10.0.0.1"), json);
+    }
+    assertEquals(DENIED, failure(viewer::state));
+    assertEquals(DENIED, failure(viewer::configuration));
+    assertEquals(DENIED, failure(() -> viewer.history().text("0.5")));
+    assertEquals(DENIED, failure(() -> viewer.policies().sources(List.of())));
+  }
+
+  @Test
+  void recordsCallerAndDescriptionWithoutParameterValues() {
+    operator.apply(
+        ValueSet.PARAMETERS.set("vip", Map.of("password", "s3cret")), ChangeOptions.DEFAULT);
+    Command.ChangeConfiguration sent = (Command.ChangeConfiguration) cluster.heard.get(0);
+    assertEquals("rulemaker on n1 by alice", sent.origin());
+    assertEquals("Updated the parameters of vip: password", sent.what());
+  }
+
+  @Test
+  void undoOfRestartRestoresTheVersionBeforeItsFirstStep() {
+    cluster.carriesOut = true;
+    ChangeResult result =
+        operator.apply(ResourceChanges.restart("vip", null), ChangeOptions.DEFAULT);
+    assertEquals(List.of("Requested stop of vip", "Requested start of vip"), result.messages());
+    assertEquals("0.5", result.undo().version());
+  }
+
+  @Test
+  void draftIsNotCommittedOverConcurrentChange() {
+    Draft draft = new Draft(operator);
+    new Admin(draft, Caller.local()).apply(ConfigurationChanges.delete(List.of("web")), FORCED);
+    operator.apply(ResourceChanges.stop(List.of("db")), FORCED);
+    assertEquals(TRY_AGAIN, failure(() -> draft.commit(false, ChangeListener.NONE)));
+    assertTrue(cluster.text().contains("<group id=\"web\">"), cluster.text());
+  }
+
+  @Test
+  void obscuresValuesInEveryFormat() throws IOException {
+    ConfigurationView view = operator.configuration().select(List.of("obscure:i*", "vip"));
+    for (String shown :
+        List.of(
+            view.statements().toString(),
+            CibWriter.write(view.elements().get(0)),
+            new ObjectMapper().writeValueAsString(view))) {
+      assertTrue(shown.contains("******"), shown);
+      assertFalse(shown.contains("10.0.0.1"), shown);
+    }
+  }
+}

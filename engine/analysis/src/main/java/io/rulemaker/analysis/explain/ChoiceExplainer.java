@@ -1,0 +1,62 @@
+package io.rulemaker.analysis.explain;
+
+import io.rulemaker.cib.value.Score;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Resource;
+
+/** Describes the criterion that decided a node choice, as a sentence. */
+final class ChoiceExplainer {
+  private ChoiceExplainer() {}
+
+  /** Returns why a resource was assigned to its node, or why it was not assigned to any. */
+  static String sentence(Resource resource, Reason.Choice choice) {
+    if (choice == null) {
+      return resource.isCollective()
+          ? "its members or instances are placed individually"
+          : "it was not assigned to a node";
+    }
+    if (choice.node() == null) {
+      return switch (choice.by()) {
+        case NOT_WANTED -> "it is not configured to run";
+        case UNMANAGED -> "it is unmanaged and inactive";
+        default -> "no node is available with a score of at least 0";
+      };
+    }
+    return "chose " + choice.node().name + ": " + because(resource, choice);
+  }
+
+  private static String because(Resource resource, Reason.Choice choice) {
+    Node node = choice.node();
+    Node over = choice.over();
+    return switch (choice.by()) {
+      case ONLY_NODE -> "it is the only eligible node";
+      case SCORE -> score(resource, node, over);
+      case SPARE_CAPACITY -> "it has more free capacity than " + over.name;
+      case FEWER_RESOURCES ->
+          "tied with " + over.name + " on score, and has fewer resources assigned";
+      case CURRENT_NODE ->
+          "the resource already runs there, and " + over.name + " does not score higher";
+      case NAME ->
+          "tied with "
+              + over.name
+              + " at score "
+              + Score.text(resource.placement.allowed().scoreOrBanned(node))
+              + "; tie broken by node name";
+      case PREFERRED -> "it is the preferred node, and no other node scores higher";
+      case UNMANAGED -> "the resource is unmanaged and stays on its current node";
+      case NONE_USABLE, NOT_WANTED -> "no alternative is available";
+    };
+  }
+
+  private static String score(Resource resource, Node node, Node over) {
+    if (!over.available()) {
+      return over.name + " is " + ConditionExplainer.nodeObstacle(over);
+    }
+    return "its score "
+        + Score.text(resource.placement.allowed().scoreOrBanned(node))
+        + " is higher than "
+        + Score.text(resource.placement.allowed().scoreOrBanned(over))
+        + " on "
+        + over.name;
+  }
+}

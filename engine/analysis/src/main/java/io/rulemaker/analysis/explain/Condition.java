@@ -1,0 +1,21 @@
+package io.rulemaker.analysis.explain;
+
+/**
+ * A condition other than scores that affects a resource.
+ *
+ * @param ofCluster true if the text is a sentence about the cluster or a parent; false if it
+ *     completes "the resource is …"
+ * @param text the description of the condition
+ * @param remedy how to let the resource run; empty if the condition does not prevent it from
+ *     running
+ */
+record Condition(boolean ofCluster, String text, String remedy) {
+  boolean isObstacle() {
+    return !remedy.isEmpty();
+  }
+
+  /** Formats the condition and its remedy as a sentence about a resource. */
+  String sentence(String resource) {
+    return (ofCluster ? text : resource + " is " + text) + ": " + remedy;
+  }
+}

@@ -1,0 +1,158 @@
+package io.rulemaker.analysis.explain;
+
+import io.rulemaker.scheduler.model.Bundle;
+import io.rulemaker.scheduler.model.Clone;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Group;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Options.QuorumPolicy;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Role;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Finds conditions other than scores that affect a resource or a node. */
+final class ConditionExplainer {
+  private final Cluster cluster;
+  private final List<Condition> list = new ArrayList<>();
+
+  private ConditionExplainer(Cluster cluster) {
+    this.cluster = cluster;
+  }
+
+  /** Returns the conditions that affect a resource, including those of its ancestors. */
+  static List<Condition> of(Cluster cluster, Resource resource) {
+    ConditionExplainer conditions = new ConditionExplainer(cluster);
+    conditions.ofCluster();
+    for (Resource r = resource; r != null; r = r.parent) {
+      conditions.management(r, r == resource ? "" : "its " + kind(r) + " " + r.id + " is ");
+    }
+    conditions.ofResource(resource);
+    return conditions.list;
+  }
+
+  private void ofCluster() {
+    if (withoutDevice(cluster)) {
+      addClusterCondition(
+          "fencing is enabled but no fence device is configured, so no resources can"
+              + " start or stop",
+          "configure a fence device, or set fencing-enabled=false if no data is shared");
+    }
+    if (cluster.options().stopAllResources) {
+      addClusterCondition(
+          "all resources are disabled (stop-all-resources)", "set stop-all-resources=false");
+    }
+    if (!cluster.quorate) {
+      boolean matters = cluster.noQuorumPolicy() != QuorumPolicy.IGNORE;
+      addClusterCondition(
+          "the partition has no quorum" + missing(),
+          matters ? "bring enough nodes online to restore quorum" : "");
+    }
+  }
+
+  private String missing() {
+    List<String> names =
+        cluster.nodes.stream()
+            .filter(node -> !node.remote && !node.online())
+            .map(node -> node.name)
+            .toList();
+    return names.isEmpty()
+        ? ""
+        : ": " + String.join(" and ", names) + (names.size() == 1 ? " is offline" : " are offline");
+  }
+
+  private static boolean withoutDevice(Cluster cluster) {
+    return cluster.options().fencingEnabled && !cluster.fencingAvailable();
+  }
+
+  private void management(Resource resource, String owner) {
+    if (resource.isBlocked()) {
+      Condition blocked = blocked(resource);
+      add(owner + blocked.text(), blocked.remedy());
+    } else if (resource.seen.maintenance()) {
+      add(owner + "in maintenance mode", "turn off maintenance mode");
+    } else if (!resource.isManaged() && !(resource.config.managed() && withoutDevice(cluster))) {
+      add(
+          owner + "unmanaged (is-managed=false)",
+          "run 'rulemaker resource manage " + resource.id + "'");
+    }
+  }
+
+  /** Returns the condition of a resource whose failure blocks all actions on it. */
+  static Condition blocked(Resource resource) {
+    return new Condition(
+        false,
+        "blocked by a failure that requires manual recovery",
+        "fix the cause, then clean up the failures of " + resource.id);
+  }
+
+  private void ofResource(Resource resource) {
+    if (resource.seen.removed()) {
+      add(
+          "no longer configured but still has an operation history",
+          "add it to the configuration again");
+    }
+    if (resource.hasFailed()) {
+      add("failed", "");
+    }
+    if (resource.config.requestedRole() == Role.STOPPED) {
+      add("disabled (target-role=Stopped)", "set target-role to Started");
+    } else if (resource.config.requestedRole() == Role.UNPROMOTED) {
+      add("excluded from promotion (target-role=Unpromoted)", "");
+    }
+    if (resource.placement.lock() != null) {
+      add("locked to " + resource.placement.lock().node().name + " (shutdown-lock)", "");
+    }
+  }
+
+  private void add(String text, String remedy) {
+    list.add(new Condition(text.startsWith("its "), text, remedy));
+  }
+
+  private void addClusterCondition(String text, String remedy) {
+    list.add(new Condition(true, text, remedy));
+  }
+
+  private static String kind(Resource resource) {
+    return resource instanceof Group
+        ? "group"
+        : resource instanceof Clone ? "clone" : resource instanceof Bundle ? "bundle" : "resource";
+  }
+
+  /** Returns why a node cannot run resources; empty if it can. */
+  static String nodeObstacle(Node node) {
+    if (node.unclean()) {
+      return "unclean";
+    }
+    if (!node.online()) {
+      return "offline";
+    }
+    if (node.shuttingDown()) {
+      return "shutting down";
+    }
+    if (node.pending()) {
+      return "pending";
+    }
+    if (node.standby()) {
+      return node.standbyOnFail() ? "in standby after a failure" : "in standby";
+    }
+    return node.maintenance() ? "in maintenance" : "";
+  }
+
+  /** Returns the remedy for the obstacle reported by {@code nodeObstacle}. */
+  static String nodeRemedy(Node node) {
+    if (node.unclean()) {
+      return "fence it, or confirm that it is down";
+    }
+    if (!node.online()) {
+      return "start its node service";
+    }
+    if (node.shuttingDown()) {
+      return "wait for it to rejoin";
+    }
+    if (node.pending()) {
+      return "wait for it to join";
+    }
+    return node.standby() ? "take it out of standby" : "take it out of maintenance";
+  }
+}

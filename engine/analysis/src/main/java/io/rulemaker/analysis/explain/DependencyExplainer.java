@@ -1,0 +1,148 @@
+package io.rulemaker.analysis.explain;
+
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.scheduler.model.Action;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Kind;
+import io.rulemaker.scheduler.model.Link;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Resource;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Finds what an action waits for. */
+final class DependencyExplainer {
+  private static final int BLOCKING = Kind.BLOCK | Kind.REMOTE_PROBE | Kind.MIN | Kind.NEED;
+
+  private static final Pattern FINISHED = Pattern.compile("_(running|promoted|demoted|stopped)_0$");
+
+  private final Cluster cluster;
+  private final TransitionOutcome outcome;
+
+  DependencyExplainer(Cluster cluster, TransitionOutcome outcome) {
+    this.cluster = cluster;
+    this.outcome = outcome;
+  }
+
+  /** Returns the causes that block an action, each with its remedy; empty if the action runs. */
+  List<String> blockingCauses(Action action) {
+    Set<String> found = new LinkedHashSet<>();
+    if (outcome.has(action)) {
+      return List.of();
+    }
+    follow(action, new HashSet<>(), found);
+    return List.copyOf(found);
+  }
+
+  private void follow(Action action, Set<Action> met, Set<String> found) {
+    if (!met.add(action)) {
+      return;
+    }
+    for (Link input : action.inputs) {
+      Action other = input.other;
+      boolean awaited =
+          action.runnable()
+              ? input.inGraph()
+              : !other.runnable()
+                  && ((input.kinds() & BLOCKING) != 0 || isNamed(other, action.reason()));
+      if (awaited && !outcome.has(other)) {
+        String cause = cause(action.resource, other);
+        if (cause == null) {
+          follow(other, met, found);
+        } else {
+          found.add(cause);
+        }
+      }
+    }
+    if (action.resource != null && action.resource.parent != null) {
+      for (Action around : action.resource.parent.plan.actionsCreatedFor(action.task())) {
+        follow(around, met, found);
+      }
+    }
+  }
+
+  /** Returns whether the reason text of another action refers to this action. */
+  private static boolean isNamed(Action action, String reason) {
+    return action.resource != null
+        && ("unrunnable " + action.resource.id + " " + action.operation()).equals(reason);
+  }
+
+  /** Returns why another action does not run, if the cause is in that action; null otherwise. */
+  private String cause(Resource waiting, Action other) {
+    if (outcome.isUnreachableFencing(other)) {
+      return "it waits for the fencing of "
+          + other.node().name
+          + ", but no fence device can fence that node: "
+          + outcome.remedy(other.node());
+    }
+    Resource resource = other.resource;
+    if (resource == null || resource == waiting || resource.isAncestorOf(waiting)) {
+      return null;
+    }
+    return ConditionExplainer.of(cluster, resource).stream()
+        .filter(Condition::isObstacle)
+        .findFirst()
+        .map(
+            why ->
+                "it waits for "
+                    + resource.id
+                    + " to "
+                    + other.operation()
+                    + "; "
+                    + why.sentence(resource.id))
+        .orElse(null);
+  }
+
+  /** Returns the nodes that must be fenced before an action runs. */
+  Stream<Node> nodesToFenceBefore(Action action) {
+    return action.inputs.stream()
+        .filter(input -> input.inGraph() && outcome.has(input.other))
+        .map(input -> input.other)
+        .flatMap(
+            other ->
+                TransitionOutcome.isFencing(other)
+                    ? Stream.of(other.node())
+                    : other.resource != null && other.resource.isAncestorOf(action.resource)
+                        ? nodesToFenceBefore(other)
+                        : Stream.empty());
+  }
+
+  /** Describes what runs before an action: fencings and actions of other resources. */
+  List<String> first(Action action) {
+    Set<String> found = new LinkedHashSet<>();
+    first(action, found);
+    return List.copyOf(found);
+  }
+
+  /**
+   * Describes a collective's completion event as the state reached, and any other action by its
+   * name.
+   */
+  private static String event(Action action) {
+    Matcher finished = FINISHED.matcher(action.key);
+    return finished.find() ? action.resource.id + " is " + finished.group(1) : action.toString();
+  }
+
+  private void first(Action action, Set<String> found) {
+    for (Link input : action.inputs) {
+      Action other = input.other;
+      if (!input.inGraph() || !outcome.has(other)) {
+        continue;
+      }
+      if (TransitionOutcome.isFencing(other)) {
+        found.add("after the fencing of " + other.node().name);
+      } else if (other.resource != null && other.resource.isAncestorOf(action.resource)) {
+        first(other, found);
+      } else if (other.resource != null
+          && other.resource != action.resource
+          && !other.is(Task.MONITOR)) {
+        found.add("after " + event(other));
+      }
+    }
+  }
+}

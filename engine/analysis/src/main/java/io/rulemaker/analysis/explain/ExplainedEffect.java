@@ -1,0 +1,48 @@
+package io.rulemaker.analysis.explain;
+
+import io.rulemaker.scheduler.Decision;
+import io.rulemaker.scheduler.summary.TransitionSummary;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * An effect of a decision, and its reason.
+ *
+ * @param subject the resource or node
+ * @param what the effect, as in the transition summary
+ * @param because the reason, as a sentence; empty if there is none to report
+ */
+public record ExplainedEffect(String subject, String what, String because) {
+
+  /** Returns {@code SUBJECT: why}; empty if there is no reason to report. */
+  public Optional<String> sentence() {
+    return because.isEmpty() ? Optional.empty() : Optional.of(subject + ": " + because);
+  }
+
+  /** Returns all effects of a decision, fencings first. */
+  public static List<ExplainedEffect> of(Decision decision, Explainer explainer) {
+    List<ExplainedEffect> list = new ArrayList<>();
+    for (TransitionSummary.Fencing fencing : decision.summary().fencings()) {
+      String what = "Fence (" + fencing.action() + ")";
+      list.add(new ExplainedEffect(fencing.node().name, what, fencing.reason()));
+    }
+    for (TransitionSummary.Row row : decision.summary().rows()) {
+      List<String> because = new ArrayList<>();
+      if (!row.why().isEmpty()) {
+        because.add(row.why());
+      }
+      String decided = explainer.resource(row.resource()).decision();
+      if (!decided.isEmpty()) {
+        because.add(decided);
+      }
+      because.addAll(explainer.describeAvoidableRestarts(row.resource()));
+      list.add(
+          new ExplainedEffect(
+              row.resource().id,
+              row.kind() + " ( " + row.details() + " )",
+              String.join("; ", because)));
+    }
+    return list;
+  }
+}

@@ -1,0 +1,95 @@
+package io.rulemaker.analysis.explain;
+
+import io.rulemaker.analysis.explain.ResourceExplanation.Contribution;
+import io.rulemaker.analysis.explain.ResourceExplanation.NodeExplanation;
+import io.rulemaker.cib.value.Score;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Formats explanations as lines of text for operators. */
+public final class ExplanationText {
+  private static final String INDENT = "  ";
+
+  private final List<String> lines = new ArrayList<>();
+
+  private ExplanationText() {}
+
+  /** Formats the explanation of a resource, including its children and actions. */
+  public static List<String> of(ResourceExplanation explanation) {
+    ExplanationText text = new ExplanationText();
+    text.resource(explanation, "");
+    return text.lines;
+  }
+
+  /** Formats the explanation of an action. */
+  public static List<String> of(ActionExplanation action) {
+    ExplanationText text = new ExplanationText();
+    text.action(action, "", true);
+    return text.lines;
+  }
+
+  private void resource(ResourceExplanation e, String indent) {
+    String agent = e.agent().isEmpty() ? "" : " (" + e.agent() + ")";
+    String inner = indent + INDENT;
+    if (e.prevented() && e.then().equals(e.now())) {
+      lines.add(indent + e.resource() + agent + " is " + e.now() + " because " + e.decision());
+    } else {
+      String then = e.then().equals(e.now()) ? unchanged(e) : "will be " + e.then();
+      lines.add(indent + e.resource() + agent + ": now " + e.now() + ", " + then);
+      lines.add(inner + "Why: " + e.decision());
+    }
+    e.conditions().stream()
+        .filter(condition -> !e.decision().contains(condition))
+        .forEach(condition -> lines.add(inner + "Note: " + condition));
+    e.nodes().forEach(node -> node(node, inner));
+    e.actions().forEach(action -> action(action, inner, false));
+    e.parts().forEach(part -> resource(part, inner));
+  }
+
+  private static String unchanged(ResourceExplanation e) {
+    return restarts(e) ? "will be restarted" : "no change";
+  }
+
+  private static boolean restarts(ResourceExplanation e) {
+    return e.parts().isEmpty()
+        ? e.actions().stream().anyMatch(a -> a.task().equals("start") && a.fate().equals("done"))
+        : e.parts().stream().anyMatch(ExplanationText::restarts);
+  }
+
+  private void node(NodeExplanation node, String indent) {
+    StringBuilder line = new StringBuilder(indent).append(node.chosen() ? "> " : "  ");
+    line.append(node.node()).append(": score ").append(Score.text(node.score()));
+    if (!node.obstacle().isEmpty()) {
+      line.append(", ").append(node.obstacle());
+    }
+    lines.add(line.toString());
+    for (Contribution contribution : node.contributions()) {
+      lines.add(indent + INDENT + INDENT + contribution(contribution));
+      contribution.facts().forEach(fact -> lines.add(indent + " ".repeat(18) + "for " + fact));
+    }
+  }
+
+  private static String contribution(Contribution c) {
+    String score = Score.text(c.score());
+    String signed = c.set() ? "=" + score : c.score() > 0 ? "+" + score : score;
+    return String.format("%10s  %s: %s", signed, c.source(), c.text());
+  }
+
+  private void action(ActionExplanation a, String indent, boolean full) {
+    String node = a.node().isEmpty() ? "" : " on " + a.node();
+    lines.add(
+        indent
+            + a.task()
+            + node
+            + " ["
+            + a.key()
+            + "]: "
+            + a.fate()
+            + ", "
+            + String.join("; ", a.why()));
+    if (full) {
+      a.waitsFor().forEach(other -> lines.add(indent + INDENT + "after  " + other));
+      a.holdsUp().forEach(other -> lines.add(indent + INDENT + "before " + other));
+    }
+  }
+}

@@ -1,0 +1,101 @@
+package io.rulemaker.analysis.explain;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.rules.Because;
+import io.rulemaker.rules.Conclusions;
+import io.rulemaker.rules.place.HealthScore;
+import io.rulemaker.rules.place.LocationScore;
+import io.rulemaker.rules.place.NodeBan;
+import io.rulemaker.rules.place.PromotionVeto;
+import io.rulemaker.rules.place.ShutdownLock;
+import io.rulemaker.rules.place.Stickiness;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Resource;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Finds the built-in or user-defined rules that produced scores, bans and vetoes. */
+final class FiredRules {
+  private final Cluster cluster;
+
+  FiredRules(Cluster cluster) {
+    this.cluster = cluster;
+  }
+
+  /**
+   * Returns the rule that gave a resource a score on a node.
+   *
+   * @param source the origin of the score, as recorded during placement
+   * @return the rule; empty if the placement algorithm itself produced the score
+   */
+  Optional<Because> behind(Resource resource, Node node, String source) {
+    return find(
+        demand ->
+            demand instanceof Stickiness stays
+                    && concerns(stays.resource(), resource)
+                    && stays.node().equals(node.name)
+                    && matchesSource(source, stays.source())
+                || demand instanceof NodeBan ban
+                    && concerns(ban.resource(), resource)
+                    && (ban.node().isEmpty() || ban.node().equals(node.name))
+                    && matchesSource(source, ban.source())
+                || demand instanceof LocationScore location
+                    && concerns(location.resource(), resource)
+                    && location.scores().containsKey(node.name)
+                    && matchesSource(source, location.source())
+                || demand instanceof HealthScore health
+                    && health.node().equals(node.name)
+                    && matchesSource(source, health.source())
+                || demand instanceof ShutdownLock lock
+                    && concerns(lock.resource(), resource)
+                    && source.equals(ShutdownLock.SOURCE));
+  }
+
+  /** Returns the rule that forbids promoting a clone's instances. */
+  Optional<Because> findVetoRule(Resource clone) {
+    return find(demand -> demand instanceof PromotionVeto veto && veto.resource().equals(clone.id));
+  }
+
+  /** Returns whether a source is a constraint id, in which case the matched facts are redundant. */
+  boolean isConstraint(String source) {
+    Element constraints = cluster.document.configuration("constraints");
+    return constraints != null
+        && constraints.children().stream().anyMatch(each -> source.equals(each.id()));
+  }
+
+  private Optional<Because> find(Predicate<Object> wanted) {
+    return Stream.of(cluster.placeConclusions, cluster.userConclusions)
+        .flatMap(conclusions -> find(conclusions, wanted).stream())
+        .findFirst();
+  }
+
+  private Optional<Because> find(Conclusions conclusions, Predicate<Object> wanted) {
+    return Stream.of(
+            Stickiness.class,
+            NodeBan.class,
+            LocationScore.class,
+            HealthScore.class,
+            ShutdownLock.class,
+            PromotionVeto.class)
+        .flatMap(type -> conclusions.of(type).stream())
+        .filter(wanted)
+        .findFirst()
+        .flatMap(demand -> cluster.policies.because(conclusions, demand));
+  }
+
+  /** Matches a source. For a user policy, the recorded source is prefixed with the rule. */
+  private static boolean matchesSource(String source, String given) {
+    return source.equals(given) || ScoreSources.isRule(source) && source.endsWith(given);
+  }
+
+  private static boolean concerns(String id, Resource resource) {
+    for (Resource each = resource; each != null; each = each.parent) {
+      if (each.id.equals(id)) {
+        return true;
+      }
+    }
+    return false;
+  }
+}

@@ -1,0 +1,162 @@
+package io.rulemaker.analysis.explain;
+
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.scheduler.model.Action;
+import io.rulemaker.scheduler.model.Bundle;
+import io.rulemaker.scheduler.model.Clone;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Group;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Role;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Answers whether a resource runs on a node after the transition. */
+final class PlacementOutcomes {
+  private final TransitionOutcome outcome;
+  private final RestartExplainer restarts;
+  private final DependencyExplainer waits;
+  private final PromotionExplainer promotions;
+  private final ObstacleFinder obstacles;
+
+  PlacementOutcomes(Cluster cluster, PlacementReasons recording, TransitionOutcome outcome) {
+    this.outcome = outcome;
+    this.restarts = new RestartExplainer(outcome);
+    this.waits = new DependencyExplainer(cluster, outcome);
+    this.promotions = new PromotionExplainer(cluster, recording, outcome);
+    this.obstacles = new ObstacleFinder(cluster, recording, outcome, waits, promotions);
+  }
+
+  Standing of(Resource resource, Node node) {
+    Role now = PlacementText.now(resource).get(node);
+    Role then = outcome.of(resource).get(node);
+    if (then == null) {
+      String answer =
+          now == null
+              ? resource.id + " does not run on " + node.name + ". To run it there:"
+              : resource.id + " runs on " + node.name + " but will not stay. To keep it there:";
+      return new Standing(false, answer, obstacles.of(resource, node));
+    }
+    List<String> blocked = blocked(resource, node);
+    if (!blocked.isEmpty()) {
+      return new Standing(
+          true,
+          resource.id + " is considered active on " + node.name + " and is blocked:",
+          blocked);
+    }
+    List<String> missing = missingMemberObstacles(resource, node);
+    if (!missing.isEmpty()) {
+      return new Standing(
+          true,
+          resource.id
+              + " is only partially active on "
+              + node.name
+              + ". To run all of its members:",
+          missing);
+    }
+    Clone clone = promotable(resource);
+    boolean unpromoted = clone != null && then != Role.PROMOTED;
+    String answer = resource.id + verb(resource, node, now != null) + node.name + role(clone, then);
+    if (unpromoted) {
+      return new Standing(true, answer + ". To promote it there:", promotions.whyNot(clone, node));
+    }
+    List<String> first = now == null ? first(resource, node) : restarts.of(resource, node);
+    return new Standing(true, answer + (first.isEmpty() ? "." : ":"), first);
+  }
+
+  /**
+   * Returns what prevents a resource from running on any usable node, or its clone from being
+   * promoted on any: the reasons that all nodes have in common, or else all reasons.
+   */
+  List<String> everywhere(Resource resource, Iterable<Node> nodes) {
+    Map<Node, Role> then = outcome.of(resource);
+    Clone clone = promotable(resource);
+    if (!then.isEmpty() && (clone == null || then.containsValue(Role.PROMOTED))) {
+      return List.of();
+    }
+    Set<Node> assigned = PlacementText.assigned(resource);
+    Set<String> all = new LinkedHashSet<>();
+    Set<String> same = null;
+    for (Node node : nodes) {
+      boolean counts =
+          !then.isEmpty()
+              ? then.containsKey(node)
+              : assigned.isEmpty() ? node.available() && !node.remote : assigned.contains(node);
+      if (counts) {
+        List<String> points =
+            then.isEmpty() ? obstacles.of(resource, node) : promotions.whyNot(clone, node);
+        all.addAll(points);
+        same = same == null ? new LinkedHashSet<>(points) : same;
+        same.retainAll(points);
+      }
+    }
+    return List.copyOf(same == null || same.isEmpty() ? all : same);
+  }
+
+  /** Returns the failures that block a resource on a node until an operator cleans them up. */
+  private static List<String> blocked(Resource resource, Node node) {
+    return resource.primitives().stream()
+        .filter(part -> part.isBlocked() && part.seen.activeOn.contains(node))
+        .map(part -> ConditionExplainer.blocked(part).sentence(part.id))
+        .toList();
+  }
+
+  private static String role(Clone clone, Role role) {
+    return clone == null ? "" : role == Role.PROMOTED ? ", promoted" : ", unpromoted";
+  }
+
+  private String verb(Resource resource, Node node, boolean now) {
+    if (!now) {
+      return " will run on ";
+    }
+    if (node.unclean() || !node.online()) {
+      return " was last seen on ";
+    }
+    return started(resource, node).isEmpty() ? " runs on " : " will be restarted on ";
+  }
+
+  /** Returns the resource's start actions that will run on a node. */
+  private List<Action> started(Resource resource, Node node) {
+    List<Action> starts = new ArrayList<>();
+    for (Primitive primitive : resource.primitives()) {
+      for (Action action : primitive.plan.actionsCreatedFor(Task.START)) {
+        if (action.node() == node && outcome.has(action)) {
+          starts.add(action);
+        }
+      }
+    }
+    return starts;
+  }
+
+  private List<String> first(Resource resource, Node node) {
+    List<Action> starts = started(resource, node);
+    return starts.isEmpty() ? List.of() : waits.first(starts.get(0));
+  }
+
+  /** Returns the obstacles for each group member that will not run on the node. */
+  private List<String> missingMemberObstacles(Resource resource, Node node) {
+    List<String> missing = new ArrayList<>();
+    if (resource instanceof Group group) {
+      for (Primitive member : group.members) {
+        if (!outcome.of(member).containsKey(node)) {
+          obstacles.of(member, node).forEach(point -> missing.add(member.id + ": " + point));
+        }
+      }
+    }
+    return missing;
+  }
+
+  /** Returns the promotable clone that contains a resource; null if there is none. */
+  static Clone promotable(Resource resource) {
+    Clone clone =
+        resource instanceof Clone self
+            ? self
+            : resource instanceof Bundle bundle ? bundle.inner() : resource.enclosingClone();
+    return clone != null && clone.config.promotable() ? clone : null;
+  }
+}

@@ -1,0 +1,79 @@
+package io.rulemaker.analysis.explain;
+
+import io.rulemaker.scheduler.model.Colocation;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.PlacementRecorder;
+import io.rulemaker.scheduler.model.Resource;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Records placement reasons. Reasons recorded during a tentative assignment are discarded if the
+ * assignment is rolled back.
+ */
+public final class PlacementReasons implements PlacementRecorder {
+  private record Entry(Resource resource, Reason reason) {}
+
+  private final List<Entry> journal = new ArrayList<>();
+  private final List<Integer> tentativeStartIndexes = new ArrayList<>();
+
+  /** Returns the reasons for a resource, oldest first. */
+  List<Reason> of(Resource resource) {
+    return journal.stream().filter(entry -> entry.resource == resource).map(Entry::reason).toList();
+  }
+
+  @Override
+  public void contributed(Resource resource, Node node, int score, String source) {
+    add(resource, new Reason.Contribution(node, score, source));
+  }
+
+  @Override
+  public void replaced(Resource resource, Node node, int score, String source) {
+    add(resource, new Reason.Replacement(node, score, source));
+  }
+
+  @Override
+  public void colocated(
+      Resource resource, Colocation by, Node node, int before, int after, boolean wish) {
+    add(resource, new Reason.Colocated(node, by, before, after, wish));
+  }
+
+  @Override
+  public void setAside(Resource resource, Colocation by) {
+    Resource other = by.dependent() == resource ? by.primary() : by.dependent();
+    add(resource, new Reason.SetAside(other.id, by.id()));
+  }
+
+  @Override
+  public void promotionChanged(Resource instance, Colocation by, int score) {
+    add(instance, new Reason.PromotionChanged(by.primary().id, by.id(), score));
+  }
+
+  @Override
+  public void chosen(Resource resource, Node node, Node over, Criterion by) {
+    add(resource, new Reason.Choice(node, over, by));
+  }
+
+  @Override
+  public void promotion(Resource instance, boolean promoted, int score, String why) {
+    add(instance, new Reason.Promotion(promoted, score, why));
+  }
+
+  @Override
+  public void trial(Resource instance, Node node) {
+    tentativeStartIndexes.add(journal.size());
+  }
+
+  @Override
+  public void tentativePlacementEnded(Resource instance, boolean kept) {
+    int start = tentativeStartIndexes.remove(tentativeStartIndexes.size() - 1);
+    if (!kept) {
+      List<Entry> tail = journal.subList(start, journal.size());
+      tail.removeIf(entry -> entry.resource == instance || instance.isAncestorOf(entry.resource));
+    }
+  }
+
+  private void add(Resource resource, Reason reason) {
+    journal.add(new Entry(resource, reason));
+  }
+}

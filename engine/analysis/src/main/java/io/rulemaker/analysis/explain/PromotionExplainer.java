@@ -1,0 +1,141 @@
+package io.rulemaker.analysis.explain;
+
+import io.rulemaker.cib.value.Score;
+import io.rulemaker.rules.Because;
+import io.rulemaker.scheduler.model.Bundle;
+import io.rulemaker.scheduler.model.Clone;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.LocationPreference;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Role;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Explains why an instance of a promotable clone is not promoted. */
+final class PromotionExplainer {
+  private final Cluster cluster;
+  private final PlacementReasons recording;
+  private final TransitionOutcome outcome;
+
+  PromotionExplainer(Cluster cluster, PlacementReasons recording, TransitionOutcome outcome) {
+    this.cluster = cluster;
+    this.recording = recording;
+    this.outcome = outcome;
+  }
+
+  /** Returns why the instance that runs or will run on a node is not promoted; never empty. */
+  List<String> whyNot(Clone clone, Node place) {
+    Node node = inside(clone, place);
+    List<String> why = new ArrayList<>();
+    ConditionExplainer.of(cluster, clone).stream()
+        .filter(Condition::isObstacle)
+        .forEach(condition -> why.add(condition.sentence(clone.id)));
+    if (clone.config.requestedRole() == Role.UNPROMOTED) {
+      why.add(
+          "it is excluded from promotion (target-role=Unpromoted): set target-role to"
+              + " Promoted");
+    }
+    if (clone.placement.promotionVeto() != null) {
+      why.add(
+          new FiredRules(cluster)
+                  .findVetoRule(clone)
+                  .map(Because::rule)
+                  .orElse(clone.placement.promotionVeto())
+              + ": "
+              + new BanExplainer(cluster).remedy(clone, clone.placement.promotionVeto()));
+    }
+    for (Resource instance : clone.instances) {
+      if (outcome.of(instance).containsKey(node)) {
+        addBans(clone, instance, node, why);
+        if (why.isEmpty()) {
+          addChoice(clone, instance, node, why);
+        }
+      }
+    }
+    return why;
+  }
+
+  /**
+   * For a clone in a bundle, returns the guest node of the container on the given host; otherwise
+   * returns the given node.
+   */
+  private Node inside(Clone clone, Node place) {
+    if (clone.parent instanceof Bundle bundle) {
+      for (Bundle.Replica replica : bundle.replicas) {
+        if (outcome.of(replica.container()).containsKey(place)) {
+          return replica.node();
+        }
+      }
+    }
+    return place;
+  }
+
+  private void addBans(Clone clone, Resource instance, Node node, List<String> why) {
+    List<LocationPreference> locations = new ArrayList<>(clone.placement.locations);
+    locations.addAll(instance.placement.locations);
+    for (LocationPreference location : locations) {
+      if (location.scores().getOrDefault(node, 0) <= -Score.INFINITY) {
+        why.add(
+            "'"
+                + location.id()
+                + "' prevents promotion on "
+                + node.name
+                + ": "
+                + remedy(location.id()));
+      }
+    }
+    for (Reason reason : recording.of(instance)) {
+      if (reason instanceof Reason.PromotionChanged c && c.score() <= -Score.INFINITY) {
+        why.add(
+            "its promoted role is colocated with "
+                + c.other()
+                + " ("
+                + c.constraint()
+                + "), which rules out "
+                + node.name);
+      }
+    }
+  }
+
+  private void addChoice(Clone clone, Resource instance, Node node, List<String> why) {
+    String promoted =
+        outcome.of(clone).entrySet().stream()
+            .filter(place -> place.getValue() == Role.PROMOTED)
+            .map(place -> place.getKey().name)
+            .collect(Collectors.joining(", "));
+    if (!promoted.isEmpty()) {
+      why.add(
+          "it is promoted on "
+              + promoted
+              + ", and promoted-max is "
+              + clone.settings.promotedMax()
+              + ": move the promoted role manually, or increase promoted-max");
+    }
+    for (Reason reason : recording.of(instance)) {
+      if (reason instanceof Reason.Contribution c
+          && c.node() == node
+          && c.source().equals(ScoreSources.NO_PROMOTION_SCORE)) {
+        why.add(ScoreSources.meaning(c.source()) + ": " + remedy(c.source()));
+      }
+    }
+    if (why.isEmpty()) {
+      why.add("its promotion is blocked: " + veto(instance));
+    }
+  }
+
+  private String veto(Resource instance) {
+    String veto = "it is deferred to the next transition";
+    for (Reason reason : recording.of(instance)) {
+      if (reason instanceof Reason.Promotion p && !p.promoted()) {
+        veto = p.why();
+      }
+    }
+    return veto;
+  }
+
+  private static String remedy(String source) {
+    return ScoreSources.remedy(source);
+  }
+}

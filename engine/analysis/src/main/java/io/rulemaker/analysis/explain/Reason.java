@@ -1,0 +1,57 @@
+package io.rulemaker.analysis.explain;
+
+import io.rulemaker.cib.value.Score;
+import io.rulemaker.scheduler.model.Colocation;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.PlacementRecorder.Criterion;
+
+/** One step in the placement of a resource. Steps are recorded in the order they occur. */
+public sealed interface Reason {
+
+  /**
+   * A score was added to a node; -INFINITY is a veto.
+   *
+   * @param source a constraint's id, a policy, or a name such as {@code stickiness}
+   */
+  record Contribution(Node node, int score, String source) implements Reason {}
+
+  /** A node's score was overwritten. */
+  record Replacement(Node node, int score, String source) implements Reason {}
+
+  /**
+   * A colocation changed the score of a node.
+   *
+   * @param by the colocation
+   * @param wish true if the change comes from the dependent's preferences, false if it comes from
+   *     the primary's assignment
+   */
+  record Colocated(Node node, Colocation by, int before, int after, boolean wish)
+      implements Reason {
+    /** Returns the id of the other resource in the colocation. */
+    String other() {
+      return wish ? by.dependent().id : by.primary().id;
+    }
+
+    /** Returns whether the colocation excluded the node. */
+    boolean vetoes() {
+      return before > -Score.INFINITY && after <= -Score.INFINITY;
+    }
+  }
+
+  /** A colocation was ignored because it would have left no usable node. */
+  record SetAside(String other, String constraint) implements Reason {}
+
+  /** A colocation changed the promotion priority of an instance. */
+  record PromotionChanged(String other, String constraint, int score) implements Reason {}
+
+  /**
+   * A node was chosen.
+   *
+   * @param node null if the resource gets none
+   * @param over the next best node; null if there is none
+   */
+  record Choice(Node node, Node over, Criterion by) implements Reason {}
+
+  /** An instance was or was not chosen for promotion. */
+  record Promotion(boolean promoted, int score, String why) implements Reason {}
+}

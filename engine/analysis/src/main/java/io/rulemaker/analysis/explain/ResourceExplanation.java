@@ -1,0 +1,55 @@
+package io.rulemaker.analysis.explain;
+
+import java.util.List;
+
+/**
+ * Explains why a resource runs, or will run, on its nodes.
+ *
+ * @param resource the resource id
+ * @param agent its agent; empty for collectives
+ * @param now its current nodes and roles, as a phrase
+ * @param then its nodes and roles after the transition, as a phrase
+ * @param decision the deciding factor, as a sentence
+ * @param prevented whether the deciding factor is an obstacle that keeps the resource from running
+ * @param conditions other conditions, such as unmanaged, target role, failed or blocked
+ * @param nodes every node in its score table, the chosen one first
+ * @param actions the planned actions and their reasons
+ * @param parts the explanations of its children, for collectives
+ */
+public record ResourceExplanation(
+    String resource,
+    String agent,
+    String now,
+    String then,
+    String decision,
+    boolean prevented,
+    List<String> conditions,
+    List<NodeExplanation> nodes,
+    List<ActionExplanation> actions,
+    List<ResourceExplanation> parts) {
+
+  /**
+   * How a node scored during placement.
+   *
+   * @param node the node name
+   * @param score its score at the time of the choice
+   * @param chosen whether the resource is assigned to it
+   * @param obstacle why it cannot run resources, such as {@code standby}; empty if it can
+   * @param contributions the contributions to the score
+   */
+  public record NodeExplanation(
+      String node, int score, boolean chosen, String obstacle, List<Contribution> contributions) {}
+
+  /**
+   * One contribution to a score.
+   *
+   * @param score the value that was added or set
+   * @param set true if the score was set, false if it was added
+   * @param source a constraint id, a rule's file, or an internal name
+   * @param text a short description; for a rule, its name
+   * @param facts the facts that the rule matched; empty if there was no rule or the source is a
+   *     constraint
+   */
+  public record Contribution(
+      int score, boolean set, String source, String text, List<String> facts) {}
+}

@@ -1,0 +1,113 @@
+package io.rulemaker.analysis.explain;
+
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.scheduler.Decision;
+import io.rulemaker.scheduler.fence.FenceDeviceCoverage;
+import io.rulemaker.scheduler.model.Action;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Role;
+import io.rulemaker.scheduler.transition.GraphAction;
+import io.rulemaker.scheduler.transition.TransitionGraph;
+import io.rulemaker.scheduler.transition.TransitionRun;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Calculates where resources run after a decision's transition. This may differ from their
+ * placement: a fencing that no device can perform never completes, so the actions that wait for it
+ * do not run.
+ */
+final class TransitionOutcome {
+  private final Cluster cluster;
+  private final FenceDeviceCoverage reach;
+  private final Map<Primitive, Map<Node, Role>> places = new HashMap<>();
+  private final Set<Action> executed = new HashSet<>();
+
+  TransitionOutcome(Decision decision) {
+    this.cluster = decision.cluster();
+    this.reach = new FenceDeviceCoverage(cluster);
+    for (Resource resource : cluster.resources) {
+      for (Primitive primitive : resource.primitives()) {
+        places.put(primitive, new LinkedHashMap<>(PlacementText.now(primitive)));
+      }
+    }
+    TransitionRun.walk(
+        possible(decision.graph()),
+        step -> {
+          carryOut(action(step));
+          return true;
+        });
+  }
+
+  /** Returns the nodes of a resource and its children, with the highest role on each. */
+  Map<Node, Role> of(Resource resource) {
+    return PlacementText.merged(resource, primitive -> places.getOrDefault(primitive, Map.of()));
+  }
+
+  /** Returns whether an action runs. */
+  boolean has(Action action) {
+    return executed.contains(action);
+  }
+
+  /** Returns the configuration change that would let a device fence a node. */
+  String remedy(Node node) {
+    return reach.remedy(node);
+  }
+
+  /** Returns whether the transition fences a node. */
+  boolean fences(Node node) {
+    return executed.stream().anyMatch(action -> isFencing(action) && action.node() == node);
+  }
+
+  /** Returns whether an action fences a node that no device can reach. */
+  boolean isUnreachableFencing(Action action) {
+    return isFencing(action) && reach.isUnfenceable(action.node());
+  }
+
+  static boolean isFencing(Action action) {
+    return action.is(Task.STONITH)
+        && action.node() != null
+        && !"on".equals(action.meta.get("stonith_action"));
+  }
+
+  private TransitionGraph possible(TransitionGraph graph) {
+    if (cluster.actions.stream().noneMatch(this::isUnreachableFencing)) {
+      return graph;
+    }
+    return new TransitionGraph(
+        graph.options(),
+        graph.synapses().stream()
+            .filter(synapse -> !isUnreachableFencing(action(synapse.action())))
+            .toList());
+  }
+
+  /** Looks up the action for a graph step. Action ids start at 1 and follow creation order. */
+  private Action action(GraphAction step) {
+    return cluster.actions.get(step.id() - 1);
+  }
+
+  private void carryOut(Action action) {
+    executed.add(action);
+    if (isFencing(action)) {
+      places.values().forEach(nodes -> nodes.remove(action.node()));
+    } else if (action.resource instanceof Primitive primitive && action.node() != null) {
+      Map<Node, Role> nodes = places.get(primitive);
+      switch (action.task()) {
+        case START, MIGRATE_FROM ->
+            nodes.put(action.node(), PlacementText.roleAfterStart(primitive));
+        case STOP -> nodes.remove(action.node());
+        case PROMOTE -> nodes.put(action.node(), Role.PROMOTED);
+        case DEMOTE -> nodes.put(action.node(), Role.UNPROMOTED);
+        default -> {
+          // Other tasks change neither node nor role.
+        }
+      }
+    }
+  }
+}

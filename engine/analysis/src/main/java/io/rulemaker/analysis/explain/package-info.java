@@ -1,0 +1,2 @@
+/** Explains decisions. */
+package io.rulemaker.analysis.explain;

@@ -1,0 +1,214 @@
+package io.rulemaker.analysis.guard;
+
+import io.rulemaker.analysis.simulate.Simulation;
+import io.rulemaker.analysis.simulate.SimulationListener;
+import io.rulemaker.analysis.simulate.SimulationRequest;
+import io.rulemaker.cib.CibException;
+import io.rulemaker.cib.Element;
+import io.rulemaker.rules.Conclusions;
+import io.rulemaker.rules.Derivation;
+import io.rulemaker.rules.PolicyFailure;
+import io.rulemaker.rules.PolicySet;
+import io.rulemaker.rules.UserPolicies;
+import io.rulemaker.rules.place.ColocationPreference;
+import io.rulemaker.rules.place.LocationScore;
+import io.rulemaker.rules.place.NodeBan;
+import io.rulemaker.rules.place.Stickiness;
+import io.rulemaker.scheduler.ClusterSnapshot;
+import io.rulemaker.scheduler.Decision;
+import io.rulemaker.scheduler.Scheduler;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Role;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+
+/**
+ * Detects user policies that move services back and forth without any external event. The decision
+ * and those that follow are executed on a copy of the cluster, with the clock held fixed, until no
+ * service moves. If an earlier placement recurs, the cycle would repeat forever.
+ */
+public final class OscillationDetector {
+  /**
+   * The maximum number of scheduler runs to simulate. A service that moves in at least half of them
+   * counts as oscillating.
+   */
+  private static final int MAX_SCHEDULER_RUNS = 8;
+
+  private OscillationDetector() {}
+
+  /**
+   * Checks a decision before it is executed. The check is expensive only if user policies are
+   * active and a running service is about to move.
+   *
+   * @param snapshot the input of the decision; it is not modified
+   * @throws PolicyFailure if the cluster would never converge; names the rule that moves a service
+   */
+  public static void check(ClusterSnapshot snapshot, Decision decision) {
+    Cluster cluster = decision.cluster();
+    PolicySet policies = cluster.policies;
+    StopLimit.check(snapshot, decision);
+    if (policies.user().isEmpty() || !moves(cluster)) {
+      return;
+    }
+    List<Map<String, Set<String>>> placements = placements(snapshot, policies);
+    Set<String> oscillating = findOscillating(placements);
+    if (oscillating.isEmpty()
+        || !findOscillating(placements(snapshot, PolicySet.builtIn())).isEmpty()) {
+      return; // the cluster converges, or would oscillate even without user policies
+    }
+    String moved = oscillating.iterator().next();
+    Map<String, Set<String>> last = placements.get(placements.size() - 1);
+    Map<String, Set<String>> before = placements.get(placements.size() - 2);
+    Derivation rule = rule(cluster, moved, policies.user().get());
+    throw new PolicyFailure(
+        rule.policy(),
+        policies.user().get().line(rule),
+        rule.rule(),
+        ": "
+            + moved
+            + " would move back and forth between "
+            + places(before.get(moved))
+            + " and "
+            + places(last.get(moved))
+            + " at every decision; base the rule on configuration or measurements, not on"
+            + " current placement",
+        null);
+  }
+
+  /** Returns whether a healthy service on an available node is about to be moved or demoted. */
+  private static boolean moves(Cluster cluster) {
+    return cluster.resources.stream()
+        .flatMap(top -> top.primitives().stream())
+        .filter(each -> !each.config.fenceDevice() && !each.seen.removed() && !each.hasFailed())
+        .anyMatch(
+            each ->
+                each.seen.activeOn.stream()
+                    .anyMatch(
+                        node ->
+                            node.available()
+                                && (node != each.placement.assigned()
+                                    || each.role() == Role.PROMOTED
+                                        && each.nextRole() != Role.PROMOTED)));
+  }
+
+  /** Returns the placement of all services, initially and after each decision, until none moves. */
+  private static List<Map<String, Set<String>>> placements(
+      ClusterSnapshot snapshot, PolicySet policies) {
+    List<Map<String, Set<String>>> all = new ArrayList<>();
+    Element cib = snapshot.cib().copy();
+    Scheduler scheduler = new Scheduler(policies);
+    Simulation simulation =
+        new Simulation(
+            scheduler,
+            new SimulationRequest(SimulationRequest.Stage.STATUS, null),
+            new SimulationListener() {},
+            snapshot.now());
+    try {
+      Optional<Cluster> cluster = Optional.of(simulation.begin(cib));
+      all.add(placement(cluster.get()));
+      for (int i = 0; i < MAX_SCHEDULER_RUNS && findOscillating(all).isEmpty(); i++) {
+        cluster = simulation.advance(cluster.get());
+        if (cluster.isEmpty()) {
+          return List.of(); // the cluster converges
+        }
+        all.add(placement(cluster.get()));
+        if (all.get(all.size() - 1).equals(all.get(all.size() - 2))) {
+          break;
+        }
+      }
+    } catch (CibException e) {
+      throw new IllegalStateException("Cannot reload a CIB that was already scheduled", e);
+    }
+    return all;
+  }
+
+  private static Map<String, Set<String>> placement(Cluster cluster) {
+    Map<String, Set<String>> placement = new TreeMap<>();
+    for (Resource top : cluster.resources) {
+      for (Primitive primitive : top.primitives()) {
+        if (!primitive.config.fenceDevice()) {
+          Set<String> nodes =
+              placement.computeIfAbsent(
+                  primitive.id.replaceFirst(":\\d+$", ""), k -> new TreeSet<>());
+          for (Node node : primitive.seen.activeOn) {
+            nodes.add(node.name + (primitive.role() == Role.PROMOTED ? " (promoted)" : ""));
+          }
+        }
+      }
+    }
+    return placement;
+  }
+
+  /**
+   * Returns the oscillating services: those that moved in the latest decision, if it restored an
+   * earlier placement. Once the decision limit is reached, also returns those that moved in at
+   * least half of the decisions; the others may just be waiting for their turn.
+   */
+  private static Set<String> findOscillating(List<Map<String, Set<String>>> placements) {
+    int last = placements.size() - 1;
+    if (last < 1) {
+      return Set.of();
+    }
+    boolean returns = placements.subList(0, last - 1).contains(placements.get(last));
+    Set<String> oscillating = new TreeSet<>();
+    for (String resource : placements.get(last).keySet()) {
+      boolean moved = moved(placements, resource, last);
+      long moves =
+          IntStream.rangeClosed(1, last).filter(i -> moved(placements, resource, i)).count();
+      if (returns && moved || last == MAX_SCHEDULER_RUNS && moves >= MAX_SCHEDULER_RUNS / 2) {
+        oscillating.add(resource);
+      }
+    }
+    return oscillating;
+  }
+
+  private static boolean moved(
+      List<Map<String, Set<String>>> placements, String resource, int decision) {
+    return !Objects.equals(
+        placements.get(decision).get(resource), placements.get(decision - 1).get(resource));
+  }
+
+  private static String places(Set<String> nodes) {
+    return nodes.isEmpty() ? "nowhere" : String.join(", ", nodes);
+  }
+
+  /**
+   * Returns the rule that affects a resource's placement, or an arbitrary rule if none refers to
+   * it.
+   */
+  static Derivation rule(Cluster cluster, String resource, UserPolicies user) {
+    Conclusions conclusions = cluster.userConclusions;
+    List<Object> named = new ArrayList<>();
+    conclusions.of(Stickiness.class).stream()
+        .filter(each -> is(each.resource(), resource))
+        .forEach(named::add);
+    conclusions.of(LocationScore.class).stream()
+        .filter(each -> is(each.resource(), resource))
+        .forEach(named::add);
+    conclusions.of(NodeBan.class).stream()
+        .filter(each -> is(each.resource(), resource))
+        .forEach(named::add);
+    conclusions.of(ColocationPreference.class).stream()
+        .filter(each -> is(each.dependent(), resource) || is(each.primary(), resource))
+        .forEach(named::add);
+    return named.stream()
+        .map(conclusions::derivationOf)
+        .findFirst()
+        .or(() -> cluster.changedRules.values().stream().findFirst())
+        .orElseGet(() -> user.rules().iterator().next());
+  }
+
+  private static boolean is(String named, String resource) {
+    return named.replaceFirst(":\\d+$", "").equals(resource);
+  }
+}

@@ -1,0 +1,103 @@
+package io.rulemaker.analysis.guard;
+
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.rules.Derivation;
+import io.rulemaker.rules.PolicyFailure;
+import io.rulemaker.rules.PolicySet;
+import io.rulemaker.rules.UserPolicies;
+import io.rulemaker.scheduler.ClusterSnapshot;
+import io.rulemaker.scheduler.Decision;
+import io.rulemaker.scheduler.Scheduler;
+import io.rulemaker.scheduler.config.ClusterProperties;
+import io.rulemaker.scheduler.transition.TransitionRun;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Prevents a policy with a missing condition from stopping most services. Policies may stop more
+ * than a set percentage of services only if the operator raises {@code policy-stop-limit}.
+ */
+final class StopLimit {
+  static final String OPTION = "policy-stop-limit";
+
+  private static final int DEFAULT_PERCENT = 50;
+
+  /**
+   * The number of services that may always be stopped, because the percentage is quickly reached in
+   * a small cluster.
+   */
+  private static final int MIN_LIMIT = 3;
+
+  private StopLimit() {}
+
+  /**
+   * Checks a decision before it is executed.
+   *
+   * @throws PolicyFailure if user policies would stop too many services; names one of the rules
+   */
+  static void check(ClusterSnapshot snapshot, Decision decision) {
+    PolicySet policies = decision.cluster().policies;
+    if (policies.user().isEmpty()) {
+      return;
+    }
+    Set<String> stopped = stopped(decision);
+    int running =
+        (int)
+            decision.cluster().resourcesById.values().stream()
+                .filter(resource -> resource.seen.active() && !resource.config.fenceDevice())
+                .filter(resource -> resource.children().isEmpty())
+                .count();
+    int limit = Math.max(MIN_LIMIT, running * percent(snapshot) / 100);
+    if (stopped.size() <= limit) {
+      return;
+    }
+    stopped.removeAll(stopped(new Scheduler(PolicySet.builtIn()).schedule(snapshot)));
+    if (stopped.size() <= limit) {
+      return; // the same services stop without user policies
+    }
+    UserPolicies user = policies.user().get();
+    Derivation rule = OscillationDetector.rule(decision.cluster(), stopped.iterator().next(), user);
+    throw new PolicyFailure(
+        rule.policy(),
+        user.line(rule),
+        rule.rule(),
+        ": "
+            + stopped.size()
+            + " of "
+            + running
+            + " services would stop; correct the rule, or allow this with 'rulemaker"
+            + " property set "
+            + OPTION
+            + "=100%'",
+        null);
+  }
+
+  private static int percent(ClusterSnapshot snapshot) {
+    return ClusterProperties.of(snapshot.cib(), snapshot.now())
+        .text(OPTION)
+        .map(text -> text.replace("%", "").trim())
+        .filter(text -> text.matches("\\d{1,3}"))
+        .map(Integer::parseInt)
+        .orElse(DEFAULT_PERCENT);
+  }
+
+  /** Returns the services that are stopped and not started again. */
+  private static Set<String> stopped(Decision decision) {
+    Set<String> stopped = new TreeSet<>();
+    Set<String> started = new TreeSet<>();
+    TransitionRun.walk(
+        decision.graph(),
+        action -> {
+          if (action.isResourceOperation() && action.primitive() != null) {
+            if (action.is(Task.STOP)) {
+              stopped.add(action.primitive().id());
+            } else if (action.is(Task.START) || action.is(Task.MIGRATE_FROM)) {
+              started.add(action.primitive().id());
+            }
+          }
+          return true;
+        });
+    stopped.removeAll(started);
+    return stopped;
+  }
+}

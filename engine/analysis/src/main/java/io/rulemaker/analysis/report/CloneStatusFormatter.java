@@ -1,0 +1,207 @@
+package io.rulemaker.analysis.report;
+
+import io.rulemaker.cib.value.NaturalOrder;
+import io.rulemaker.scheduler.model.Clone;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Role;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+
+/**
+ * Formats the status of a clone: instances in an unusual state get their own line, and the others
+ * are summarized as node lists (SO-17 to SO-19).
+ */
+final class CloneStatusFormatter {
+  private final MaskedProbes maskedProbes;
+  private final boolean showPending;
+  private final BiConsumer<Resource, OutlineWriter> writer;
+
+  /** How an instance is shown. */
+  private enum InstanceDisplayMode {
+    BY_ITSELF,
+    STOPPED,
+    PROMOTED,
+    STARTED,
+    HIDDEN
+  }
+
+  CloneStatusFormatter(
+      MaskedProbes maskedProbes, boolean showPending, BiConsumer<Resource, OutlineWriter> writer) {
+    this.maskedProbes = maskedProbes;
+    this.showPending = showPending;
+    this.writer = writer;
+  }
+
+  void write(Clone clone, OutlineWriter out) {
+    out.begin(title(clone));
+    List<String> promoted = new ArrayList<>();
+    List<String> started = new ArrayList<>();
+    for (Resource instance : clone.instances) {
+      switch (displayMode(clone, instance)) {
+        case BY_ITSELF -> writer.accept(instance, out);
+        case PROMOTED -> promoted.add(activeNodes(instance).iterator().next().name);
+        case STARTED -> started.add(activeNodes(instance).iterator().next().name);
+        case STOPPED, HIDDEN -> {
+          // Stopped instances have no node, so the stopped lists are built from the clone's nodes.
+        }
+      }
+    }
+    writeList(out, "Promoted", promoted);
+    writeList(out, startedLabel(clone), started);
+    if (!clone.isUnique() && clone.settings.max() > promoted.size() + started.size()) {
+      stoppedLists(clone).forEach((status, names) -> writeList(out, status, names));
+    }
+    out.end();
+  }
+
+  private static String title(Clone clone) {
+    List<String> flags = new ArrayList<>();
+    if (clone.config.promotable()) {
+      flags.add("promotable");
+    }
+    if (clone.isUnique()) {
+      flags.add("unique");
+    }
+    flags.addAll(ResourceListFormatter.collectiveFlags(clone));
+    return "Clone Set: "
+        + clone.id
+        + " ["
+        + clone.settings.child().id()
+        + "]"
+        + ResourceListFormatter.suffix(flags);
+  }
+
+  private static String startedLabel(Clone clone) {
+    if (!clone.config.promotable()) {
+      return "Started";
+    }
+    return targetRole(clone) == Role.UNPROMOTED ? "Unpromoted (target-role)" : "Unpromoted";
+  }
+
+  private static void writeList(OutlineWriter out, String label, List<String> names) {
+    if (!names.isEmpty()) {
+      names.sort(NaturalOrder.INSTANCE);
+      out.item(label, NodeListFormatter.bracketed(names));
+    }
+  }
+
+  private InstanceDisplayMode displayMode(Clone clone, Resource instance) {
+    if (clone.isUnique()) {
+      return clone.seen.removed() && !Activity.isActive(instance)
+          ? InstanceDisplayMode.HIDDEN
+          : InstanceDisplayMode.BY_ITSELF;
+    }
+    if (showPending && instance.seen.pendingTask() != null) {
+      return InstanceDisplayMode.BY_ITSELF;
+    }
+    List<Primitive> parts = instance.primitives();
+    if (!Activity.isActive(instance)) {
+      return any(parts, part -> part.seen.removed())
+          ? InstanceDisplayMode.HIDDEN
+          : InstanceDisplayMode.STOPPED;
+    }
+    if (any(parts, part -> part.seen.removed() || part.hasFailed() || !part.isManaged())) {
+      return InstanceDisplayMode.BY_ITSELF;
+    }
+    Collection<Node> nodes = activeNodes(instance);
+    if (!Activity.isFullyActive(instance) || nodes.size() != 1) {
+      return InstanceDisplayMode.BY_ITSELF;
+    }
+    Node node = nodes.iterator().next();
+    if (!node.online() && node.unclean()) {
+      return InstanceDisplayMode.BY_ITSELF;
+    }
+    return highestRole(parts).above(Role.UNPROMOTED)
+        ? InstanceDisplayMode.PROMOTED
+        : InstanceDisplayMode.STARTED;
+  }
+
+  private static boolean any(List<Primitive> parts, Predicate<Primitive> test) {
+    for (Primitive part : parts) {
+      if (test.test(part)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static Role highestRole(List<Primitive> parts) {
+    Role highest = Role.UNKNOWN;
+    for (Primitive part : parts) {
+      highest = part.role().above(highest) ? part.role() : highest;
+    }
+    return highest;
+  }
+
+  private static Collection<Node> activeNodes(Resource instance) {
+    Set<Node> nodes = new HashSet<>();
+    for (Primitive part : instance.primitives()) {
+      nodes.addAll(part.seen.activeOn);
+    }
+    return nodes;
+  }
+
+  /**
+   * Returns the names of the nodes without an active instance, grouped by status text in byte
+   * order.
+   */
+  private Map<String, List<String>> stoppedLists(Clone clone) {
+    Set<Node> occupied = new HashSet<>();
+    for (Resource instance : clone.instances) {
+      occupied.addAll(activeNodes(instance));
+    }
+    String plain = isTargetStopped(clone) ? "Stopped (disabled)" : "Stopped";
+    Map<String, List<String>> lists = new TreeMap<>();
+    for (Node node : candidates(clone)) {
+      if (!occupied.contains(node)) {
+        String masked = maskedText(clone, node);
+        String status = masked == null ? plain : "Stopped (" + masked + ")";
+        lists.computeIfAbsent(status, s -> new ArrayList<>()).add(node.name);
+      }
+    }
+    return lists;
+  }
+
+  /**
+   * Returns all nodes in the clone's table regardless of score or, if there are none, the nodes on
+   * which its state is known.
+   */
+  private Collection<Node> candidates(Clone clone) {
+    List<Node> eligible = clone.eligibleNodes();
+    return eligible.isEmpty() ? clone.seen.knownOn : eligible;
+  }
+
+  /**
+   * Returns why an instance cannot run on a node, or null if no reason is known. Always null for
+   * cloned groups, where the reason applies only to members.
+   */
+  private String maskedText(Clone clone, Node node) {
+    return !clone.instances.isEmpty() && clone.instances.get(0) instanceof Primitive primitive
+        ? maskedProbes.text(primitive, node)
+        : null;
+  }
+
+  private static boolean isTargetStopped(Clone clone) {
+    return targetRole(clone) == Role.STOPPED;
+  }
+
+  /**
+   * Returns the target role configured on the clone, falling back to that of its first instance.
+   */
+  private static Role targetRole(Clone clone) {
+    String role = clone.config.meta("target-role");
+    if (role == null && !clone.instances.isEmpty()) {
+      role = clone.instances.get(0).config.meta("target-role");
+    }
+    return Role.parse(role).orElse(Role.UNKNOWN);
+  }
+}

@@ -1,0 +1,146 @@
+package io.rulemaker.analysis.report;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.ExitText;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.FailedOperationEntry;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.status.FailCounts;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** Formats the Migration Summary and Failed Resource Actions sections (SO-46). */
+final class FailureFormatter {
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+  private FailureFormatter() {}
+
+  /** Formats a timestamp in UTC. */
+  static String time(long epochSeconds) {
+    return TIME.format(Instant.ofEpochSecond(epochSeconds));
+  }
+
+  /** Writes the Migration Summary section. The title is written even if nothing failed. */
+  static void writeMigrationSummary(Cluster cluster, OutlineWriter out) {
+    out.spacer();
+    out.begin("Migration Summary");
+    for (Node node : cluster.nodes) {
+      List<String> lines = node.online() ? failCounts(cluster, node) : List.of();
+      if (!lines.isEmpty()) {
+        out.begin("Node: " + node.name);
+        lines.forEach(out::item);
+        out.end();
+      }
+    }
+    out.end();
+  }
+
+  private static List<String> failCounts(Cluster cluster, Node node) {
+    List<String> lines = new ArrayList<>();
+    if (node.attributes.keySet().stream().noneMatch(name -> name.startsWith("fail-count-"))) {
+      return lines;
+    }
+    for (Resource top : cluster.resources) {
+      for (Primitive primitive : top.primitives()) {
+        int count = FailCounts.of(cluster, primitive, node, false, false);
+        if (count > 0) {
+          lines.add(failCount(cluster, primitive, node, count));
+        }
+      }
+    }
+    return lines;
+  }
+
+  private static String failCount(Cluster cluster, Primitive primitive, Node node, int count) {
+    String line =
+        DisplayNames.shown(primitive)
+            + ": migration-threshold="
+            + cluster.migrationThreshold(primitive)
+            + " fail-count="
+            + count;
+    long last = lastFailure(node, DisplayNames.shown(primitive));
+    return last > 0 ? line + " last-failure='" + time(last) + "'" : line;
+  }
+
+  private static long lastFailure(Node node, String resource) {
+    String prefix = "last-failure-" + resource + "#";
+    long last = 0;
+    for (Map.Entry<String, String> attribute : node.attributes.entrySet()) {
+      if (attribute.getKey().startsWith(prefix)) {
+        last = Math.max(last, number(attribute.getValue()));
+      }
+    }
+    return last;
+  }
+
+  /**
+   * Returns the formatted time of the operation's last result change, or null if it is not
+   * recorded.
+   */
+  static String changed(Element entry) {
+    long changed = number(entry.get("last-rc-change", "0"));
+    return changed > 0 ? time(changed) : null;
+  }
+
+  static void writeFailedActions(Cluster cluster, OutlineWriter out) {
+    boolean open = false;
+    for (FailedOperationEntry failed : cluster.failedOperations) {
+      if (MaskedProbes.isMasked(failed.xml())) {
+        continue;
+      }
+      if (!open) {
+        out.spacer();
+        out.begin("Failed Resource Actions");
+        open = true;
+      }
+      out.item(failedAction(failed));
+    }
+    if (open) {
+      out.end();
+    }
+  }
+
+  private static String failedAction(FailedOperationEntry failed) {
+    Element entry = failed.xml();
+    int exitCode = MaskedProbes.number(entry, "rc-code", -1);
+    StringBuilder line = new StringBuilder();
+    line.append(failed.key()).append(" on ").append(failed.node());
+    line.append(" '").append(ExitText.of(exitCode)).append("' (").append(exitCode).append(')');
+    line.append(": call=").append(entry.get("call-id", "-1"));
+    int state = MaskedProbes.number(entry, "op-status", -1);
+    line.append(", status='").append(ExitText.ofState(state)).append('\'');
+    String reason = entry.get("exit-reason", "");
+    if (!reason.isEmpty()) {
+      line.append(", exitreason='").append(reason).append('\'');
+    }
+    long changed = number(entry.get("last-rc-change", "0"));
+    if (changed > 0) {
+      line.append(", last-rc-change='").append(time(changed)).append('\'');
+      appendDuration(line, "queued", entry.get("queue-time"));
+      appendDuration(line, "exec", entry.get("exec-time"));
+    }
+    return line.toString();
+  }
+
+  private static void appendDuration(StringBuilder line, String name, String milliseconds) {
+    if (milliseconds != null) {
+      line.append(", ").append(name).append('=').append(milliseconds).append("ms");
+    }
+  }
+
+  private static long number(String text) {
+    try {
+      return Long.parseLong(text.trim());
+    } catch (NumberFormatException e) {
+      return 0; // an invalid timestamp is not shown
+    }
+  }
+}

@@ -1,0 +1,84 @@
+package io.rulemaker.analysis.report;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.ExitText;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.FailedOperationEntry;
+import io.rulemaker.scheduler.model.Group;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Primitive;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Failed probes that only indicate that a resource cannot run on a node, for example because its
+ * agent is not installed there. They are shown next to the state Stopped rather than as failures
+ * (SO-14).
+ */
+final class MaskedProbes {
+  private static final int INVALID_PARAMETER = 2;
+  private static final int NOT_INSTALLED = 5;
+  private static final int STATE_NOT_INSTALLED = 7;
+
+  private final Map<String, List<Element>> byResource = new HashMap<>();
+
+  MaskedProbes(Cluster cluster) {
+    for (FailedOperationEntry failed : cluster.failedOperations) {
+      if (isMasked(failed.xml())) {
+        String resource = resourceOf(failed.key());
+        byResource.computeIfAbsent(resource, r -> new ArrayList<>(1)).add(failed.xml());
+      }
+    }
+  }
+
+  /** Returns whether a failed operation is a masked probe. */
+  static boolean isMasked(Element entry) {
+    if (!"monitor".equals(entry.get("operation")) || number(entry, "interval", 0) != 0) {
+      return false;
+    }
+    int exitCode = number(entry, "rc-code", -1);
+    return exitCode == NOT_INSTALLED
+        || exitCode == INVALID_PARAMETER
+        || number(entry, "op-status", -1) == STATE_NOT_INSTALLED;
+  }
+
+  /**
+   * Returns the display text of a resource's masked probe. Returns null if there is none, and for
+   * members of cloned groups, because SO-14 looks the probe up under the group's name.
+   *
+   * @param node the node to check; null for any node
+   */
+  String text(Primitive resource, Node node) {
+    if (resource.parent instanceof Group && resource.enclosingClone() != null) {
+      return null;
+    }
+    for (Element entry : byResource.getOrDefault(DisplayNames.base(resource), List.of())) {
+      String where = entry.get("on_node");
+      if (where != null && (node == null || where.equalsIgnoreCase(node.name))) {
+        return ExitText.of(number(entry, "rc-code", -1));
+      }
+    }
+    return null;
+  }
+
+  /** Extracts {@code RSC} from a key such as {@code RSC_monitor_0}. */
+  private static String resourceOf(String key) {
+    int interval = key.lastIndexOf('_');
+    int task = interval < 0 ? -1 : key.lastIndexOf('_', interval - 1);
+    return task < 0 ? key : key.substring(0, task);
+  }
+
+  static int number(Element entry, String attribute, int absent) {
+    String value = entry.get(attribute);
+    if (value == null) {
+      return absent;
+    }
+    try {
+      return Integer.parseInt(value.trim());
+    } catch (NumberFormatException e) {
+      return absent; // such an entry was not read as an operation
+    }
+  }
+}

@@ -1,0 +1,108 @@
+package io.rulemaker.analysis.report;
+
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Node;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Formats the node list of the status (SO-6 to SO-8). Nodes in a special state get their own line;
+ * the others are grouped by label.
+ */
+public final class NodeListFormatter {
+  private NodeListFormatter() {}
+
+  /** The labels under which nodes without a special state are listed, in display order. */
+  public enum Label {
+    ONLINE("Online"),
+    OFFLINE("OFFLINE"),
+    REMOTE_ONLINE("RemoteOnline"),
+    REMOTE_OFFLINE("RemoteOFFLINE"),
+    GUEST_ONLINE("GuestOnline");
+
+    private final String text;
+
+    Label(String text) {
+      this.text = text;
+    }
+  }
+
+  /** Returns the lines of the node list. */
+  public static List<String> of(Cluster cluster) {
+    List<String> lines = new ArrayList<>();
+    Map<Label, List<String>> lists = new EnumMap<>(Label.class);
+    for (Node node : cluster.nodes) {
+      HealthStatus health = HealthStatus.of(cluster, node);
+      Label label;
+      if (hasOwnLine(node) || health != HealthStatus.GREEN) {
+        lines.add(kind(node) + " " + node.name + ": " + state(node) + health.suffix());
+      } else if ((label = label(node)) != null) {
+        lists.computeIfAbsent(label, l -> new ArrayList<>()).add(node.name);
+      }
+    }
+    lists.forEach((label, names) -> lines.add(label.text + ": " + bracketed(names)));
+    return lines;
+  }
+
+  /** Formats names as {@code [ a b c ]}. */
+  static String bracketed(List<String> names) {
+    return "[ " + String.join(" ", names) + " ]";
+  }
+
+  /** Returns {@code GuestNode}, {@code RemoteNode} or {@code Node}. */
+  public static String kind(Node node) {
+    if (node.isGuest()) {
+      return "GuestNode";
+    }
+    return node.remote ? "RemoteNode" : "Node";
+  }
+
+  private static boolean hasOwnLine(Node node) {
+    return node.unclean()
+        || node.pending()
+        || (node.standbyOnFail() && node.online())
+        || node.standby()
+        || node.maintenance();
+  }
+
+  /** Returns the display text for a node's state. The first matching condition wins (SO-7). */
+  public static String state(Node node) {
+    if (node.unclean()) {
+      return "UNCLEAN ("
+          + (node.online() ? "online" : node.pending() ? "pending" : "offline")
+          + ")";
+    }
+    if (node.pending()) {
+      return "pending";
+    }
+    if (node.standbyOnFail() && node.online()) {
+      return "standby (on-fail)";
+    }
+    if (node.standby()) {
+      if (!node.online()) {
+        return "OFFLINE (standby)";
+      }
+      return node.active.isEmpty() ? "standby" : "standby (with active resources)";
+    }
+    if (node.maintenance()) {
+      return node.online() ? "maintenance" : "OFFLINE (maintenance)";
+    }
+    return node.online() ? "online" : "OFFLINE";
+  }
+
+  /**
+   * Returns the label under which a node is listed, or null for an offline guest node, which is not
+   * shown.
+   */
+  private static Label label(Node node) {
+    if (node.isGuest()) {
+      return node.online() ? Label.GUEST_ONLINE : null;
+    }
+    if (node.remote) {
+      return node.online() ? Label.REMOTE_ONLINE : Label.REMOTE_OFFLINE;
+    }
+    return node.online() ? Label.ONLINE : Label.OFFLINE;
+  }
+}

@@ -1,0 +1,59 @@
+package io.rulemaker.analysis.report;
+
+import java.util.function.Consumer;
+
+/**
+ * Writes text as nested lists: titles, items indented by two spaces per level, unindented notes and
+ * empty lines (SO-2). Each line is passed to a consumer immediately, without a line terminator.
+ */
+public final class OutlineWriter {
+  private final Consumer<String> lines;
+  private int depth;
+
+  public OutlineWriter(Consumer<String> lines) {
+    this.lines = lines;
+  }
+
+  /** Begins a list with a title. Subsequent items belong to it until {@link #end} is called. */
+  public void begin(String title) {
+    lines.accept(indent() + title + ":");
+    depth++;
+  }
+
+  /** Begins a list without a title. */
+  public void begin() {
+    depth++;
+  }
+
+  /** Ends the innermost list. */
+  public void end() {
+    if (depth == 0) {
+      throw new IllegalStateException("No list is open");
+    }
+    depth--;
+  }
+
+  /** Writes an item of the innermost list. */
+  public void item(String text) {
+    lines.accept(indent() + text);
+  }
+
+  /** Writes a named item of the innermost list. */
+  public void item(String name, String text) {
+    item(name + ": " + text);
+  }
+
+  /** Writes an unindented line. */
+  public void note(String text) {
+    lines.accept(text);
+  }
+
+  /** Writes an empty line. */
+  public void spacer() {
+    lines.accept("");
+  }
+
+  private String indent() {
+    return depth == 0 ? "" : "  ".repeat(depth) + "* ";
+  }
+}

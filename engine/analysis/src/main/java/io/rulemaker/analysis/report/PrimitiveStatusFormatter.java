@@ -1,0 +1,143 @@
+package io.rulemaker.analysis.report;
+
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.scheduler.model.CurrentNode;
+import io.rulemaker.scheduler.model.Lock;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Observation;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Role;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Formats the status line of a primitive: agent, state, node and flags (SO-11 to SO-15). */
+final class PrimitiveStatusFormatter {
+  private final MaskedProbes maskedProbes;
+  private final boolean showPending;
+
+  PrimitiveStatusFormatter(MaskedProbes maskedProbes, boolean showPending) {
+    this.maskedProbes = maskedProbes;
+    this.showPending = showPending;
+  }
+
+  /** Returns the status line of a resource under its own name and node. */
+  String of(Primitive resource) {
+    return of(resource, DisplayNames.shown(resource), displayedNode(resource));
+  }
+
+  /**
+   * Returns the status line of a resource.
+   *
+   * @param name the name to display
+   * @param node the node to display; null if the resource is on no node or on several
+   */
+  String of(Primitive resource, String name, Node node) {
+    Observation seen = resource.seen;
+    Role role = displayedRole(resource);
+    StringBuilder line = new StringBuilder();
+    line.append(name).append("\t(").append(resource.config.agent()).append("):\t");
+    if (seen.removed()) {
+      line.append(" ORPHANED");
+    }
+    if (resource.hasFailed()) {
+      line.append(role.above(Role.UNPROMOTED) ? " FAILED Promoted" : " FAILED");
+    } else {
+      line.append(' ').append(formatStateLabel(resource, role));
+    }
+    if (node != null) {
+      line.append(' ').append(node.name);
+    }
+    if (role == Role.STOPPED) {
+      String masked = maskedProbes.text(resource, node);
+      if (masked != null) {
+        line.append(" (").append(masked).append(") ");
+      }
+    }
+    List<String> flags = flags(resource, node);
+    if (!flags.isEmpty()) {
+      line.append(" (").append(String.join(", ", flags)).append(')');
+    }
+    if (seen.activeOn.size() > 1) {
+      appendNodes(resource, line);
+    }
+    return line.toString();
+  }
+
+  private static void appendNodes(Primitive resource, StringBuilder line) {
+    String description = resource.config.definition().get("description");
+    if (description != null) {
+      line.append(" (").append(description).append(')');
+    }
+    List<String> names = new ArrayList<>();
+    resource.seen.activeOn.forEach(active -> names.add(active.name));
+    line.append(' ').append(NodeListFormatter.bracketed(names));
+  }
+
+  /** Returns the current role. A started resource in a promotable clone is shown as unpromoted. */
+  static Role displayedRole(Resource resource) {
+    return resource.role() == Role.STARTED && resource.top().config.promotable()
+        ? Role.UNPROMOTED
+        : resource.role();
+  }
+
+  /**
+   * Returns the node to display for a resource (SO-13), or null if it is on no node or on several.
+   */
+  static Node displayedNode(Primitive resource) {
+    if (resource.seen.activeOn.size() > 1) {
+      return null;
+    }
+    Node current = CurrentNode.of(resource);
+    if (current != null) {
+      return current;
+    }
+    Lock lock = resource.seen.lock();
+    Node pending = resource.seen.pendingNode();
+    return pending == null && lock != null ? lock.node() : pending;
+  }
+
+  /** Returns the label of the pending operation, or the role if no operation is pending (SO-12). */
+  private String formatStateLabel(Primitive resource, Role role) {
+    Task task = showPending ? resource.seen.pendingTask() : null;
+    return switch (task == null ? Task.OTHER : task) {
+      case START -> "Starting";
+      case STOP -> "Stopping";
+      case MIGRATE_TO, MIGRATE_FROM -> "Migrating";
+      case PROMOTE -> "Promoting";
+      case DEMOTE -> "Demoting";
+      default -> role.text();
+    };
+  }
+
+  private List<String> flags(Primitive resource, Node node) {
+    Observation seen = resource.seen;
+    List<String> flags = new ArrayList<>(2);
+    if (node != null && !node.online() && node.unclean()) {
+      flags.add("UNCLEAN");
+    }
+    if (node != null && seen.lock() != null && node == seen.lock().node()) {
+      flags.add("LOCKED");
+    }
+    if (showPending && seen.pendingTask() == Task.MONITOR) {
+      flags.add("Monitoring");
+    }
+    if (resource.config.disabled()) {
+      flags.add(
+          resource.config.requestedRole() == Role.UNPROMOTED
+              ? "target-role:" + resource.config.meta("target-role")
+              : "disabled");
+    }
+    if (resource.isBlocked()) {
+      flags.add("blocked");
+    } else if (seen.maintenance()) {
+      flags.add("maintenance");
+    } else if (!resource.isManaged()) {
+      flags.add("unmanaged");
+    }
+    if (seen.failureIgnored()) {
+      flags.add("failure ignored");
+    }
+    return flags;
+  }
+}

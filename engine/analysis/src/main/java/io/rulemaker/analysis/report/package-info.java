@@ -1,0 +1,2 @@
+/** Text and XML reports for operators: status, transition summary and scores (chapter 09). */
+package io.rulemaker.analysis.report;

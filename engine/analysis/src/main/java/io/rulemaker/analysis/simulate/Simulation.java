@@ -1,0 +1,198 @@
+package io.rulemaker.analysis.simulate;
+
+import io.rulemaker.analysis.simulate.SimulationRequest.Stage;
+import io.rulemaker.cib.CibException;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.SchemaUpgrade;
+import io.rulemaker.controller.status.ActionNames;
+import io.rulemaker.controller.status.FailCountWriter;
+import io.rulemaker.controller.status.HistoryEffects;
+import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.scheduler.ClusterSnapshot;
+import io.rulemaker.scheduler.Decision;
+import io.rulemaker.scheduler.Scheduler;
+import io.rulemaker.scheduler.SchedulerSession;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.PlacementRecorder;
+import io.rulemaker.scheduler.transition.GraphAction;
+import io.rulemaker.scheduler.transition.TransitionRun;
+import java.util.Optional;
+
+/**
+ * One simulator run (SO-1): observe the cluster, apply changes, schedule, execute the transition
+ * against the CIB, and observe again. Events go to a listener; this class performs no output
+ * itself.
+ */
+public final class Simulation {
+  private final SchedulerSession session;
+  private final SimulationRequest request;
+  private final SimulationListener listener;
+  private final long clockSeconds;
+  private Element cib;
+
+  /**
+   * Creates a simulation.
+   *
+   * @param clockSeconds the wall clock time in epoch seconds. It is the time of simulated events,
+   *     and also the scheduling time unless the request or the CIB specifies another.
+   */
+  public Simulation(
+      Scheduler scheduler,
+      SimulationRequest request,
+      SimulationListener listener,
+      long clockSeconds) {
+    this(new SchedulerSession(scheduler), request, listener, clockSeconds);
+  }
+
+  /** Creates a simulation with a session that caches what it read in earlier runs. */
+  public Simulation(
+      SchedulerSession session,
+      SimulationRequest request,
+      SimulationListener listener,
+      long clockSeconds) {
+    this.session = session;
+    this.request = request;
+    this.listener = listener;
+    this.clockSeconds = clockSeconds;
+  }
+
+  /**
+   * The result of a run.
+   *
+   * @param cib the final CIB, including the simulated changes
+   * @param valid false if the transition could not be completed although no action failed
+   */
+  public record Result(Element cib, boolean valid) {}
+
+  /**
+   * Runs the simulation up to the requested stage.
+   *
+   * @param document a CIB of any schema version; it is upgraded and modified in place
+   * @throws CibException if its schema is unknown or it cannot be upgraded
+   */
+  public Result run(Element document) throws CibException {
+    Cluster cluster = begin(document);
+    listener.input(cib);
+    if (request.stage() == Stage.STATUS) {
+      return new Result(cib, true);
+    }
+    Decision decision = decide(cluster);
+    if (request.stage() == Stage.SCHEDULE) {
+      return new Result(cib, true);
+    }
+    boolean valid = carryOut(decision);
+    EffectiveTime time = effectiveTime();
+    listener.revised(observe(time), time);
+    return new Result(cib, valid);
+  }
+
+  /**
+   * Observes a cluster and applies the requested changes. Call {@link #advance} to continue.
+   *
+   * @param document a CIB of any schema version; it is upgraded and modified in place
+   * @throws CibException if its schema is unknown or it cannot be upgraded
+   */
+  public Cluster begin(Element document) throws CibException {
+    cib = document;
+    cib.getOrCreateChild("status");
+    SchemaUpgrade.upgrade(cib, listener::error);
+    EffectiveTime time = effectiveTime();
+    Cluster cluster = observe(time);
+    listener.current(cluster, time);
+    return request.injections().any() ? modify(cluster) : cluster;
+  }
+
+  /**
+   * Like {@link #begin(Element)}, but for a CIB that has already been observed, or a copy of one.
+   *
+   * @param document a CIB of the latest schema version with a status section; it is modified in
+   *     place
+   * @param observed the cluster as observed from that CIB; it is not modified
+   */
+  public Cluster begin(Element document, Cluster observed) {
+    cib = document;
+    return modify(observed);
+  }
+
+  private Cluster modify(Cluster cluster) {
+    listener.modifying();
+    request.injections().apply(cib, cluster, clockSeconds, listener::modified, listener::error);
+    EffectiveTime time = effectiveTime();
+    Cluster modified = observe(time);
+    listener.modificationsDone(modified, time);
+    return modified;
+  }
+
+  /**
+   * Schedules and executes one transition.
+   *
+   * @param cluster the most recently observed cluster; it cannot be reused afterwards
+   * @return the resulting cluster, or empty if there were no actions
+   */
+  public Optional<Cluster> advance(Cluster cluster) {
+    Decision decision = decide(cluster);
+    if (decision.graph().synapses().isEmpty()) {
+      return Optional.empty();
+    }
+    carryOut(decision);
+    return Optional.of(observe(effectiveTime()));
+  }
+
+  private Decision decide(Cluster cluster) {
+    Decision decision = session.decide(cluster, listener.scheduling());
+    listener.decided(decision);
+    return decision;
+  }
+
+  private EffectiveTime effectiveTime() {
+    return EffectiveTime.of(cib, request.time(), clockSeconds);
+  }
+
+  private Cluster observe(EffectiveTime time) {
+    ClusterSnapshot snapshot = new ClusterSnapshot(cib, time.epochSeconds());
+    return session.observe(snapshot, PlacementRecorder.NONE);
+  }
+
+  /** Executes a transition against the CIB and returns whether the graph was valid. */
+  private boolean carryOut(Decision decision) {
+    listener.executing();
+    StatusDocument status = new StatusDocument(cib);
+    ActionNames names = new ActionNames(decision.cluster());
+    HistoryEffects effects = new HistoryEffects(status, names, listener::error);
+    ExecutionFailures failures =
+        new ExecutionFailures(request.failingOperations(), listener::error);
+    TransitionRun.Outcome outcome =
+        TransitionRun.walk(
+            decision.graph(),
+            action -> {
+              listener.executed(action, names.line(action));
+              Integer exitCode =
+                  action.isResourceOperation()
+                      ? failures.exitCodeFor(action, names.resource(action))
+                      : null;
+              return exitCode == null
+                  ? effects.apply(action, clockSeconds)
+                  : fail(action, exitCode, decision.cluster(), effects);
+            });
+    boolean valid = outcome != TransitionRun.Outcome.TERMINATED;
+    if (!valid) {
+      listener.error("Transition failed: terminated");
+      listener.error("An invalid transition was produced");
+    }
+    return valid;
+  }
+
+  private boolean fail(GraphAction action, int exitCode, Cluster cluster, HistoryEffects effects) {
+    listener.executionNote("Pretending action " + action.id() + " failed with rc=" + exitCode);
+    new FailCountWriter(cluster.options().startFailureIsFatal, listener::modified)
+        .count(
+            effects.nodeState(action),
+            action.primitive().id(),
+            action.task(),
+            action.intervalMs(),
+            exitCode,
+            clockSeconds);
+    effects.apply(action, exitCode, "User-injected result", clockSeconds);
+    return false;
+  }
+}

@@ -1,0 +1,52 @@
+package io.rulemaker.analysis.simulate;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.scheduler.Decision;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.place.ScoreListener;
+import io.rulemaker.scheduler.transition.GraphAction;
+
+/** Receives the events of a simulation in order. The default methods do nothing. */
+public interface SimulationListener {
+
+  /** Called after the cluster is first observed. */
+  default void current(Cluster cluster, EffectiveTime time) {}
+
+  /** Called before the requested changes are applied. */
+  default void modifying() {}
+
+  /**
+   * Called with a description of each change, either before scheduling or for a failure injected
+   * during execution.
+   */
+  default void modified(String line) {}
+
+  /** Called after all changes are applied and the cluster is observed again. */
+  default void modificationsDone(Cluster cluster, EffectiveTime time) {}
+
+  /** Called with the CIB that is the scheduler's input. */
+  default void input(Element cib) {}
+
+  /** Called before scheduling. Returns the listener for scores. */
+  default ScoreListener scheduling() {
+    return ScoreListener.NONE;
+  }
+
+  /** Called with the scheduler's decision. */
+  default void decided(Decision decision) {}
+
+  /** Called before the transition is executed. */
+  default void executing() {}
+
+  /** Called for each executed action. */
+  default void executed(GraphAction action, String line) {}
+
+  /** Called with a one-line notice during the transition. */
+  default void executionNote(String line) {}
+
+  /** Called after the transition completes and the cluster is observed again. */
+  default void revised(Cluster cluster, EffectiveTime time) {}
+
+  /** Called with a user error or notice, as one line for standard error. */
+  default void error(String line) {}
+}

@@ -1,0 +1,141 @@
+package io.rulemaker.analysis.simulate;
+
+import io.rulemaker.analysis.report.OutlineWriter;
+import io.rulemaker.analysis.report.ScoreFormatter;
+import io.rulemaker.analysis.report.StatusReport;
+import io.rulemaker.scheduler.Decision;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.place.ScoreListener;
+import io.rulemaker.scheduler.transition.GraphAction;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Prints a simulation as text, in exactly the format specified by SO-1 and SO-2. */
+public class SimulationPrinter implements SimulationListener {
+  private final OutlineWriter out;
+  private final Consumer<String> standardOut;
+  private final Consumer<String> standardError;
+  private final Options options;
+
+  /**
+   * Output options.
+   *
+   * @param quiet whether to print only scores, without titles or indentation
+   * @param scores whether to print assignment scores
+   * @param utilization whether to print capacities and utilization
+   * @param sections the optional sections to include in each status
+   */
+  public record Options(
+      boolean quiet, boolean scores, boolean utilization, Set<StatusReport.Section> sections) {}
+
+  /**
+   * Creates a listener that prints to the given line consumers.
+   *
+   * @param standardOut receives the normal output
+   * @param standardError receives errors and notices
+   */
+  public SimulationPrinter(
+      Consumer<String> standardOut, Consumer<String> standardError, Options options) {
+    this.standardOut = standardOut;
+    this.standardError = standardError;
+    this.options = options;
+    this.out = new OutlineWriter(options.quiet() ? line -> {} : standardOut);
+  }
+
+  @Override
+  public void current(Cluster cluster, EffectiveTime time) {
+    writeTime(time);
+    StatusReport report = new StatusReport(cluster, true, options.sections());
+    report.writeHeader(out);
+    out.begin("Current cluster status");
+    report.write(out);
+    out.end();
+  }
+
+  @Override
+  public void modifying() {
+    out.spacer();
+    out.begin("Performing Requested Modifications");
+  }
+
+  @Override
+  public void modified(String line) {
+    out.item(line);
+  }
+
+  @Override
+  public void modificationsDone(Cluster cluster, EffectiveTime time) {
+    out.end();
+    writeTime(time);
+  }
+
+  @Override
+  public ScoreListener scheduling() {
+    if (!options.scores() && !options.utilization()) {
+      return ScoreListener.NONE;
+    }
+    if (options.scores() && options.quiet()) {
+      return new ScoreFormatter(options.scores(), options.utilization(), standardOut);
+    }
+    OutlineWriter list = new OutlineWriter(standardOut);
+    out.spacer();
+    list.begin(scoresTitle());
+    return new ScoreFormatter(options.scores(), options.utilization(), list::item);
+  }
+
+  private String scoresTitle() {
+    if (!options.scores()) {
+      return "Utilization Information";
+    }
+    return options.utilization()
+        ? "Assignment Scores and Utilization Information"
+        : "Assignment Scores";
+  }
+
+  @Override
+  public void decided(Decision decision) {
+    out.spacer();
+    out.begin("Transition Summary");
+    if (!options.quiet()) {
+      decision.summary().lines().forEach(out::item);
+    }
+    out.end();
+  }
+
+  @Override
+  public void executing() {
+    out.spacer();
+    out.begin("Executing Cluster Transition");
+  }
+
+  @Override
+  public void executed(GraphAction action, String line) {
+    out.item(line);
+  }
+
+  @Override
+  public void executionNote(String line) {
+    out.note(line);
+  }
+
+  @Override
+  public void revised(Cluster cluster, EffectiveTime time) {
+    out.end();
+    writeTime(time);
+    out.spacer();
+    out.begin("Revised Cluster Status");
+    new StatusReport(cluster, false, options.sections()).write(out);
+    out.end();
+  }
+
+  @Override
+  public void error(String line) {
+    standardError.accept(line);
+  }
+
+  private void writeTime(EffectiveTime time) {
+    if (time.line() != null) {
+      out.note(time.line());
+    }
+  }
+}

@@ -1,0 +1,183 @@
+package io.rulemaker.analysis.survive;
+
+import io.rulemaker.analysis.explain.ExplainedEffect;
+import io.rulemaker.analysis.explain.Explainer;
+import io.rulemaker.analysis.explain.PlacementReasons;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.controller.Controller;
+import io.rulemaker.controller.Event;
+import io.rulemaker.controller.FailCountAttributes;
+import io.rulemaker.controller.report.RuntimeFacts;
+import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.rules.PolicySet;
+import io.rulemaker.scheduler.ClusterSnapshot;
+import io.rulemaker.scheduler.Decision;
+import io.rulemaker.scheduler.Scheduler;
+import io.rulemaker.scheduler.SchedulerSession;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.place.ScoreListener;
+import io.rulemaker.scheduler.transition.GraphAction;
+import io.rulemaker.scheduler.transition.TransitionGraph.Synapse;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Predicts the effects of changes by applying them to a copy of the cluster and simulating it until
+ * it converges.
+ */
+public final class ChangeSimulation {
+  private final Element cib;
+  private final long now;
+  private final FailureSimulation simulation;
+  private final Map<String, Set<String>> before;
+  private final List<String> actions = new ArrayList<>();
+  private final List<String> reasons = new ArrayList<>();
+
+  private Map<String, Set<String>> after;
+
+  /**
+   * The effect on a service.
+   *
+   * @param service the service name; {@code NAME (promoted)} for its promoted role
+   * @param change {@code starts}, {@code stops}, {@code moves}, {@code restarts} or {@code spreads}
+   *     (its set of nodes changes without it ever being stopped everywhere)
+   * @param from the nodes on which it runs now
+   * @param to the nodes on which it would run
+   * @param downtimeSeconds the estimated downtime; 0 for a service that starts or stops
+   */
+  public record Effect(
+      String service, String change, List<String> from, List<String> to, long downtimeSeconds) {}
+
+  /**
+   * Creates a simulation that starts from the current state of a cluster.
+   *
+   * @param cib a CIB of the latest schema version, including status; it is not modified
+   * @param now the time of all scheduler runs in epoch seconds
+   */
+  public ChangeSimulation(Element cib, long now, PolicySet policies, RuntimeFacts surroundings) {
+    this.cib = cib.copy();
+    this.now = now;
+    this.simulation =
+        new FailureSimulation(
+            now,
+            new EstimatedDurations(cib, surroundings),
+            decision -> actions.addAll(decision.summary().lines()));
+    this.before =
+        ServiceLocations.of(new Scheduler(policies).observe(new ClusterSnapshot(this.cib, now)));
+    this.after = before;
+  }
+
+  /**
+   * Applies an event and simulates the cluster's reaction.
+   *
+   * @param policies the policies that are active after the event
+   */
+  public void happen(Event event, PolicySet policies) {
+    if (event instanceof Event.FencingFinished fencing) {
+      simulation.fence(fencing.request().target());
+    }
+    record(event, policies);
+    Scheduler scheduler = new Scheduler(policies);
+    clearFailCounts(explain(scheduler));
+    play(scheduler);
+  }
+
+  /**
+   * Clears the fail counts that the leader would clear first, so that resources can start on those
+   * nodes.
+   */
+  private void clearFailCounts(Decision decision) {
+    StatusDocument status = new StatusDocument(cib);
+    for (Synapse synapse : decision.graph().synapses()) {
+      GraphAction action = synapse.action();
+      if (action.is(Task.CLEAR_FAILCOUNT)) {
+        FailCountAttributes.forget(
+            status, status.nodeState(action.node()), action.primitive().id());
+      }
+    }
+  }
+
+  /** Applies an event to the CIB using a temporary controller, whose decisions are discarded. */
+  private void record(Event event, PolicySet policies) {
+    new Controller(snapshot -> null, policies, new Controller.Identity("rehearsal", "-", 1), cib)
+        .step(event, now * 1000);
+  }
+
+  private void play(Scheduler scheduler) {
+    after =
+        simulation.run(
+            new SchedulerSession(scheduler),
+            cib,
+            scheduler.observe(new ClusterSnapshot(cib, now)),
+            FailureCase.NOTHING);
+  }
+
+  private Decision explain(Scheduler scheduler) {
+    PlacementReasons recording = new PlacementReasons();
+    Cluster cluster = scheduler.observe(new ClusterSnapshot(cib, now), recording);
+    Decision decision = scheduler.decide(cluster, ScoreListener.NONE);
+    ExplainedEffect.of(decision, new Explainer(decision, recording)).stream()
+        .flatMap(why -> why.sentence().stream())
+        .forEach(reasons::add);
+    return decision;
+  }
+
+  /**
+   * Returns the reasons for the cluster's initial actions, one sentence each, including the rules
+   * responsible.
+   */
+  public List<String> reasons() {
+    return List.copyOf(reasons);
+  }
+
+  /** Returns the resulting CIB, which must not be modified. */
+  public Element cib() {
+    return cib;
+  }
+
+  /** Returns each action that the cluster would take, as in the transition summary. */
+  public List<String> actions() {
+    return List.copyOf(actions);
+  }
+
+  /** Returns the nodes that would be fenced. */
+  public List<String> fenced() {
+    return List.copyOf(new TreeSet<>(simulation.fenced()));
+  }
+
+  /** Returns the effects on services, sorted by name. */
+  public List<Effect> effects() {
+    Map<String, Set<String>> all = new TreeMap<>(before);
+    after.forEach(all::putIfAbsent);
+    List<Effect> effects = new ArrayList<>();
+    for (String name : all.keySet()) {
+      Set<String> from = before.getOrDefault(name, Set.of());
+      Set<String> to = after.getOrDefault(name, Set.of());
+      boolean interrupted =
+          !from.isEmpty() && from.stream().allMatch(node -> simulation.wasStoppedOn(name, node));
+      if (from.equals(to) && !interrupted) {
+        continue;
+      }
+      String change =
+          from.isEmpty()
+              ? "starts"
+              : to.isEmpty()
+                  ? "stops"
+                  : from.equals(to) ? "restarts" : interrupted ? "moves" : "spreads";
+      boolean away = interrupted && !to.isEmpty();
+      effects.add(
+          new Effect(
+              name,
+              change,
+              List.copyOf(from),
+              List.copyOf(to),
+              away ? Math.round(simulation.downtimeSeconds(name, from, false)) : 0));
+    }
+    return effects;
+  }
+}

@@ -1,0 +1,128 @@
+package io.rulemaker.analysis.survive;
+
+import io.rulemaker.controller.report.FailureForecast;
+import io.rulemaker.scheduler.fence.FenceDeviceCoverage;
+import io.rulemaker.scheduler.model.Cluster;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Determines the consequences of a simulated failure for the services of a cluster.
+ *
+ * @param cluster the cluster before the failure
+ * @param services the nodes of each service before the failure
+ * @param disks see {@link SharedDisks}
+ */
+record Consequences(Cluster cluster, Map<String, Set<String>> services, List<List<String>> disks) {
+
+  /**
+   * Returns the forecast for failures that no monitor detects, to which the cluster does not react.
+   */
+  FailureForecast undetected(FailureCase failure) {
+    Map<Boolean, List<String>> gone =
+        failure.failed().stream()
+            .filter(services::containsKey)
+            .sorted()
+            .collect(Collectors.partitioningBy(name -> services.get(name).size() == 1));
+    return new FailureForecast(
+        failure.name(),
+        gone.get(true),
+        Map.of(),
+        List.of(),
+        gone.get(false),
+        List.of(),
+        List.of(),
+        null,
+        "add a monitor operation, because this failure is not detected");
+  }
+
+  /**
+   * Builds a forecast by comparing the locations of services before and after a failure.
+   *
+   * @param affected the services to compare
+   * @param after the nodes of each service after the failure
+   */
+  FailureForecast of(
+      FailureCase failure,
+      FailureSimulation simulation,
+      Collection<String> affected,
+      Map<String, Set<String>> after) {
+    List<String> stops = new ArrayList<>();
+    List<String> restarted = new ArrayList<>();
+    List<String> degraded = new ArrayList<>();
+    List<String> multipleActive = new ArrayList<>();
+    Map<String, Long> downtime = new TreeMap<>();
+    for (String name : affected) {
+      Set<String> before = services.get(name);
+      Set<String> then = after.getOrDefault(name, Set.of());
+      boolean nodeLost = before.stream().anyMatch(failure.nodes()::contains);
+      boolean lost = nodeLost || failure.failed().contains(name);
+      boolean held = before.stream().anyMatch(simulation.unfenceable()::contains);
+      boolean interrupted =
+          before.stream()
+              .allMatch(
+                  node -> failure.nodes().contains(node) || simulation.wasStoppedOn(name, node));
+      if (failure.broken().contains(name)) {
+        if (interrupted && !then.isEmpty()) {
+          downtime.put(name, Math.round(simulation.downtimeSeconds(name, before, lost)));
+        }
+      } else if (then.isEmpty() || interrupted && held) {
+        stops.add(name);
+      } else if (interrupted) {
+        downtime.put(name, Math.round(simulation.downtimeSeconds(name, before, lost)));
+        if (!lost && then.equals(before)) {
+          restarted.add(name);
+        }
+      } else if (then.size() < before.size()) {
+        degraded.add(name);
+      }
+      if (nodeLost && !cluster.options().fencingEnabled && !before.containsAll(then)) {
+        multipleActive.add(name);
+      }
+    }
+    addSharedDiskConflicts(after, multipleActive);
+    return new FailureForecast(
+        failure.name(),
+        stops,
+        downtime,
+        restarted,
+        degraded,
+        multipleActive,
+        List.copyOf(simulation.unfenceable()),
+        null,
+        advice(failure, simulation));
+  }
+
+  /**
+   * Adds the resources that would mount the same disk on several nodes to {@code multipleActive}.
+   */
+  private void addSharedDiskConflicts(Map<String, Set<String>> after, List<String> multipleActive) {
+    for (List<String> disk : disks) {
+      Set<String> mounted = new TreeSet<>();
+      disk.forEach(name -> mounted.addAll(after.getOrDefault(name, Set.of())));
+      if (mounted.size() > 1) {
+        disk.stream().filter(name -> !multipleActive.contains(name)).forEach(multipleActive::add);
+      }
+    }
+  }
+
+  /** Returns a remedy that is not a configuration change, or null if there is none. */
+  private String advice(FailureCase failure, FailureSimulation simulation) {
+    if (failure.name().startsWith(FailureScenarios.SINGLE_LINK_FAILURE)) {
+      return "give each member an address in a second network; see 'More than one link'"
+          + " in docs/reference/node.md";
+    }
+    return simulation.unfenceable().stream()
+        .findFirst()
+        .map(
+            node ->
+                node + ": " + new FenceDeviceCoverage(cluster).remedy(cluster.nodes.named(node)))
+        .orElse(null);
+  }
+}

@@ -1,0 +1,100 @@
+package io.rulemaker.analysis.survive;
+
+import io.rulemaker.analysis.simulate.SimulationRequest;
+import io.rulemaker.cib.Element;
+import java.util.HashSet;
+import java.util.Set;
+
+/**
+ * A failure scenario for a cluster.
+ *
+ * @param name a description for operators, such as {@code node s1 loses power}
+ * @param nodes the nodes that lose power
+ * @param failed the services that fail
+ * @param broken the failed services that can no longer run, so that they are expected to stop
+ * @param hanging the actions that hang until their timeout, such as {@code web stop}
+ * @param affectedNodes other nodes whose services are affected, or {@link #EVERYWHERE}
+ * @param effect applies the failure to the CIB
+ */
+public record FailureCase(
+    String name,
+    Set<String> nodes,
+    Set<String> failed,
+    Set<String> broken,
+    Set<String> hanging,
+    Set<String> affectedNodes,
+    Effect effect) {
+
+  /** A wildcard node name, meaning that the failure may affect any resource. */
+  static final String EVERYWHERE = "*";
+
+  /** No failure: the cluster just continues. */
+  static final FailureCase NOTHING = new FailureCase("nothing", (cib, request) -> {});
+
+  /** Applies a failure to the CIB and request of a simulation. */
+  @FunctionalInterface
+  interface Effect {
+    /**
+     * Applies the failure.
+     *
+     * @param cib the CIB, which is modified in place
+     * @param request the request for the first scheduler run after the failure
+     */
+    void apply(Element cib, SimulationRequest request);
+  }
+
+  public FailureCase {
+    nodes = Set.copyOf(nodes);
+    failed = Set.copyOf(failed);
+    broken = Set.copyOf(broken);
+    hanging = Set.copyOf(hanging);
+    affectedNodes = Set.copyOf(affectedNodes);
+  }
+
+  /** Creates a failure that does not directly stop any node or service. */
+  FailureCase(String name, Set<String> affectedNodes, Effect effect) {
+    this(name, Set.of(), Set.of(), Set.of(), Set.of(), affectedNodes, effect);
+  }
+
+  /** Creates a failure that does not directly stop any node and may affect any resource. */
+  FailureCase(String name, Effect effect) {
+    this(name, Set.of(EVERYWHERE), effect);
+  }
+
+  /** Creates a failure in which the given nodes are lost. */
+  static FailureCase ofNodes(String name, Set<String> nodes, Effect effect) {
+    return new FailureCase(name, nodes, Set.of(), Set.of(), Set.of(), Set.of(), effect);
+  }
+
+  /** Creates a power failure of the given nodes. */
+  static FailureCase ofPowerFailure(String name, Set<String> nodes) {
+    return ofNodes(name, nodes, (cib, request) -> request.injections().nodesFailed().addAll(nodes));
+  }
+
+  /** Creates a failure of the given services; see {@link #failed} and {@link #hanging}. */
+  static FailureCase ofServices(
+      String name, Set<String> failed, Set<String> hanging, Effect effect) {
+    return new FailureCase(name, Set.of(), failed, Set.of(), hanging, Set.of(), effect);
+  }
+
+  /** Returns the scenario in which both failures occur simultaneously. */
+  FailureCase and(FailureCase other) {
+    return new FailureCase(
+        name + ", and " + other.name,
+        union(nodes, other.nodes),
+        union(failed, other.failed),
+        union(broken, other.broken),
+        union(hanging, other.hanging),
+        union(affectedNodes, other.affectedNodes),
+        (cib, request) -> {
+          effect.apply(cib, request);
+          other.effect.apply(cib, request);
+        });
+  }
+
+  static Set<String> union(Set<String> some, Set<String> others) {
+    Set<String> all = new HashSet<>(some);
+    all.addAll(others);
+    return all;
+  }
+}

@@ -1,0 +1,304 @@
+package io.rulemaker.analysis.survive;
+
+import io.rulemaker.cib.CibException;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.SchemaUpgrade;
+import io.rulemaker.cib.edit.ConfigurationEdit;
+import io.rulemaker.cib.edit.EditException;
+import io.rulemaker.controller.report.FailureForecast;
+import io.rulemaker.controller.report.ResilienceSummary;
+import io.rulemaker.controller.report.RuntimeFacts;
+import io.rulemaker.rules.PolicySet;
+import io.rulemaker.scheduler.ClusterSnapshot;
+import io.rulemaker.scheduler.Scheduler;
+import io.rulemaker.scheduler.SchedulerSession;
+import io.rulemaker.scheduler.model.Cluster;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Determines which failures a cluster survives by simulating each one on a copy, using the real
+ * scheduler.
+ */
+public final class FailureReport {
+  /** The maximum number of forecasts in a summary, because it is sent to every member. */
+  private static final int MAX_FORECASTS = 200;
+
+  private final Scheduler scheduler;
+  private final long now;
+  private final RuntimeFacts surroundings;
+  private final Element cib;
+  private final EstimatedDurations durations;
+  private final Cluster cluster;
+  private final Map<String, Set<String>> services;
+  private final SurvivingVotes votes;
+  private final ServiceFailures serviceFailures;
+  private final FailureScenarios scenarios;
+  private final IndependentParts parts;
+  private final Consequences consequences;
+
+  /**
+   * Creates a report by simulating a copy of the cluster until it converges.
+   *
+   * @param cib a CIB including status; it is not modified
+   * @param now the time of all scheduler runs in epoch seconds
+   * @throws CibException if the CIB cannot be scheduled
+   */
+  public FailureReport(Element cib, long now, PolicySet policies, RuntimeFacts surroundings)
+      throws CibException {
+    this.surroundings = surroundings;
+    this.scheduler = new Scheduler(policies);
+    this.now = now;
+    this.cib = cib.copy();
+    this.durations = new EstimatedDurations(cib, surroundings);
+    SchemaUpgrade.upgrade(this.cib, notice -> {});
+    this.cluster = new BaselineSimulation(scheduler, this.cib, now, durations).settle();
+    this.services = ServiceLocations.of(cluster);
+    this.votes = new SurvivingVotes(cluster);
+    this.serviceFailures = new ServiceFailures(cluster, services, votes.nodes());
+    this.scenarios = new FailureScenarios(cluster, surroundings.links(), votes, serviceFailures);
+    List<List<String>> disks = SharedDisks.of(cluster);
+    this.consequences = new Consequences(cluster, services, disks);
+    Cluster placed = scheduler.schedule(new ClusterSnapshot(this.cib, now)).cluster();
+    this.parts = new IndependentParts(placed, this.cib, services.keySet(), disks);
+  }
+
+  /** Returns the facts about the cluster that are not in its CIB. */
+  RuntimeFacts surroundings() {
+    return surroundings;
+  }
+
+  /**
+   * Returns the services that are not running in the baseline and so cannot be affected by a
+   * failure.
+   */
+  public List<String> idle() {
+    return cluster.resources.stream()
+        .flatMap(resource -> resource.primitives().stream())
+        .filter(ServiceLocations::counts)
+        .map(primitive -> ServiceLocations.name(primitive.id))
+        .filter(name -> !services.containsKey(name))
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  /** Returns the forecasts for all single failures, most severe first. */
+  public List<FailureForecast> singles() {
+    return forecasts(scenarios.all());
+  }
+
+  /**
+   * Returns the forecast for a power failure of the named node or a failure of the named resource;
+   * empty if the name is unknown.
+   */
+  public Optional<FailureForecast> single(String subject) {
+    List<FailureCase> found =
+        scenarios.all().stream()
+            .filter(failure -> failure.broken().isEmpty() && failure.hanging().isEmpty())
+            .filter(
+                failure ->
+                    failure.nodes().equals(Set.of(subject)) || failure.failed().contains(subject))
+            .toList();
+    return forecasts(found).stream().findFirst();
+  }
+
+  /**
+   * Returns the failures whose impact is worse than before a change, node failures first. Each
+   * forecast lists only the newly affected services. Services that were not running before the
+   * change are excluded.
+   *
+   * @param before the report for the same cluster at the same time, without the change
+   * @param limit the maximum number of failures to simulate among those that the change may affect
+   * @param inTime checked before each simulation; once it returns {@code false}, the remaining
+   *     failures are skipped
+   */
+  public List<FailureForecast> findRegressions(
+      FailureReport before, int limit, BooleanSupplier inTime) {
+    Map<String, FailureCase> known = new HashMap<>();
+    before.scenarios.all().forEach(failure -> known.put(failure.name(), failure));
+    return scenarios.all().stream()
+        .filter(failure -> !isUnaffectedByChange(failure, before))
+        .limit(limit)
+        .takeWhile(failure -> inTime.getAsBoolean())
+        .map(failure -> simulate(failure).forecast())
+        .filter(now -> !now.survived())
+        .map(
+            now -> {
+              FailureCase then = known.getOrDefault(now.failure(), FailureCase.NOTHING);
+              return now.restrictedToServices(before.services.keySet())
+                  .beyond(before.simulate(then).forecast());
+            })
+        .filter(now -> !now.survived())
+        .toList();
+  }
+
+  /**
+   * Returns whether the change is irrelevant to a failure. Effects on fencing are covered by the
+   * node failures.
+   */
+  private boolean isUnaffectedByChange(FailureCase failure, FailureReport before) {
+    Set<String> affected = parts.partsAffectedBy(failure);
+    return affected.equals(before.parts.partsAffectedBy(failure))
+        && parts.excerpt(affected).contentEquals(before.parts.excerpt(affected));
+  }
+
+  /**
+   * Returns the forecasts for all pairs of simultaneous failures, most severe first, without
+   * remedies.
+   */
+  public List<FailureForecast> pairs() {
+    List<SimulatedFailure> singles = simulatedFailures();
+    Stream<FailureForecast> pairs =
+        IntStream.range(0, singles.size())
+            .parallel()
+            .boxed()
+            .flatMap(
+                i ->
+                    singles.subList(i + 1, singles.size()).stream()
+                        .map(other -> both(singles.get(i), other)));
+    return Stream.concat(
+            pairs, scenarios.doubleFailures().stream().map(failure -> simulate(failure).forecast()))
+        .sorted()
+        .toList();
+  }
+
+  /**
+   * Returns the forecast for two simultaneous failures. The pair is simulated only if the two can
+   * interact.
+   */
+  FailureForecast both(SimulatedFailure one, SimulatedFailure other) {
+    return one.isIndependentOf(other)
+        ? one.forecast().and(other.forecast())
+        : simulate(one.loss().and(other.loss())).forecast();
+  }
+
+  /** Returns every single failure with its simulated result. */
+  List<SimulatedFailure> simulatedFailures() {
+    return scenarios.all().parallelStream().map(this::simulate).toList();
+  }
+
+  /** Simulates the failures in parallel, each on its own copy of the cluster. */
+  private List<FailureForecast> forecasts(List<FailureCase> some) {
+    List<Remedy> remedies = Remedy.of(cluster, serviceFailures.unmonitored());
+    Map<Remedy.Change, Optional<FailureReport>> remediedReports = new ConcurrentHashMap<>();
+    return some.parallelStream()
+        .map(
+            failure -> {
+              FailureForecast forecast = simulate(failure).forecast();
+              return forecast.survived() && forecast.restarted().isEmpty()
+                  ? forecast
+                  : forecast.withRemedy(remedy(failure, forecast, remedies, remediedReports));
+            })
+        .sorted()
+        .toList();
+  }
+
+  private String remedy(
+      FailureCase failure,
+      FailureForecast baseline,
+      List<Remedy> remedies,
+      Map<Remedy.Change, Optional<FailureReport>> remediedReports) {
+    return remedies.stream()
+        .filter(remedy -> remedy.concerns(failure))
+        .filter(
+            remedy ->
+                remediedReports
+                    .computeIfAbsent(remedy.change(), this::after)
+                    .filter(report -> report.simulate(failure).forecast().isBetterThan(baseline))
+                    .isPresent())
+        .findFirst()
+        .map(Remedy::command)
+        .orElse(null);
+  }
+
+  /**
+   * Returns the report for the cluster with a remedy applied, or empty if the remedy is not
+   * applicable.
+   */
+  private Optional<FailureReport> after(Remedy.Change change) {
+    ConfigurationEdit edit = new ConfigurationEdit(cib);
+    try {
+      change.apply(edit);
+    } catch (EditException e) {
+      return Optional.empty();
+    }
+    Element changed = cib.copy();
+    changed.child("configuration").detach();
+    changed.insert(0, edit.result());
+    try {
+      return Optional.of(new FailureReport(changed, now, cluster.policies, surroundings));
+    } catch (CibException e) {
+      throw new IllegalStateException("Cannot reload a CIB that was already scheduled", e);
+    }
+  }
+
+  /** Simulates a failure. If it could be a network partition, simulates both sides. */
+  SimulatedFailure simulate(FailureCase failure) {
+    SimulatedFailure simulated = simulateAffectedParts(failure);
+    return votes
+        .fromOtherPartition(failure)
+        .map(other -> simulated.beside(simulateAffectedParts(other)))
+        .orElse(simulated);
+  }
+
+  /**
+   * Simulates a failure on the parts of the cluster that it affects, including those on nodes that
+   * get fenced.
+   */
+  private SimulatedFailure simulateAffectedParts(FailureCase failure) {
+    if (failure.nodes().isEmpty()
+        && failure.affectedNodes().isEmpty()
+        && serviceFailures.areUndetected(failure.failed())) {
+      return new SimulatedFailure(
+          failure,
+          consequences.undetected(failure),
+          parts.partsAffectedBy(failure),
+          Set.of(),
+          Set.of());
+    }
+    boolean quorate = votes.isQuorate(failure.nodes());
+    Set<String> affected = new TreeSet<>(quorate ? parts.partsAffectedBy(failure) : parts.all());
+    while (true) {
+      Element document = parts.excerpt(affected);
+      if (!quorate) {
+        document.set("have-quorum", "0");
+      }
+      FailureSimulation simulation = new FailureSimulation(now, durations);
+      Map<String, Set<String>> after =
+          simulation.run(new SchedulerSession(scheduler), document, cluster, failure);
+      if (!affected.addAll(parts.on(simulation.fenced()))) {
+        FailureForecast forecast =
+            consequences.of(failure, simulation, parts.services(affected), after);
+        Set<String> gone = new HashSet<>(failure.nodes());
+        gone.addAll(failure.affectedNodes());
+        gone.addAll(simulation.fenced());
+        if (!simulation.fenced().isEmpty()) {
+          affected.addAll(parts.devices());
+        }
+        return new SimulatedFailure(failure, forecast, affected, gone, simulation.needed());
+      }
+    }
+  }
+
+  /** Simulates all single failures of the given configuration version and summarizes them. */
+  public ResilienceSummary summary(String version) {
+    List<FailureForecast> forecasts = singles();
+    return new ResilienceSummary(
+        version,
+        surroundings(),
+        forecasts.size(),
+        (int) forecasts.stream().filter(each -> !each.survived()).count(),
+        idle(),
+        forecasts.subList(0, Math.min(MAX_FORECASTS, forecasts.size())));
+  }
+}

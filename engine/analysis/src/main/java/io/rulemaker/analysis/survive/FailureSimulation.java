@@ -1,0 +1,218 @@
+package io.rulemaker.analysis.survive;
+
+import io.rulemaker.analysis.simulate.Simulation;
+import io.rulemaker.analysis.simulate.SimulationListener;
+import io.rulemaker.analysis.simulate.SimulationRequest;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.scheduler.Decision;
+import io.rulemaker.scheduler.SchedulerSession;
+import io.rulemaker.scheduler.fence.FenceDeviceCoverage;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.transition.ActionHead;
+import io.rulemaker.scheduler.transition.GraphAction;
+import io.rulemaker.scheduler.transition.TransitionGraph.Synapse;
+import io.rulemaker.scheduler.transition.TransitionRun;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/**
+ * Simulates a cluster after a failure, scheduling and executing transitions until it converges. The
+ * critical path of each transition determines the elapsed time.
+ */
+final class FailureSimulation implements SimulationListener {
+  /** A cluster that still has actions after this many transitions is assumed not to converge. */
+  private static final int MAX_TRANSITIONS = 8;
+
+  private final long now;
+  private final EstimatedDurations durations;
+
+  private final Map<String, Double> stopped = new HashMap<>();
+  private final Map<String, Double> back = new HashMap<>();
+
+  /**
+   * The time at which a recovered service stopped again. {@code additionalDowntime} holds the
+   * resulting additional downtime.
+   */
+  private final Map<String, Double> stoppedAgain = new HashMap<>();
+
+  private final Map<String, Double> additionalDowntime = new HashMap<>();
+  private final Set<String> stoppedOn = new HashSet<>();
+  private final Set<String> needed = new HashSet<>();
+  private final Map<String, Double> fenced = new HashMap<>();
+  private final Set<String> unfenceable = new TreeSet<>();
+  private FailureCase failure = FailureCase.NOTHING;
+
+  /** The failing operations, such as {@code web_start_0@n1}. */
+  private final Set<String> failing = new HashSet<>();
+
+  private final Consumer<Decision> listener;
+  private double clock;
+
+  FailureSimulation(long now, EstimatedDurations durations) {
+    this(now, durations, decision -> {});
+  }
+
+  /** Creates a simulation that passes each decision to a listener before executing it. */
+  FailureSimulation(long now, EstimatedDurations durations, Consumer<Decision> listener) {
+    this.listener = listener;
+    this.now = now;
+    this.durations = durations;
+  }
+
+  /**
+   * Simulates a failure, continuing from the end of any earlier run.
+   *
+   * @param session the scheduler session
+   * @param cib the CIB, which is modified in place
+   * @param observed the cluster as observed from that CIB
+   * @param failure the failure
+   * @return the nodes of each service afterwards; see {@link ServiceLocations}
+   */
+  Map<String, Set<String>> run(
+      SchedulerSession session, Element cib, Cluster observed, FailureCase failure) {
+    clock += failure.nodes().isEmpty() ? 0 : durations.detectionSeconds();
+    SimulationRequest request = new SimulationRequest(SimulationRequest.Stage.STATUS, null);
+    failure.effect().apply(cib, request);
+    this.failure = failure;
+    request.failingOperations().forEach(each -> failing.add(each.split("=")[0]));
+    Simulation simulation = new Simulation(session, request, this, now);
+    Optional<Cluster> cluster = Optional.of(simulation.begin(cib, observed));
+    Map<String, Set<String>> services = Map.of();
+    for (int i = 0; i <= MAX_TRANSITIONS && cluster.isPresent(); i++) {
+      services = ServiceLocations.of(cluster.get());
+      cluster = simulation.advance(cluster.get());
+    }
+    return services;
+  }
+
+  @Override
+  public void decided(Decision decision) {
+    FenceDeviceCoverage reach = new FenceDeviceCoverage(decision.cluster());
+    Map<Integer, List<ActionHead>> inputs = new HashMap<>();
+    for (Synapse synapse : decision.graph().synapses()) {
+      inputs.put(synapse.action().id(), synapse.inputs());
+    }
+    listener.accept(decision);
+    Map<Integer, Double> ends = new HashMap<>();
+    double begun = clock;
+    TransitionRun.walk(
+        decision.graph(),
+        action -> {
+          double begin = begun;
+          for (ActionHead input : inputs.get(action.id())) {
+            begin = Math.max(begin, ends.getOrDefault(input.id(), begun));
+          }
+          double end = begin + durations.of(action, failure);
+          ends.put(action.id(), end);
+          clock = Math.max(clock, end);
+          boolean works = !fails(action);
+          // the service is down whether or not its stop succeeded
+          if (works || action.is(Task.STOP)) {
+            note(action, begin, end, reach, decision.cluster());
+          }
+          return works;
+        });
+  }
+
+  private boolean fails(GraphAction action) {
+    return action.isResourceOperation()
+        && action.primitive() != null
+        && failing.contains(
+            ServiceLocations.name(action.primitive().id())
+                + "_"
+                + action.task()
+                + "_0@"
+                + action.node());
+  }
+
+  private void note(
+      GraphAction action, double begin, double end, FenceDeviceCoverage reach, Cluster cluster) {
+    if (action.is(Task.STONITH)) {
+      Node node = cluster.nodes.named(action.node());
+      if (node != null && !"on".equals(action.meta().get("stonith_action"))) {
+        // Fencing a guest is only a pseudo-action: the guest went down with its host.
+        fenced.merge(node.name, action.isPseudo() ? 0 : begin, Math::min);
+        if (action.isFencing() && reach.isUnfenceable(node)) {
+          unfenceable.add(node.name);
+        }
+      }
+    } else if (action.isResourceOperation() && action.primitive() != null) {
+      String name = ServiceLocations.name(action.primitive().id());
+      if (!action.is(Task.STOP)) {
+        needed.add(action.node());
+      }
+      switch (action.type()) {
+        case STOP -> stops(name, action.node(), begin);
+        case DEMOTE -> stops(ServiceLocations.promoted(name), action.node(), begin);
+        case START -> starts(name, end);
+        case PROMOTE -> starts(ServiceLocations.promoted(name), end);
+        default -> {
+          // These tasks interrupt no service.
+        }
+      }
+    }
+  }
+
+  private void stops(String service, String node, double begin) {
+    (back.containsKey(service) ? stoppedAgain : stopped).merge(service, begin, Math::min);
+    stoppedOn.add(service + "@" + node);
+  }
+
+  private void starts(String service, double end) {
+    Double again = stoppedAgain.remove(service);
+    if (again != null) {
+      additionalDowntime.merge(service, end - again, Double::sum);
+    } else {
+      back.merge(service, end, Math::min);
+    }
+  }
+
+  /** Records that another member fences a node at the current simulated time. */
+  void fence(String node) {
+    fenced.merge(node, clock, Math::min);
+    clock += durations.fencingSeconds();
+  }
+
+  /** Returns the nodes that were fenced. */
+  Set<String> fenced() {
+    return fenced.keySet();
+  }
+
+  /** Returns the nodes that ran actions other than stops. */
+  Set<String> needed() {
+    return needed;
+  }
+
+  /** Returns the nodes that had to be fenced but that no device can fence. */
+  Set<String> unfenceable() {
+    return unfenceable;
+  }
+
+  /** Returns whether a service was stopped on a node, or the node was fenced. */
+  boolean wasStoppedOn(String service, String node) {
+    return stoppedOn.contains(service + "@" + node) || fenced.containsKey(node);
+  }
+
+  /**
+   * Returns the downtime of a service in seconds.
+   *
+   * @param before the nodes on which it was running
+   * @param lost whether it was down from the moment of the failure
+   */
+  double downtimeSeconds(String service, Set<String> before, boolean lost) {
+    double from = lost ? 0 : stopped.getOrDefault(service, clock);
+    for (String node : before) {
+      from = Math.min(from, fenced.getOrDefault(node, clock));
+    }
+    return Math.max(0, back.getOrDefault(service, clock) - from)
+        + additionalDowntime.getOrDefault(service, 0.0);
+  }
+}

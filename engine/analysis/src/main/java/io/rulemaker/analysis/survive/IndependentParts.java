@@ -1,0 +1,288 @@
+package io.rulemaker.analysis.survive;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.NodeTable;
+import io.rulemaker.scheduler.model.Options;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Partitions the resources of a cluster into parts that are not connected by any constraint. A
+ * failure in one part does not affect the others, so only the affected parts need to be simulated.
+ * Each part is named after one of its resources.
+ */
+final class IndependentParts {
+  private static final List<String> NAMING = List.of("rsc", "with-rsc", "first", "then");
+
+  private final Element cib;
+  private final boolean one;
+  private final Map<String, String> parents = new HashMap<>();
+  private final Map<String, Set<String>> onNodes = new HashMap<>();
+  private final Map<String, List<String>> services = new HashMap<>();
+  private final Set<String> devices = new HashSet<>();
+  private final Set<String> all = new TreeSet<>();
+
+  /** The elements of the resources and constraints sections, grouped by part. */
+  private final Map<Element, Members> members = new HashMap<>();
+
+  /** The resource histories by node state element and part. */
+  private final Map<Element, Map<String, List<Element>>> histories = new HashMap<>();
+
+  /**
+   * Computes the parts of a cluster.
+   *
+   * @param cluster the cluster after scheduling
+   * @param cib the CIB that it was observed from; it must not be modified afterwards
+   * @param running the running services
+   * @param together groups of resources that affect each other without a constraint
+   */
+  IndependentParts(
+      Cluster cluster, Element cib, Collection<String> running, Collection<List<String>> together) {
+    this.cib = cib;
+    this.one = isOne(cluster);
+    Element configuration = cib.getOrCreateChild("configuration");
+    for (Element top : configuration.getOrCreateChild("resources").children()) {
+      top.walk(each -> connect(top.id(), each.get("template")));
+      top.walk(each -> connect(top.id(), resourceId(each)));
+      connect(one ? "" : top.id(), top.id());
+    }
+    for (Element tag : configuration.getOrCreateChild("tags").children()) {
+      tag.children().forEach(each -> connect(tag.id(), each.id()));
+    }
+    for (Element constraint : configuration.getOrCreateChild("constraints").children()) {
+      List<String> named = named(constraint);
+      named.forEach(each -> connect(named.get(0), each));
+    }
+    together.forEach(names -> names.forEach(each -> connect(names.get(0), each)));
+    for (Resource top : cluster.resources) {
+      for (Primitive primitive : top.primitives()) {
+        if (primitive.config.fenceDevice()) {
+          devices.add(part(top.id));
+          continue;
+        }
+        all.add(part(top.id));
+        for (Node node : primitive.seen.activeOn) {
+          onNodes.computeIfAbsent(node.name, each -> new HashSet<>()).add(part(top.id));
+        }
+      }
+    }
+    for (String name : running) {
+      String part = part(name.split(" ")[0]);
+      services.computeIfAbsent(part, each -> new ArrayList<>()).add(name);
+    }
+    for (Element state : cib.getOrCreateChild("status").children("node_state")) {
+      Map<String, List<Element>> ofNode = new HashMap<>();
+      state.walk(
+          each -> {
+            if (each.is("lrm_resource")) {
+              String part = one ? part("") : part(ServiceLocations.name(each.id()));
+              ofNode.computeIfAbsent(part, key -> new ArrayList<>()).add(each);
+            }
+          });
+      histories.put(state, ofNode);
+    }
+    // Compress all paths now, so that concurrent lookups only read the map.
+    List.copyOf(parents.keySet()).forEach(this::part);
+    for (String section : List.of("resources", "constraints")) {
+      Element element = configuration.getOrCreateChild(section);
+      members.put(element, membersOf(element));
+    }
+  }
+
+  /** Returns whether any resource may affect any other, so that all of them form a single part. */
+  private static boolean isOne(Cluster cluster) {
+    boolean[] any = {
+      cluster.policies.user().isPresent()
+          || cluster.options().placementStrategy != Options.Placement.DEFAULT
+          || cluster.nodes.stream().anyMatch(node -> node.remote)
+          || cluster.resources.stream()
+              .flatMap(resource -> resource.primitives().stream())
+              .anyMatch(IndependentParts::movesForBalance)
+    };
+    // A failure that puts a node in standby moves all its resources.
+    cluster
+        .cib
+        .getOrCreateChild("configuration")
+        .walk(
+            each ->
+                any[0] |=
+                    "standby".equals(each.get("on-fail"))
+                        || "on-fail".equals(each.get("name"))
+                            && "standby".equals(each.get("value")));
+    return any[0];
+  }
+
+  /**
+   * Returns whether the primitive's placement is decided only by the number of resources on each
+   * node.
+   */
+  private static boolean movesForBalance(Primitive primitive) {
+    Node chosen = primitive.placement.assigned();
+    NodeTable table = primitive.placement.allowed();
+    return ServiceLocations.counts(primitive)
+        && chosen != null
+        && primitive.placement.assignedScore() == 0
+        && table.nodes().stream()
+            .anyMatch(
+                node ->
+                    node != chosen
+                        && node.available()
+                        && table.contains(node)
+                        && table.score(node) == 0);
+  }
+
+  private static String resourceId(Element element) {
+    return switch (element.name()) {
+      case "primitive", "group", "clone", "master", "bundle" -> element.id();
+      default -> null;
+    };
+  }
+
+  /**
+   * Returns the resources, tags and templates that a constraint refers to; none if it uses a
+   * pattern.
+   */
+  private static List<String> named(Element constraint) {
+    List<String> names = new ArrayList<>();
+    constraint.walk(
+        each -> {
+          if (each.is("resource_ref")) {
+            names.add(each.id());
+          }
+          NAMING.stream().map(each::get).filter(name -> name != null).forEach(names::add);
+        });
+    return names;
+  }
+
+  private void connect(String one, String other) {
+    if (other != null) {
+      parents.put(part(one), part(other));
+    }
+  }
+
+  private String part(String id) {
+    String last = id;
+    for (String next = parents.get(last); next != null && !next.equals(last); ) {
+      last = next;
+      next = parents.get(last);
+    }
+    if (!last.equals(parents.getOrDefault(id, id))) {
+      parents.put(id, last);
+    }
+    return last;
+  }
+
+  /** Returns the parts that a failure affects directly. */
+  Set<String> partsAffectedBy(FailureCase failure) {
+    if (one || failure.affectedNodes().contains(FailureCase.EVERYWHERE)) {
+      return all; // with a single part, even moving a fence device may displace a service
+    }
+    Set<String> affected = on(failure.nodes());
+    affected.addAll(on(failure.affectedNodes()));
+    failure.failed().forEach(name -> affected.add(part(name.split(" ")[0])));
+    return affected;
+  }
+
+  /** Returns the parts that have services on any of the given nodes. */
+  Set<String> on(Collection<String> nodes) {
+    Set<String> parts = new TreeSet<>();
+    nodes.forEach(node -> parts.addAll(onNodes.getOrDefault(node, Set.of())));
+    return parts;
+  }
+
+  /** Returns the parts that contain fence devices. */
+  Set<String> devices() {
+    return devices;
+  }
+
+  /** Returns all parts. */
+  Set<String> all() {
+    return all;
+  }
+
+  /** Returns the running services in the given parts. */
+  List<String> services(Set<String> parts) {
+    return parts.stream()
+        .flatMap(part -> services.getOrDefault(part, List.of()).stream())
+        .sorted()
+        .toList();
+  }
+
+  /** Returns a copy of the CIB that contains only the given parts and the fence devices. */
+  Element excerpt(Set<String> parts) {
+    Set<String> kept = new HashSet<>(parts);
+    kept.addAll(devices);
+    Element excerpt = cib.copyWithoutChildren();
+    for (Element section : cib.children()) {
+      Element copy = excerpt.add(section.copyWithoutChildren());
+      for (Element each : section.children()) {
+        if (members.containsKey(each)) {
+          Element some = copy.add(each.copyWithoutChildren());
+          members.get(each).of(kept).forEach(one -> some.add(one.copy()));
+        } else {
+          copy.add(each.is("node_state") ? state(each, kept) : each.copy());
+        }
+      }
+    }
+    return excerpt;
+  }
+
+  /** Groups the elements of a section by part. Elements without a part belong to all parts. */
+  private Members membersOf(Element section) {
+    Members members = new Members(new HashMap<>(), new HashMap<>());
+    for (Element element : section.children()) {
+      List<String> names =
+          resourceId(element) == null && !element.is("template")
+              ? named(element)
+              : List.of(element.id());
+      String part = names.isEmpty() ? Members.OF_ALL : part(names.get(0));
+      members.byPart().computeIfAbsent(part, each -> new ArrayList<>()).add(element);
+      members.places().put(element, members.places().size());
+    }
+    return members;
+  }
+
+  /**
+   * The elements of a section, grouped by part.
+   *
+   * @param places the position of each element in the section
+   */
+  private record Members(Map<String, List<Element>> byPart, Map<Element, Integer> places) {
+    static final String OF_ALL = "*";
+
+    /** Returns the elements of the given parts in their original order. */
+    List<Element> of(Set<String> parts) {
+      return Stream.concat(Stream.of(OF_ALL), parts.stream())
+          .flatMap(part -> byPart.getOrDefault(part, List.of()).stream())
+          .sorted(Comparator.comparing(places::get))
+          .toList();
+    }
+  }
+
+  private Element state(Element state, Set<String> kept) {
+    Element copy = state.copyWithoutChildren();
+    for (Element each : state.children()) {
+      if (each.is("lrm")) {
+        Element resources = copy.add(each.copyWithoutChildren()).add(new Element("lrm_resources"));
+        Map<String, List<Element>> ofNode = histories.get(state);
+        kept.forEach(
+            part -> ofNode.getOrDefault(part, List.of()).forEach(one -> resources.add(one.copy())));
+      } else {
+        copy.add(each.copy());
+      }
+    }
+    return copy;
+  }
+}

@@ -1,0 +1,81 @@
+package io.rulemaker.analysis.survive;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Integers;
+import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.scheduler.config.Parameters;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The hosts that an {@code ocf:pacemaker:ping} resource pings, and the node attribute that records
+ * how many of them a node can reach.
+ *
+ * @param resource the ping resource
+ * @param attribute the name of the node attribute
+ * @param multiplier the value added for each reachable host
+ */
+record PingTargets(String resource, String attribute, int multiplier, List<String> hosts) {
+
+  PingTargets {
+    hosts = List.copyOf(hosts);
+  }
+
+  /** Returns the targets of all ping resources in a cluster. */
+  static List<PingTargets> of(Cluster cluster) {
+    List<PingTargets> all = new ArrayList<>();
+    for (Resource top : cluster.resources) {
+      for (Primitive primitive : top.primitives()) {
+        if ("ping".equals(primitive.config.agent().type())
+            && "pacemaker".equals(primitive.config.agent().provider())) {
+          Map<String, String> parameters = Parameters.of(cluster, primitive, null);
+          PingTargets targets =
+              new PingTargets(
+                  ServiceLocations.name(primitive.id),
+                  parameters.getOrDefault("name", "pingd"),
+                  Integers.parse(parameters.get("multiplier"), 1),
+                  List.of(parameters.getOrDefault("host_list", "").trim().split("\\s+")));
+          if (!all.contains(targets)) {
+            all.add(targets);
+          }
+        }
+      }
+    }
+    return all;
+  }
+
+  /** Sets the number of hosts that the given nodes can reach. */
+  void reached(Element cib, Collection<String> nodes, int count) {
+    StatusDocument status = new StatusDocument(cib);
+    for (String node : nodes) {
+      StatusDocument.setTransientAttribute(
+          status.nodeState(node), attribute, Integer.toString(count * multiplier));
+    }
+  }
+
+  /**
+   * Returns the scenario in which one host is unreachable from all nodes, and for each node the
+   * scenario in which it reaches no host. The hosts are not named, because not every reader of the
+   * report may view parameters.
+   */
+  List<FailureCase> failures(Collection<String> nodes) {
+    List<FailureCase> failures = new ArrayList<>();
+    failures.add(
+        new FailureCase(
+            "a ping target of " + resource + " becomes unreachable from all nodes",
+            (cib, request) -> reached(cib, nodes, hosts.size() - 1)));
+    for (String node : nodes) {
+      failures.add(
+          new FailureCase(
+              "node " + node + " cannot reach any ping target",
+              (cib, request) -> reached(cib, Set.of(node), 0)));
+    }
+    return failures;
+  }
+}

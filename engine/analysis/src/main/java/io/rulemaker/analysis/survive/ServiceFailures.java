@@ -1,0 +1,221 @@
+package io.rulemaker.analysis.survive;
+
+import io.rulemaker.analysis.simulate.SimulationRequest;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Score;
+import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Role;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Enumerates the failure scenarios of individual services, and determines whether a monitor detects
+ * them.
+ */
+final class ServiceFailures {
+  /** The key fragment for a recurring monitor. The interval is arbitrary. */
+  private static final String MONITOR = "_monitor_10000@";
+
+  /** The number of other nodes on which a permanently failed resource is tried. */
+  private static final int MAX_START_ATTEMPTS = 4;
+
+  private final Cluster cluster;
+  private final Map<String, Set<String>> services;
+  private final List<String> nodes;
+
+  /**
+   * For each service, the running instance that is made to fail: a promoted one if there is any.
+   */
+  private final Map<String, Primitive> running = new TreeMap<>();
+
+  private final Map<String, String> unmonitored = new TreeMap<>();
+
+  /**
+   * Creates the scenarios for a cluster.
+   *
+   * @param services the nodes of each service
+   * @param nodes the nodes that are up
+   */
+  ServiceFailures(Cluster cluster, Map<String, Set<String>> services, List<String> nodes) {
+    this.cluster = cluster;
+    this.services = services;
+    this.nodes = nodes;
+    for (Resource top : cluster.resources) {
+      for (Primitive primitive : top.primitives()) {
+        if (!primitive.seen.activeOn.isEmpty()) {
+          String name = ServiceLocations.name(primitive.id);
+          running.merge(name, primitive, (one, next) -> isPromoted(next) ? next : one);
+        }
+      }
+    }
+    Map<String, List<Element>> histories = histories(cluster.cib);
+    running.forEach(
+        (name, primitive) -> {
+          String node = primitive.seen.activeOn.get(0).name;
+          if (services.containsKey(name)
+              && !isMonitored(primitive, histories.get(primitive.historyId() + "@" + node))) {
+            unmonitored.put(name, isPromoted(primitive) ? name + ":Promoted" : name);
+          }
+        });
+  }
+
+  private static boolean isPromoted(Primitive primitive) {
+    return primitive.role() == Role.PROMOTED;
+  }
+
+  /** Returns whether the history has a recurring monitor for the current role. */
+  private static boolean isMonitored(Primitive primitive, List<Element> history) {
+    return history.stream()
+        .filter(each -> "monitor".equals(each.get("operation")))
+        .filter(each -> !"0".equals(each.get("interval", "0")))
+        .anyMatch(each -> !isPromoted(primitive) || !"0".equals(each.get("rc-code")));
+  }
+
+  private static Map<String, List<Element>> histories(Element cib) {
+    Map<String, List<Element>> histories = new HashMap<>();
+    for (Element state : cib.getOrCreateChild("status").children("node_state")) {
+      state.walk(
+          each -> {
+            if (each.is("lrm_resource")) {
+              histories.put(each.id() + "@" + state.get("uname"), each.children());
+            }
+          });
+    }
+    return histories;
+  }
+
+  /**
+   * Returns the services without a monitor, whose failures would go undetected. Each maps to the
+   * name to use when creating a monitor, such as {@code db:Promoted}.
+   */
+  Map<String, String> unmonitored() {
+    return unmonitored;
+  }
+
+  /** Returns whether no monitor detects any of these failures. */
+  boolean areUndetected(Collection<String> failed) {
+    return !failed.isEmpty()
+        && failed.stream().allMatch(each -> unmonitored.containsKey(each.split(" ")[0]));
+  }
+
+  /**
+   * Returns all failure scenarios of all services. An unmonitored service has only one, because its
+   * failure is never detected.
+   */
+  List<FailureCase> all() {
+    List<FailureCase> failures = new ArrayList<>();
+    for (String name : services.keySet()) {
+      if (!name.contains(" ")) {
+        failures.add(once(name));
+        if (!unmonitored.containsKey(name)) {
+          failures.add(permanentFailure(name));
+          failures.add(hanging(name));
+        }
+      }
+    }
+    return failures;
+  }
+
+  private FailureCase once(String service) {
+    return FailureCase.ofServices(
+        "resource " + service + " fails once",
+        both(service),
+        Set.of(),
+        (cib, request) -> fail(service, cib, request));
+  }
+
+  private static Set<String> both(String service) {
+    return Set.of(service, ServiceLocations.promoted(service));
+  }
+
+  private FailureCase permanentFailure(String service) {
+    boolean remote =
+        cluster.nodes.stream().anyMatch(node -> node.remote && node.name.equals(service));
+    return new FailureCase(
+        remote ? "node " + service + " loses power" : "resource " + service + " fails permanently",
+        remote ? Set.of(service) : Set.of(),
+        both(service),
+        both(service),
+        Set.of(),
+        Set.of(),
+        (cib, request) -> {
+          fail(service, cib, request);
+          for (Node node : cluster.nodes) {
+            request.failingOperations().add(service + "_start_0@" + node.name + "=1");
+          }
+          banRemainingNodes(service, cib);
+        });
+  }
+
+  /**
+   * Returns the scenario in which a service fails and its stop hangs, which causes the node to be
+   * fenced.
+   */
+  private FailureCase hanging(String service) {
+    return FailureCase.ofServices(
+        "resource " + service + " fails and its stop hangs",
+        both(service),
+        Set.of(EstimatedDurations.key(service, "stop")),
+        (cib, request) -> {
+          fail(service, cib, request);
+          for (Node node : cluster.nodes) {
+            request.failingOperations().add(service + "_stop_0@" + node.name + "=1");
+          }
+        });
+  }
+
+  private void fail(String service, Element cib, SimulationRequest request) {
+    Primitive primitive = running.get(service);
+    Node node = primitive.seen.activeOn.get(0);
+    if (node.remote) {
+      enter(cib, node);
+    }
+    request.injections().operations().add(primitive.historyId() + MONITOR + node.name + "=7");
+  }
+
+  /**
+   * Marks the service's start as already failed on all but a few other nodes. Does nothing if the
+   * start has an {@code on-fail} setting, because each failure could then have other effects.
+   */
+  private void banRemainingNodes(String service, Element cib) {
+    Primitive primitive = running.get(service);
+    for (Element operation : primitive.config.definition().children("operations")) {
+      if (operation.children().stream()
+          .anyMatch(each -> "start".equals(each.get("name")) && each.has("on-fail"))) {
+        return;
+      }
+    }
+    StatusDocument status = new StatusDocument(cib);
+    List<String> others = new ArrayList<>(nodes);
+    others.removeAll(services.get(service));
+    for (String node : others.subList(Math.min(MAX_START_ATTEMPTS, others.size()), others.size())) {
+      Element state = status.nodeState(node);
+      String start = service + "#start_0";
+      StatusDocument.setTransientAttribute(
+          state, "fail-count-" + start, Score.text(Score.INFINITY));
+      StatusDocument.setTransientAttribute(
+          state, "last-failure-" + start, Long.toString(cluster.now));
+    }
+  }
+
+  /**
+   * Adds a remote node to the configuration, because an injection would treat an unlisted node as a
+   * new member.
+   */
+  private static void enter(Element cib, Node node) {
+    Element nodes = cib.getOrCreateChild("configuration").getOrCreateChild("nodes");
+    if (nodes.children("node").stream().noneMatch(each -> node.name.equals(each.get("uname")))) {
+      nodes.add(
+          new Element("node").set("id", node.id).set("uname", node.name).set("type", "remote"));
+    }
+  }
+}

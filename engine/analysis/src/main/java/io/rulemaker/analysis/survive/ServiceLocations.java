@@ -1,0 +1,89 @@
+package io.rulemaker.analysis.survive;
+
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Role;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Finds the nodes on which services run. Services are identified by their configured names. */
+public final class ServiceLocations {
+  private ServiceLocations() {}
+
+  /**
+   * Returns the nodes of each running service. A promoted role counts as a separate service, {@code
+   * NAME (promoted)}. Fence devices and the implicit resources of bundles are excluded.
+   */
+  public static Map<String, Set<String>> of(Cluster cluster) {
+    Map<String, Set<String>> places = new TreeMap<>();
+    for (Resource top : cluster.resources) {
+      for (Primitive primitive : top.primitives()) {
+        if (!counts(primitive) || primitive.hasFailed()) {
+          continue;
+        }
+        String name = name(primitive.id);
+        for (Node node : primitive.seen.activeOn) {
+          if (!node.online()) {
+            continue; // lost but not yet fenced
+          }
+          places.computeIfAbsent(name, each -> new TreeSet<>()).add(node.name);
+          if (primitive.role() == Role.PROMOTED) {
+            places.computeIfAbsent(promoted(name), each -> new TreeSet<>()).add(node.name);
+          }
+        }
+      }
+    }
+    return places;
+  }
+
+  /**
+   * Returns the services that should be running: those that are neither disabled nor unmanaged.
+   *
+   * @param cluster the cluster; only its configuration needs to have been read
+   */
+  public static Set<String> wanted(Cluster cluster) {
+    Set<String> wanted = new TreeSet<>();
+    if (cluster.options().stopAllResources) {
+      return wanted;
+    }
+    for (Resource top : cluster.resources) {
+      for (Primitive primitive : top.primitives()) {
+        Role requested = primitive.config.requestedRole();
+        if (counts(primitive) && primitive.isManaged() && requested != Role.STOPPED) {
+          wanted.add(name(primitive.id));
+          if (primitive.config.promotable() && requested == null) {
+            wanted.add(promoted(name(primitive.id)));
+          }
+        }
+      }
+    }
+    return wanted;
+  }
+
+  /**
+   * Returns whether the primitive is a service. Fence devices and the implicit resources of bundles
+   * are not.
+   */
+  static boolean counts(Primitive primitive) {
+    return !primitive.config.internal() && !primitive.config.fenceDevice();
+  }
+
+  /** Returns the service name for an instance id. */
+  public static String name(String instance) {
+    int colon = instance.lastIndexOf(':');
+    boolean numbered =
+        colon >= 0
+            && colon < instance.length() - 1
+            && instance.chars().skip(colon + 1L).allMatch(Character::isDigit);
+    return numbered ? instance.substring(0, colon) : instance;
+  }
+
+  /** Returns the name of a service in its promoted role. */
+  public static String promoted(String name) {
+    return name + " (promoted)";
+  }
+}

@@ -1,0 +1,40 @@
+package io.rulemaker.analysis.survive;
+
+import io.rulemaker.controller.report.FailureForecast;
+import java.util.Collections;
+import java.util.Set;
+
+/**
+ * The result of simulating a failure.
+ *
+ * @param parts the affected parts of the cluster; see {@link IndependentParts}
+ * @param gone the nodes that were lost, fenced or put in standby
+ * @param needed the nodes that ran actions
+ */
+record SimulatedFailure(
+    FailureCase loss,
+    FailureForecast forecast,
+    Set<String> parts,
+    Set<String> gone,
+    Set<String> needed) {
+
+  /**
+   * Merges in the result for the other side of a partition, where the lost nodes are still running.
+   */
+  SimulatedFailure beside(SimulatedFailure other) {
+    return new SimulatedFailure(
+        loss,
+        forecast.withMultipleActive(other.forecast.multipleActive()),
+        FailureCase.union(parts, other.parts),
+        FailureCase.union(gone, other.gone),
+        FailureCase.union(needed, other.needed));
+  }
+
+  /** Returns whether two simultaneous failures have the same effects as each has alone. */
+  boolean isIndependentOf(SimulatedFailure other) {
+    return Collections.disjoint(parts, other.parts)
+        && Collections.disjoint(gone, other.needed)
+        && Collections.disjoint(needed, other.gone)
+        && (gone.isEmpty() || other.gone.isEmpty());
+  }
+}

@@ -1,0 +1,2 @@
+/** Predicts the consequences of failures by simulation. */
+package io.rulemaker.analysis.survive;

@@ -1,0 +1,105 @@
+package io.rulemaker.analysis.verify;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.rules.PolicySet;
+import io.rulemaker.scheduler.config.CibRuleEvaluator;
+import io.rulemaker.scheduler.config.ClusterProperties;
+import io.rulemaker.scheduler.config.ConfigurationReader;
+import io.rulemaker.scheduler.config.Lifetime;
+import io.rulemaker.scheduler.config.WatchdogOptions;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Problem;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Validates a complete configuration. */
+public final class ConfigurationVerifier {
+  /**
+   * Reported whenever watchdog fencing is enabled, because the configuration does not show whether
+   * the nodes are virtual machines.
+   */
+  private static final Problem PAUSED_WATCHDOG =
+      new Problem(
+          Problem.Severity.WARNING,
+          "<crm_config>",
+          "watchdog fencing is unsafe on virtual machines: softdog and emulated watchdogs stop while"
+              + " the machine is paused, so its resources can be active twice when it resumes",
+          "on virtual machines, use a fence device for the hypervisor and set"
+              + " stonith-watchdog-timeout=0");
+
+  private ConfigurationVerifier() {}
+
+  /**
+   * Returns all problems in a CIB: those found while reading it, and those in its ids, rules,
+   * resources and constraints.
+   *
+   * @param cib the root element, upgraded to the latest schema version; it is not modified
+   * @return each problem once: first those from reading, then those of each check in CIB order
+   */
+  public static List<Problem> verify(Element cib) {
+    // No problem depends on the current time.
+    Cluster cluster = new Cluster(cib, 0, PolicySet.builtIn());
+    ConfigurationReader.read(cluster);
+    Element configuration = cib.child("configuration");
+    if (configuration != null) {
+      new IdCheck(cluster).check(configuration);
+      new DateSpecCheck(cluster).check(configuration);
+      checkRules(cluster, configuration);
+    }
+    new ClusterCheck(cluster).check();
+    new FenceDeviceCheck(cluster).check();
+    new DefaultsCheck(cluster).check();
+    new ResourceCheck(cluster).check();
+    new UtilizationCheck(cluster).check();
+    Element constraints = cluster.document.configuration("constraints");
+    ResourceNames names = new ResourceNames(cluster);
+    new PlacementCheck(cluster, names).check(constraints);
+    if (constraints != null) {
+      new ConstraintCheck(cluster, names).check(constraints);
+      new OrderCycles(cluster, names).check(constraints);
+      new ColocationCycles(cluster, names).check(constraints);
+      new RelationCheck(cluster, names).check(constraints);
+      new AttributeCheck(cluster).check(constraints);
+    }
+    return List.copyOf(cluster.problems);
+  }
+
+  /**
+   * Returns all problems in a CIB plus advisory warnings: for watchdog fencing, and for constraints
+   * left by commands such as move or ban, which pin a resource until an operator removes them.
+   */
+  public static List<Problem> review(Element cib) {
+    List<Problem> problems = new ArrayList<>(verify(cib));
+    Element configuration = cib.child("configuration");
+    if (configuration != null
+        && new WatchdogOptions(ClusterProperties.of(cib, 0)::value).isEnabled()) {
+      problems.add(PAUSED_WATCHDOG);
+    }
+    Element constraints = configuration == null ? null : configuration.child("constraints");
+    if (constraints != null) {
+      for (Element location : constraints.children("rsc_location")) {
+        if (String.valueOf(location.id()).matches("cli-(prefer|ban|standby)-.*")) {
+          String end = Lifetime.end(location);
+          String holds = end == null ? "never expires" : "expires at [" + end + "]";
+          problems.add(
+              new Problem(
+                  Problem.Severity.WARNING,
+                  location.toString(),
+                  "this constraint was created by a command such as move or ban, and " + holds,
+                  "remove it when it is no longer needed: resource clear " + location.get("rsc")));
+        }
+      }
+    }
+    return problems;
+  }
+
+  private static void checkRules(Cluster cluster, Element element) {
+    for (Element child : element.children()) {
+      if (child.is("rule")) {
+        CibRuleEvaluator.check(cluster, child);
+      } else {
+        checkRules(cluster, child);
+      }
+    }
+  }
+}

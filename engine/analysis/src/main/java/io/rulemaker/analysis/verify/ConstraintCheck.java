@@ -1,0 +1,358 @@
+package io.rulemaker.analysis.verify;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Booleans;
+import io.rulemaker.scheduler.model.Bundle;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Role;
+import io.rulemaker.scheduler.place.ResourcePattern;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Consumer;
+
+/**
+ * Checks each constraint for references to missing elements and for missing or invalid attributes.
+ */
+final class ConstraintCheck {
+  private static final String ACTIONS = "start stop promote demote";
+
+  private final Cluster cluster;
+  private final ResourceNames names;
+
+  ConstraintCheck(Cluster cluster, ResourceNames names) {
+    this.cluster = cluster;
+    this.names = names;
+  }
+
+  void check(Element constraints) {
+    for (Element constraint : constraints.children()) {
+      switch (constraint.name()) {
+        case "rsc_location" -> location(constraint);
+        case "rsc_colocation" -> colocation(constraint);
+        case "rsc_order" -> order(constraint);
+        case "rsc_ticket" -> ticket(constraint);
+        default ->
+            cluster.error(
+                constraint,
+                "<" + constraint.name() + "> is ignored because it is not a constraint type",
+                "use rsc_location, rsc_colocation, rsc_order or rsc_ticket");
+      }
+    }
+  }
+
+  private void location(Element location) {
+    String pattern = location.get("rsc-pattern");
+    if (pattern != null) {
+      pattern(location, pattern);
+    } else if (!sets(location, this::checkPlacementSet)) {
+      name(location, "rsc");
+    }
+    role(location, "role");
+    oneOf(location, "resource-discovery", "always never exclusive");
+    List<Element> rules = location.children("rule");
+    if (rules.isEmpty()) {
+      node(location);
+      boolean scored = location.child("resource_set") != null;
+      if (!location.has("score") && !scored) {
+        cluster.error(location, "the score is missing", "add a score");
+      }
+      score(location);
+    }
+    for (Element written : rules) {
+      Element rule = cluster.document.resolve(written);
+      if (rule == null) {
+        cluster.error(
+            location,
+            "rule [" + written.get("id-ref") + "] does not exist",
+            "specify an existing rule");
+        continue;
+      }
+      if (!rule.has("score") && !rule.has("score-attribute")) {
+        cluster.error(rule, "the rule has no score; using 0", "add a score or a score-attribute");
+      }
+      score(rule);
+      role(rule, "role");
+    }
+  }
+
+  private void pattern(Element location, String pattern) {
+    ResourcePattern suggestion = ResourcePattern.compile(pattern);
+    if (suggestion == null) {
+      cluster.error(
+          location,
+          "rsc-pattern [" + pattern + "] is not a valid regular expression",
+          "correct the pattern");
+    } else if (cluster.resources.stream().noneMatch(each -> suggestion.match(each.id) != null)) {
+      cluster.warn(
+          location, "rsc-pattern [" + pattern + "] matches no resource", "correct the pattern");
+    }
+  }
+
+  private void node(Element location) {
+    String node = location.get("node");
+    if (node == null) {
+      cluster.error(
+          location,
+          "the constraint has neither a node nor a rule",
+          "add node and score, or a rule");
+    } else if (cluster.nodes.named(node) == null) {
+      cluster.warn(
+          location,
+          "node [" + node + "] does not exist: the constraint has no effect",
+          "specify a configured node, or remove the constraint");
+    }
+  }
+
+  private void colocation(Element colocation) {
+    if (!sets(colocation, this::checkPlacementSet)) {
+      name(colocation, "rsc");
+      name(colocation, "with-rsc");
+      String rsc = colocation.get("rsc");
+      if (rsc != null && rsc.equals(colocation.get("with-rsc"))) {
+        cluster.error(
+            colocation, "resource [" + rsc + "] is colocated with itself", "remove the constraint");
+      }
+      if (rsc != null
+          && names.isTemplateOrTag(rsc)
+          && names.isTemplateOrTag(colocation.get("with-rsc", ""))) {
+        cluster.error(
+            colocation,
+            "both sides are templates or tags; the constraint is ignored",
+            "use a constraint for each, or resource sets");
+      }
+    }
+    if (!colocation.has("score") && colocation.child("resource_set") == null) {
+      cluster.error(
+          colocation, "the constraint has no effect because it has no score", "add a score");
+    }
+    score(colocation);
+    role(colocation, "rsc-role");
+    role(colocation, "with-rsc-role");
+    checkPromotedRole(colocation, "rsc", "rsc-role");
+    checkPromotedRole(colocation, "with-rsc", "with-rsc-role");
+    bool(colocation, "influence");
+  }
+
+  private void order(Element order) {
+    if (!sets(order, this::checkOrderingSet)) {
+      name(order, "first");
+      name(order, "then");
+      String first = order.get("first");
+      if (first != null
+          && first.equals(order.get("then"))
+          && order.get("first-action", "start").equals(order.get("then-action", "start"))) {
+        cluster.error(
+            order, "resource [" + first + "] is ordered after itself", "remove the constraint");
+      }
+      promotion(order, "first", "first-action");
+      promotion(order, "then", "then-action");
+    }
+    oneOf(order, "kind", "Optional Mandatory Serialize");
+    oneOf(order, "first-action", ACTIONS);
+    oneOf(order, "then-action", ACTIONS);
+    score(order);
+    bool(order, "symmetrical");
+    if ("serialize".equalsIgnoreCase(order.get("kind"))
+        && Booleans.isTrue(order.get("symmetrical"))) {
+      cluster.error(order, "kind [Serialize] cannot be symmetrical", "set symmetrical=false");
+    }
+  }
+
+  private void promotion(Element order, String side, String actionName) {
+    String action = order.get(actionName, "");
+    Resource resource = cluster.resource(order.get(side));
+    boolean promotes = action.equals("promote") || action.equals("demote");
+    if (promotes && resource != null && !promotable(resource)) {
+      String what =
+          actionName + " [" + action + "] of [" + resource.id + "], which is not promotable";
+      if (side.equals("first") && action.equals("promote")) {
+        cluster.error(
+            order,
+            what + ": the dependent resource will never start",
+            "use start, or set promotable=true for its clone");
+      } else {
+        cluster.warn(
+            order,
+            what + ": the constraint has no effect",
+            "use start or stop, or make its clone promotable");
+      }
+    }
+  }
+
+  private void checkPromotedRole(Element colocation, String side, String attribute) {
+    Resource resource = cluster.resource(colocation.get(side));
+    if (resource != null
+        && !promotable(resource)
+        && Role.parse(colocation.get(attribute)).orElse(Role.UNKNOWN) == Role.PROMOTED) {
+      cluster.error(
+          colocation,
+          attribute
+              + " ["
+              + colocation.get(attribute)
+              + "] of ["
+              + resource.id
+              + "], which is not promotable: the resources are not kept together",
+          "remove the role, or set promotable=true for its clone");
+    }
+  }
+
+  private static boolean promotable(Resource resource) {
+    if (resource instanceof Bundle bundle) {
+      return bundle.settings().promotedMax() > 0;
+    }
+    return resource.config.promotable();
+  }
+
+  private void ticket(Element constraint) {
+    String ticket = constraint.get("ticket");
+    if (ticket == null) {
+      cluster.error(constraint, "the ticket is missing", "specify a ticket");
+    } else {
+      ticketState(constraint, ticket);
+    }
+    if (!sets(constraint, this::checkPlacementSet)) {
+      name(constraint, "rsc");
+    }
+    role(constraint, "rsc-role");
+    oneOf(constraint, "loss-policy", "stop demote fence freeze");
+    if ("fence".equalsIgnoreCase(constraint.get("loss-policy"))
+        && !cluster.options().fencingEnabled) {
+      cluster.error(
+          constraint, "loss-policy [fence] requires fencing; using stop", "enable fencing");
+    }
+  }
+
+  /**
+   * Warns about a ticket that was never granted. Skipped if the cluster has never run, because it
+   * then has no ticket states.
+   */
+  private void ticketState(Element constraint, String ticket) {
+    Element status = cluster.document.section("status");
+    if (status == null || status.children().isEmpty()) {
+      return;
+    }
+    Element tickets = status.child("tickets");
+    if (tickets != null) {
+      for (Element state : tickets.children("ticket_state")) {
+        if (ticket.equals(state.id())) {
+          return;
+        }
+      }
+    }
+    cluster.warn(
+        constraint,
+        "ticket [" + ticket + "] has never been granted: resources that depend on it will not run",
+        "grant the ticket, or correct its name");
+  }
+
+  /** Checks the resource sets of a constraint and returns whether it has any. */
+  private boolean sets(Element constraint, Consumer<Element> details) {
+    boolean any = false;
+    for (Element written : constraint.children()) {
+      if (!written.is("resource_set")) {
+        continue;
+      }
+      any = true;
+      Element set = cluster.document.resolve(written);
+      if (set == null) {
+        cluster.error(
+            constraint,
+            "set [" + written.get("id-ref") + "] does not exist",
+            "specify an existing set");
+        continue;
+      }
+      if (set.child("resource_ref") == null) {
+        cluster.error(
+            set, "the set contains no resources", "add a resource_ref, or remove the set");
+      }
+      set.children("resource_ref").forEach(reference -> exists(set, reference.id()));
+      bool(set, "sequential");
+      bool(set, "require-all");
+      score(set);
+      details.accept(set);
+    }
+    return any;
+  }
+
+  private void checkPlacementSet(Element set) {
+    role(set, "role");
+  }
+
+  private void checkOrderingSet(Element set) {
+    oneOf(set, "action", ACTIONS);
+    oneOf(set, "kind", "Optional Mandatory Serialize");
+    bool(set, "symmetrical");
+  }
+
+  private void name(Element constraint, String attribute) {
+    String name = constraint.get(attribute);
+    if (name == null) {
+      cluster.error(constraint, "the attribute " + attribute + " is missing", "specify a resource");
+    } else {
+      exists(constraint, name);
+    }
+  }
+
+  private void exists(Element where, String name) {
+    if (name == null || names.known(name)) {
+      return;
+    }
+    Resource collective = names.collectiveOf(name);
+    if (collective != null) {
+      cluster.warn(
+          where,
+          "resource ["
+              + name
+              + "] is inside ["
+              + collective.id
+              + "]: the constraint may have no"
+              + " effect",
+          "refer to " + collective.id + " instead");
+    } else {
+      cluster.error(
+          where,
+          "resource [" + name + "] does not exist; the constraint is ignored",
+          "specify an existing resource, template or tag, or remove the constraint");
+    }
+  }
+
+  private void score(Element element) {
+    String score = element.get("score");
+    if (score != null && cluster.options().score(score).isEmpty()) {
+      cluster.error(
+          element, "invalid score [" + score + "]", "use an integer, INFINITY or -INFINITY");
+    } else if (score != null && score.matches("\\s*[+-]?\\d+[^\\d].*")) {
+      cluster.warn(
+          element,
+          "only the leading digits of score [" + score + "] are used",
+          "use an integer, INFINITY or -INFINITY");
+    }
+  }
+
+  private void bool(Element element, String attribute) {
+    String text = element.get(attribute);
+    if (text != null && Booleans.parse(text).isEmpty()) {
+      cluster.error(element, attribute + " [" + text + "] is not a boolean", "use true or false");
+    }
+  }
+
+  private void role(Element element, String attribute) {
+    String text = element.get(attribute);
+    if (text != null && Role.parse(text).isEmpty()) {
+      cluster.error(
+          element,
+          attribute + " [" + text + "] is not a valid role",
+          "use Started, Stopped, Promoted or Unpromoted");
+    }
+  }
+
+  private void oneOf(Element element, String attribute, String allowed) {
+    String text = element.get(attribute);
+    if (text != null
+        && !List.of(allowed.toLowerCase(Locale.ROOT).split(" "))
+            .contains(text.toLowerCase(Locale.ROOT))) {
+      cluster.error(element, "unknown " + attribute + " [" + text + "]", "use one of " + allowed);
+    }
+  }
+}

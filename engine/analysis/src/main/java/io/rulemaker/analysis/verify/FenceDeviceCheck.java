@@ -1,0 +1,100 @@
+package io.rulemaker.analysis.verify;
+
+import io.rulemaker.scheduler.config.ConfiguredParameter;
+import io.rulemaker.scheduler.fence.DeviceResources;
+import io.rulemaker.scheduler.fence.FenceDeviceCoverage;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Primitive;
+import java.util.List;
+import java.util.Set;
+
+/** Checks for fence devices that would report success without isolating their target. */
+final class FenceDeviceCheck {
+  /** Agents that fence by removing a key, which a node registers only when it is unfenced. */
+  private static final Set<String> AGENTS_REQUIRING_UNFENCING = Set.of("fence_scsi", "fence_mpath");
+
+  private final Cluster cluster;
+  private final FenceDeviceCoverage reach;
+
+  FenceDeviceCheck(Cluster cluster) {
+    this.cluster = cluster;
+    this.reach = new FenceDeviceCoverage(cluster);
+  }
+
+  void check() {
+    if (!cluster.options().fencingEnabled) {
+      return;
+    }
+    for (Primitive device : DeviceResources.enabled(cluster)) {
+      checkUnfencing(device);
+      checkFixedPlug(device);
+    }
+    cluster.nodes.stream().filter(node -> !node.isGuest()).forEach(this::checkStoragePaths);
+  }
+
+  private void checkUnfencing(Primitive device) {
+    String agent = device.config.agent().type();
+    if (AGENTS_REQUIRING_UNFENCING.contains(agent) && !cluster.unfencingInUse()) {
+      cluster.warn(
+          device.config.definition(),
+          "agent ["
+              + agent
+              + "] requires unfencing, which is not enabled: no node registers its key",
+          "add the meta attribute provides=unfencing");
+    }
+  }
+
+  private void checkFixedPlug(Primitive device) {
+    String name = written(device, "plug").isEmpty() ? "port" : "plug";
+    String plug = written(device, name);
+    // For a cluster-glue plugin, "port" is a network port.
+    if (plug.isEmpty()
+        || !device.config.agent().type().startsWith("fence_")
+        || !Set.of("", "plug", "port").contains(written(device, "pcmk_host_argument"))) {
+      return;
+    }
+    List<String> targets =
+        cluster.nodes.stream()
+            .filter(node -> !node.isGuest() && reach.devicesTargeting(node).contains(device))
+            .filter(node -> isUsedFor(device, node))
+            .map(node -> node.name)
+            .toList();
+    if (targets.size() > 1) {
+      cluster.warn(
+          device.config.definition(),
+          "%s [%s] is used for all of the nodes %s, so the wrong machine can be fenced"
+              .formatted(name, plug, targets),
+          "limit pcmk_host_list to one node, or replace " + name + " with pcmk_host_map");
+    }
+  }
+
+  private boolean isUsedFor(Primitive device, Node node) {
+    return reach.levels(node).isEmpty()
+        || reach.levels(node).stream()
+            .anyMatch(level -> level.devices().contains(DeviceResources.id(device)));
+  }
+
+  private void checkStoragePaths(Node node) {
+    List<String> paths =
+        reach.devicesTargeting(node).stream()
+            .filter(DeviceResources::isEnabled)
+            .filter(DeviceResources::providesUnfencing)
+            .map(DeviceResources::id)
+            .toList();
+    if (paths.size() > 1 && reach.levels(node).isEmpty()) {
+      cluster.warn(
+          cluster.document.section("resources"),
+          "devices %s all unfence node [%s], but only one of them fences it"
+              .formatted(paths, node.name),
+          "put them into one fencing level: fencing_topology "
+              + node.name
+              + ": "
+              + String.join(",", paths));
+    }
+  }
+
+  private String written(Primitive device, String parameter) {
+    return ConfiguredParameter.of(cluster, device, parameter);
+  }
+}

@@ -1,0 +1,120 @@
+package io.rulemaker.analysis.verify;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.scheduler.model.Cluster;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+
+/** Checks that required ids are present and that ids are unique within the configuration. */
+final class IdCheck {
+  /** Elements whose {@code id} attribute refers to another element. */
+  private static final Set<String> REFERENCE_ELEMENTS = Set.of("resource_ref", "obj_ref", "role");
+
+  /** Elements whose ids come from the messaging layer and form a separate namespace. */
+  private static final Set<String> SEPARATE_NAMESPACE_ELEMENTS = Set.of("node");
+
+  /** Elements that require an id. */
+  private static final Set<String> ID_REQUIRED_ELEMENTS =
+      Set.of(
+          "primitive",
+          "group",
+          "clone",
+          "bundle",
+          "template",
+          "op",
+          "nvpair",
+          "meta_attributes",
+          "instance_attributes",
+          "utilization",
+          "cluster_property_set",
+          "rule",
+          "expression",
+          "date_expression",
+          "rsc_expression",
+          "op_expression",
+          "rsc_location",
+          "rsc_colocation",
+          "rsc_order",
+          "rsc_ticket",
+          "resource_set",
+          "resource_ref",
+          "obj_ref",
+          "tag",
+          "fencing-level",
+          "storage-mapping",
+          "port-mapping",
+          "acl_role",
+          "acl_target",
+          "acl_permission",
+          "alert",
+          "recipient");
+
+  private final Cluster cluster;
+  private final Map<String, Element> known = new HashMap<>();
+
+  IdCheck(Cluster cluster) {
+    this.cluster = cluster;
+  }
+
+  void check(Element configuration) {
+    checkDescendants(configuration);
+    Element tags = configuration.child("tags");
+    if (tags != null) {
+      tags.children("tag").forEach(this::checkTag);
+    }
+  }
+
+  private void checkDescendants(Element element) {
+    for (Element child : element.children()) {
+      checkElementId(child);
+      checkDescendants(child);
+    }
+  }
+
+  private void checkTag(Element tag) {
+    for (Element reference : tag.children("obj_ref")) {
+      String id = reference.id();
+      boolean missing = !known.containsKey(id) && cluster.nodes.named(id) == null;
+      if (id != null && (missing || id.equals(tag.id()))) {
+        cluster.warn(
+            tag,
+            "the tag refers to ["
+                + id
+                + "], which "
+                + (id.equals(tag.id()) ? "is the tag itself" : "does not exist"),
+            "correct the id, or remove it from the tag");
+      }
+    }
+  }
+
+  private void checkElementId(Element element) {
+    String id = element.id();
+    if (id == null) {
+      if (ID_REQUIRED_ELEMENTS.contains(element.name()) && !element.has("id-ref")) {
+        cluster.error(named(element), "<" + element.name() + "> has no id", "add an id");
+      }
+      return;
+    }
+    if (REFERENCE_ELEMENTS.contains(element.name())
+        || SEPARATE_NAMESPACE_ELEMENTS.contains(element.name())) {
+      return;
+    }
+    Element other = known.putIfAbsent(id, element);
+    if (other != null) {
+      cluster.error(
+          element,
+          "id [" + id + "] is already used by a <" + other.name() + ">",
+          "change one of the ids");
+    }
+  }
+
+  /** Returns the nearest ancestor that has an id, or the root element. */
+  private static Element named(Element element) {
+    Element around = element.parent();
+    while (around.id() == null && around.parent() != null) {
+      around = around.parent();
+    }
+    return around;
+  }
+}

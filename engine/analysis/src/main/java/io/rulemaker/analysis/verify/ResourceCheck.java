@@ -1,0 +1,294 @@
+package io.rulemaker.analysis.verify;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Booleans;
+import io.rulemaker.scheduler.config.ConfiguredParameter;
+import io.rulemaker.scheduler.config.OperationSettings;
+import io.rulemaker.scheduler.model.Bundle;
+import io.rulemaker.scheduler.model.Clone;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.OperationDefinition;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Role;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Checks operations, meta-attributes and agents of resources. */
+final class ResourceCheck {
+  static final Set<String> ON_FAIL =
+      Set.of(
+          "ignore",
+          "nothing",
+          "block",
+          "standby",
+          "stop",
+          "restart",
+          "demote",
+          "fence",
+          "migrate",
+          "restart-container");
+
+  /** The operation names that the cluster runs or that tools read. */
+  private static final List<String> OPERATIONS =
+      List.of(
+          "start",
+          "stop",
+          "monitor",
+          "promote",
+          "demote",
+          "notify",
+          "migrate",
+          "migrate_to",
+          "migrate_from",
+          "reload",
+          "reload-agent",
+          "validate-all",
+          "meta-data",
+          "methods",
+          "status");
+
+  /** The required parameters of the most common agents. */
+  private static final Map<String, List<String>> REQUIRED =
+      Map.of(
+          "IPaddr2", List.of("ip"),
+          "IPaddr", List.of("ip"),
+          "Filesystem", List.of("device", "directory"),
+          "VirtualDomain", List.of("config"),
+          "drbd", List.of("drbd_resource"));
+
+  static final List<String> META =
+      List.of(
+          "allow-migrate",
+          "allow-unhealthy-nodes",
+          "clone-max",
+          "clone-min",
+          "clone-node-max",
+          "collocated",
+          "container",
+          "container-attribute-target",
+          "critical",
+          "description",
+          "failure-timeout",
+          "globally-unique",
+          "interleave",
+          "is-managed",
+          "maintenance",
+          "master-max",
+          "master-node-max",
+          "migration-threshold",
+          "multiple-active",
+          "notify",
+          "ordered",
+          "priority",
+          "promotable",
+          "promoted-max",
+          "promoted-node-max",
+          "provides",
+          "remote-addr",
+          "remote-allow-migrate",
+          "remote-connect-timeout",
+          "remote-node",
+          "remote-port",
+          "requires",
+          "resource-stickiness",
+          "target-role");
+
+  private static final Set<String> SINGLE_HOST_FILE_SYSTEMS =
+      Set.of("ext2", "ext3", "ext4", "xfs", "btrfs");
+
+  private final Cluster cluster;
+  private final Map<String, String> addresses = new HashMap<>();
+
+  ResourceCheck(Cluster cluster) {
+    this.cluster = cluster;
+  }
+
+  void check() {
+    for (Resource resource : cluster.resources) {
+      check(resource);
+    }
+  }
+
+  private void check(Resource resource) {
+    if (resource.config.internal()) {
+      return;
+    }
+    spelling(resource);
+    if (resource instanceof Primitive primitive) {
+      operations(primitive);
+      parameters(primitive);
+      monitor(primitive);
+    } else if (resource instanceof Clone clone) {
+      // All instances have the same configuration.
+      check(clone.instances.get(0));
+      checkNotifications(clone);
+      mounts(clone);
+    } else if (resource instanceof Bundle bundle) {
+      if (bundle.inner() != null) {
+        check(bundle.inner());
+      }
+    } else {
+      resource.children().forEach(this::check);
+    }
+  }
+
+  private void spelling(Resource resource) {
+    for (Element block : resource.config.definition().children("meta_attributes")) {
+      for (Element pair : block.children("nvpair")) {
+        String name = pair.get("name");
+        String suggestion = name == null ? null : SpellingSuggester.nearest(name, META);
+        if (suggestion != null) {
+          cluster.warn(
+              resource.config.definition(),
+              "meta-attribute [" + name + "] is unknown and has no effect",
+              "did you mean " + suggestion + "?");
+        }
+      }
+    }
+  }
+
+  private void operations(Primitive primitive) {
+    Set<String> known = new HashSet<>();
+    for (OperationDefinition operation : primitive.operations) {
+      if (!known.add(operation.name() + " every " + operation.intervalMs() + " ms")) {
+        cluster.error(
+            operation.xml(),
+            "duplicate operation ["
+                + operation.name()
+                + "] of "
+                + primitive.config.definition().id()
+                + " with interval ["
+                + operation.intervalMs()
+                + " ms]; only the first is used",
+            "use a different interval for each, even if their roles differ");
+      }
+      // Agents may define custom operations, so report only likely misspellings.
+      String suggestion = SpellingSuggester.nearest(operation.name(), OPERATIONS);
+      if (suggestion != null) {
+        cluster.warn(
+            operation.xml(),
+            "unknown operation name [" + operation.name() + "]",
+            "did you mean " + suggestion + "?");
+      }
+      if (operation.role() != null && Role.parse(operation.role()).isEmpty()) {
+        cluster.error(
+            operation.xml(),
+            "invalid role [" + operation.role() + "]",
+            "use Started, Stopped, Promoted or Unpromoted");
+      }
+      String onFail = operation.xml().get("on-fail");
+      if (onFail != null && !ON_FAIL.contains(onFail.toLowerCase(Locale.ROOT))) {
+        cluster.error(
+            operation.xml(),
+            "on-fail [" + onFail + "] is unknown; the default applies",
+            "use one of " + String.join(" ", new TreeSet<>(ON_FAIL)));
+      }
+      String enabled = operation.xml().get("enabled");
+      if (enabled != null && Booleans.parse(enabled).isEmpty()) {
+        cluster.error(
+            operation.xml(), "enabled [" + enabled + "] is not a boolean", "use true or false");
+      }
+      // Called for its side effect of reporting invalid timeouts, delays and failure reactions.
+      OperationSettings.meta(
+          cluster, primitive, operation, operation.name(), operation.intervalMs());
+    }
+  }
+
+  /** Warns about a resource without a monitor, which would be shown as "Started" forever. */
+  private void monitor(Primitive primitive) {
+    boolean looked =
+        primitive.operations.stream()
+            .anyMatch(o -> o.name().equals("monitor") && o.intervalMs() > 0);
+    if (!looked && !primitive.config.fenceDevice() && !primitive.config.remoteConnection()) {
+      cluster.warn(
+          primitive.config.definition(),
+          "no monitor operation: failures of this resource will not be detected",
+          "add one with 'rulemaker configure monitor " + id(primitive) + " 30s'");
+    }
+  }
+
+  /**
+   * Checks for missing required parameters, duplicate addresses and missing netmasks. Without a
+   * netmask, the agent uses that of the matching network, which may differ between nodes.
+   */
+  private void parameters(Primitive primitive) {
+    String type = primitive.config.agent().type();
+    if (!"ocf".equalsIgnoreCase(primitive.config.agent().agentClass())) {
+      return;
+    }
+    for (String name : REQUIRED.getOrDefault(String.valueOf(type), List.of())) {
+      if (ConfiguredParameter.of(cluster, primitive, name).isEmpty()) {
+        cluster.warn(
+            primitive.config.definition(),
+            "required parameter [" + name + "] of [" + type + "] is missing",
+            "set it with 'rulemaker resource param " + id(primitive) + " " + name + "=…'");
+      }
+    }
+    boolean address = "IPaddr2".equals(type) || "IPaddr".equals(type);
+    String ip = address ? ConfiguredParameter.of(cluster, primitive, "ip") : "";
+    String other = ip.isEmpty() ? null : addresses.putIfAbsent(ip, id(primitive));
+    if (other != null && !other.equals(id(primitive))) {
+      cluster.warn(
+          primitive.config.definition(),
+          "address [" + ip + "] is also used by [" + other + "]",
+          "choose another address, or remove one of the resources");
+    }
+    if (address && ConfiguredParameter.of(cluster, primitive, "cidr_netmask").isEmpty()) {
+      cluster.warn(
+          primitive.config.definition(),
+          "[" + type + "] has no cidr_netmask, so the agent guesses it on each node",
+          "set cidr_netmask, such as 24");
+    }
+  }
+
+  private static String id(Primitive primitive) {
+    return primitive.config.definition().id();
+  }
+
+  /**
+   * Warns about a cloned single-host file system, which is corrupted if a second node mounts it.
+   */
+  private void mounts(Clone clone) {
+    if (clone.settings.max() < 2) {
+      return;
+    }
+    for (Primitive primitive : clone.instances.get(0).primitives()) {
+      String type = ConfiguredParameter.of(cluster, primitive, "fstype");
+      if ("Filesystem".equals(primitive.config.agent().type())
+          && SINGLE_HOST_FILE_SYSTEMS.contains(type)
+          && !Booleans.isTrue(ConfiguredParameter.of(cluster, primitive, "force_clones"))) {
+        cluster.warn(
+            clone.config.definition(),
+            "the clone mounts ["
+                + type
+                + "] on several nodes at once, which corrupts the data on a shared disk",
+            "remove " + id(primitive) + " from the clone, or use gfs2 or ocfs2");
+      }
+    }
+  }
+
+  /**
+   * Warns about a DRBD clone without notifications, which its instances need to discover each
+   * other.
+   */
+  private void checkNotifications(Clone clone) {
+    boolean drbd =
+        clone.primitives().stream()
+            .anyMatch(
+                p ->
+                    "linbit".equals(p.config.agent().provider())
+                        && "drbd".equals(p.config.agent().type()));
+    if (drbd && !clone.notifies()) {
+      cluster.warn(
+          clone.config.definition(),
+          "DRBD requires notifications: without them its instances never connect or promote",
+          "set notify=true for " + clone.id);
+    }
+  }
+}

@@ -1,0 +1,78 @@
+package io.rulemaker.analysis.verify;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.scheduler.model.Bundle;
+import io.rulemaker.scheduler.model.Clone;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Resolves names in constraints: resources, templates and tags (CF-60, CL-13). */
+final class ResourceNames {
+  private final Cluster cluster;
+  private final Map<String, Resource> collectiveByChild = new HashMap<>();
+
+  ResourceNames(Cluster cluster) {
+    this.cluster = cluster;
+    for (Resource resource : cluster.resources) {
+      if (resource instanceof Clone clone) {
+        addChildren(clone, clone);
+      } else if (resource instanceof Bundle bundle && bundle.inner() != null) {
+        addChildren(bundle, bundle.inner());
+      }
+    }
+  }
+
+  private void addChildren(Resource collective, Clone clone) {
+    collectiveByChild.put(clone.settings.child().id(), collective);
+    for (Primitive primitive : clone.instances.get(0).primitives()) {
+      collectiveByChild.put(primitive.config.definition().id(), collective);
+    }
+  }
+
+  /** Returns whether a constraint may refer to the name. */
+  boolean known(String name) {
+    return cluster.resource(name) != null
+        || cluster.tags.containsKey(name)
+        || cluster.templates.containsKey(name);
+  }
+
+  /** Returns the clone or bundle that contains the named resource, or null if there is none. */
+  Resource collectiveOf(String name) {
+    return collectiveByChild.get(name);
+  }
+
+  /** Returns whether the name refers to a template or tag and not also to a resource. */
+  boolean isTemplateOrTag(String name) {
+    return cluster.resource(name) == null && known(name);
+  }
+
+  /** Returns the resources that a name refers to; empty if the name is unknown. */
+  List<Resource> resources(String name) {
+    Resource resource = cluster.resource(name);
+    if (resource != null) {
+      return List.of(resource);
+    }
+    List<String> ids = cluster.templates.getOrDefault(name, cluster.tags.get(name));
+    List<Resource> resources = new ArrayList<>();
+    if (ids != null) {
+      for (String id : ids) {
+        if (cluster.resource(id) != null) {
+          resources.add(cluster.resource(id));
+        }
+      }
+    }
+    return resources;
+  }
+
+  /** Returns the resources that a set refers to. */
+  List<Resource> members(Element set) {
+    List<Resource> members = new ArrayList<>();
+    set.children("resource_ref").forEach(each -> members.addAll(resources(each.id())));
+    return members;
+  }
+}

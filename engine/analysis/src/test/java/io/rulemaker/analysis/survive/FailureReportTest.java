@@ -1,0 +1,310 @@
+package io.rulemaker.analysis.survive;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.cib.CibException;
+import io.rulemaker.cib.text.ClusterReader;
+import io.rulemaker.cib.text.ClusterReader.Status;
+import io.rulemaker.controller.report.FailureForecast;
+import io.rulemaker.controller.report.RuntimeFacts;
+import io.rulemaker.rules.PolicySet;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class FailureReportTest {
+  private static final String NODES =
+      """
+      node n1
+      node n2
+      node n3
+      """;
+
+  private static final String FENCED =
+      NODES
+          + """
+            primitive power stonith:fence_x
+            primitive web ocf:heartbeat:Dummy op monitor interval=10s
+            """;
+
+  private static final String UNFENCED = "property stonith-enabled=false\n";
+
+  private static FailureReport report(String text) throws CibException {
+    return report(text, 0);
+  }
+
+  private static FailureReport report(String text, int links) throws CibException {
+    return new FailureReport(
+        ClusterReader.parse(text, "test", Status.NODES_UP),
+        1_800_000_000L,
+        PolicySet.builtIn(),
+        new RuntimeFacts(links, 2_000, 5_000));
+  }
+
+  private static FailureForecast of(List<FailureForecast> forecasts, String loss) {
+    return forecasts.stream().filter(each -> each.failure().equals(loss)).findFirst().orElseThrow();
+  }
+
+  @Test
+  void forecastsDowntimeForFailoverAfterFencing() throws CibException {
+    List<FailureForecast> forecasts = report(FENCED + "location l web 100: n1\n").singles();
+    assertTrue(forecasts.stream().allMatch(FailureForecast::survived), forecasts::toString);
+    FailureForecast loss = of(forecasts, "node n1 loses power");
+    // 2 s detection, 5 s fencing and 2 s start: these are defaults, as the history has no timings
+    // yet.
+    assertEquals(Set.of("web"), loss.downtimeSeconds().keySet());
+    assertEquals(9, loss.downtimeSeconds().get("web"), 1);
+    assertEquals(Set.of(), of(forecasts, "node n2 loses power").downtimeSeconds().keySet());
+  }
+
+  @Test
+  void suggestsClearingLeftoverBans() throws CibException {
+    String bans =
+        """
+        location cli-ban-web-on-n2 web -inf: n2
+        location cli-ban-web-on-n3 web -inf: n3
+        """;
+    FailureForecast loss = report(FENCED + bans).singles().get(0);
+    assertEquals("node n1 loses power", loss.failure());
+    assertEquals(List.of("web"), loss.stopped());
+    assertEquals("resource clear web", loss.remedy());
+  }
+
+  @Test
+  void forecastsOutageWhenQuorumIsLost() throws CibException {
+    FailureReport report = report(FENCED);
+    FailureForecast pair = of(report.pairs(), "node n1 loses power, and node n2 loses power");
+    assertEquals(List.of("web"), pair.stopped());
+  }
+
+  @Test
+  void unfenceableNodeBlocksRecoveryOfItsServices() throws CibException {
+    String text =
+        FENCED.replace("fence_x", "fence_x params pcmk_host_list=\"n2 n3\"")
+            + "location l web 100: n1\n";
+    FailureForecast loss = of(report(text).singles(), "node n1 loses power");
+    assertEquals(List.of("n1"), loss.unfenceable());
+    assertEquals(List.of("web"), loss.stopped());
+    assertEquals("resource param power pcmk_host_list=n2,n3,n1", loss.remedy());
+    FailureForecast alone =
+        of(report(text.replace("n2 n3", "n2")).singles(), "node n1 loses power");
+    assertNull(alone.remedy(), "a single-host device cannot fence other hosts");
+    assertTrue(alone.advice().startsWith("n1: add the node to pcmk_host_list"), alone.advice());
+  }
+
+  @Test
+  void forecastsOutageAndSuggestsMonitorForUnmonitoredService() throws CibException {
+    String text =
+        FENCED
+            + """
+              primitive db ocf:heartbeat:Dummy op monitor interval=10s
+              clone dbs db meta promotable=true
+              primitive ip ocf:heartbeat:Dummy
+              location l ip 100: n1
+              """;
+    List<FailureForecast> forecasts = report(text).singles();
+    FailureForecast loss = of(forecasts, "resource ip fails once");
+    assertEquals(List.of("ip"), loss.stopped());
+    assertEquals("configure monitor ip 11s", loss.remedy());
+    FailureForecast promoted = of(forecasts, "resource db fails once");
+    assertEquals(
+        List.of("db (promoted)"), promoted.stopped(), "its monitor covers only the other role");
+    assertEquals("configure monitor db:Promoted 11s", promoted.remedy());
+  }
+
+  @Test
+  void suggestsColocatingFileSystemsThatShareDisk() throws CibException {
+    String disk = "ocf:heartbeat:Filesystem params device=/dev/drbd1 fstype=ext4 directory=";
+    String text =
+        FENCED
+            + "primitive data %s/data\nprimitive log %s/log\n".formatted(disk, disk)
+            + "location l data 100: n1\nlocation m log 100: n1\nlocation o log 50: n2\n"
+            + "location p data 50: n3\n";
+    FailureForecast loss = of(report(text).singles(), "node n1 loses power");
+    assertEquals(List.of("data", "log"), loss.multipleActive());
+    assertEquals("configure colocation log-with-data inf: log data", loss.remedy());
+  }
+
+  @Test
+  void forecastsOutageWhenOnlyLinkFails() throws CibException {
+    FailureForecast loss = report(FENCED, 1).singles().get(0);
+    assertEquals("the only link between members fails", loss.failure());
+    assertEquals(List.of("web"), loss.stopped());
+    assertTrue(loss.advice().contains("a second network"), loss.advice());
+    assertTrue(report(FENCED, 2).singles().stream().allMatch(FailureForecast::survived));
+    FailureForecast both = of(report(FENCED, 2).pairs(), "both links between members fail");
+    assertEquals(List.of("web"), both.stopped());
+  }
+
+  @Test
+  void twoNodeClusterSurvivesNodeFailureOnlyWithWitness() throws CibException {
+    String text = FENCED.replace("node n3\n", "") + "property witness=w:7820\n";
+    FailureReport report = report(text);
+    assertTrue(report.singles().stream().allMatch(FailureForecast::survived));
+    FailureForecast both = of(report.pairs(), "node n1 loses power, and the witness fails");
+    assertEquals(List.of("web"), both.stopped());
+  }
+
+  /**
+   * Forecasts for independent failures are combined rather than simulated, and must match a full
+   * simulation.
+   */
+  @Test
+  void combinedPairForecastsMatchFullSimulation() throws CibException {
+    String text =
+        FENCED
+            + """
+              primitive db ocf:heartbeat:Dummy op monitor interval=10s meta migration-threshold=1
+              primitive vip ocf:heartbeat:Dummy op monitor interval=10s
+              colocation together inf: vip db
+              order first inf: db vip
+              location l db 100: n1
+              location m web 100: n2
+              """;
+    FailureReport report = report(text, 2);
+    List<SimulatedFailure> singles = report.simulatedFailures();
+    for (SimulatedFailure one : singles) {
+      for (SimulatedFailure other : singles.subList(singles.indexOf(one) + 1, singles.size())) {
+        FailureForecast put = report.both(one, other);
+        FailureForecast played = report.simulate(one.loss().and(other.loss())).forecast();
+        assertEquals(played.stopped(), put.stopped(), put.failure());
+        assertEquals(played.multipleActive(), put.multipleActive(), put.failure());
+        assertEquals(
+            played.downtimeSeconds().keySet(), put.downtimeSeconds().keySet(), put.failure());
+      }
+    }
+  }
+
+  @Test
+  void forecastsMultipleActiveWithoutFencing() throws CibException {
+    String text =
+        NODES + "primitive web ocf:heartbeat:Dummy\n" + UNFENCED + "location l web 100: n1\n";
+    FailureForecast loss = of(report(text).singles(), "node n1 loses power");
+    assertEquals(List.of("web"), loss.multipleActive());
+    assertFalse(loss.survived());
+  }
+
+  @Test
+  void suggestsInterleaveToAvoidUnnecessaryCloneRestart() throws CibException {
+    String text =
+        FENCED
+            + """
+              primitive dlm ocf:heartbeat:Dummy op monitor interval=10s
+              primitive fs ocf:heartbeat:Dummy op monitor interval=10s
+              clone dlms dlm
+              clone filesystems fs
+              order dlm-first inf: dlms filesystems
+              """;
+    FailureForecast loss = of(report(text).singles(), "resource dlm fails once");
+    assertEquals(List.of("fs"), loss.restarted());
+    assertEquals("resource meta filesystems interleave=true", loss.remedy());
+  }
+
+  @Test
+  void forecastsOutageAfterSingleFailureWithOnFailStop() throws CibException {
+    String text = FENCED.replace("interval=10s", "interval=10s on-fail=stop");
+    assertEquals(List.of("web"), of(report(text).singles(), "resource web fails once").stopped());
+  }
+
+  @Test
+  void assumesPromotionAndGrantedTicketsWhenStatusIsEmpty() throws CibException {
+    String text =
+        FENCED
+            + """
+              primitive db ocf:heartbeat:Dummy
+              clone dbs db meta promotable=true
+              primitive ip ocf:heartbeat:Dummy
+              primitive off ocf:heartbeat:Dummy meta target-role=Stopped
+              colocation with-db inf: ip dbs:Promoted
+              location l dbs role=Promoted 100: n1
+              location m web 100: n2
+              rsc_ticket t T: web loss-policy=stop
+              """;
+    FailureReport report = report(text);
+    assertEquals(List.of("off"), report.idle());
+    List<FailureForecast> forecasts = report.singles();
+    assertEquals(
+        Set.of("db (promoted)", "ip"),
+        of(forecasts, "node n1 loses power").downtimeSeconds().keySet());
+    assertEquals(List.of("web"), of(forecasts, "ticket T is revoked").stopped());
+  }
+
+  @Test
+  void hostFailureTakesDownServicesInGuest() throws CibException {
+    String text =
+        FENCED
+            + """
+              primitive vm ocf:heartbeat:Dummy op monitor interval=10s meta remote-node=g1
+              location l vm 100: n1
+              location m web inf: g1
+              """;
+    List<FailureForecast> forecasts = report(text).singles();
+    assertEquals(
+        Set.of("vm", "web"), of(forecasts, "node n1 loses power").downtimeSeconds().keySet());
+    assertEquals(
+        Set.of("vm", "web"), of(forecasts, "resource vm fails once").downtimeSeconds().keySet());
+    assertEquals(
+        3, of(forecasts, "resource web fails once").downtimeSeconds().get("web"), 1, "no fencing");
+  }
+
+  @Test
+  void simulatesFailureOfAllNodesInRack() throws CibException {
+    String text =
+        FENCED
+                .replace("node n1", "node n1 attributes rack=a")
+                .replace("node n2", "node n2 attributes rack=a")
+            + "property no-quorum-policy=ignore\n";
+    FailureForecast loss = of(report(text).singles(), "rack a loses power");
+    assertTrue(loss.survived(), loss::toString);
+  }
+
+  @Test
+  void hangingStopFencesNodeAndInterruptsItsOtherServices() throws CibException {
+    String text =
+        FENCED.replace("monitor interval=10s", "monitor interval=10s op stop timeout=40s")
+            + """
+              primitive neighbour ocf:heartbeat:Dummy op monitor interval=10s
+              colocation together inf: neighbour web
+              """;
+    FailureForecast loss = of(report(text).singles(), "resource web fails and its stop hangs");
+    assertEquals(Set.of("neighbour", "web"), loss.downtimeSeconds().keySet());
+    // 40 s stop timeout, 5 s fencing and 2 s start.
+    assertEquals(47, loss.downtimeSeconds().get("web"), 2);
+    String unfenced = text.replace("primitive power stonith:fence_x", "") + UNFENCED;
+    FailureForecast held = of(report(unfenced).singles(), "resource web fails and its stop hangs");
+    assertEquals(List.of("web"), held.stopped());
+  }
+
+  @Test
+  void movesServiceToNodeWithConnectivity() throws CibException {
+    String text =
+        FENCED
+            + """
+              primitive reach ocf:pacemaker:ping params host_list=10.0.0.1 multiplier=100
+              clone reaches reach
+              location connected web rule -inf: not_defined pingd or pingd lte 0
+              location l web 100: n1
+              """;
+    FailureReport report = report(text);
+    assertEquals(List.of(), report.idle());
+    List<FailureForecast> forecasts = report.singles();
+    assertEquals(
+        Set.of("web"),
+        of(forecasts, "node n1 cannot reach any ping target").downtimeSeconds().keySet());
+    assertEquals(
+        List.of("web"),
+        of(forecasts, "a ping target of reach becomes unreachable from all nodes").stopped());
+  }
+
+  /** The lost node runs only the fence device, which then moves to the service's node. */
+  @Test
+  void rebalancesServiceWithoutStickinessAfterNodeFailure() throws CibException {
+    String loss = "node n1 loses power";
+    assertEquals(Set.of("web"), of(report(FENCED).singles(), loss).downtimeSeconds().keySet());
+    String held = FENCED + "rsc_defaults resource-stickiness=1\n";
+    assertEquals(Set.of(), of(report(held).singles(), loss).downtimeSeconds().keySet());
+  }
+}

@@ -1,0 +1,215 @@
+package io.rulemaker.controller.report;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.analysis.history.IncidentFinder;
+import io.rulemaker.analysis.history.TimelineBuilder;
+import io.rulemaker.cib.CibException;
+import io.rulemaker.cib.CibReader;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.AgentId;
+import io.rulemaker.cib.value.ExecutionStatus;
+import io.rulemaker.cib.value.TransitionKey;
+import io.rulemaker.controller.Effect;
+import io.rulemaker.controller.Event;
+import io.rulemaker.controller.port.FencingRequest;
+import io.rulemaker.controller.port.FencingResult;
+import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.controller.port.OperationResult;
+import io.rulemaker.controller.report.Incident.Outage;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Tests incident reports. */
+class IncidentTest {
+  private static final long BEGIN_MS = 1_795_000_000_000L;
+  private static final String STOPPED =
+      """
+      <meta_attributes id="m"><nvpair id="t" name="target-role" value="Stopped"/></meta_attributes>
+      """;
+
+  private final TimelineBuilder builder = new TimelineBuilder(1_000);
+
+  private void operation(
+      long atMs, String task, String resource, String node, int rc, long tookMs) {
+    long intervalMs = task.equals("monitor") ? 10_000 : 0;
+    builder.take(
+        BEGIN_MS + atMs,
+        new Event.OperationFinished(
+            new TransitionKey(1, 1, 0, "s1"),
+            node,
+            new OperationRequest(
+                resource,
+                new AgentId("ocf", "heartbeat", "Dummy"),
+                task,
+                intervalMs,
+                node,
+                Map.of(),
+                Map.of(),
+                20_000,
+                0),
+            new OperationResult(rc, ExecutionStatus.DONE, rc == 0 ? "" : "disk full", "", tookMs)));
+  }
+
+  private void loss(long atMs, String node) {
+    builder.take(
+        BEGIN_MS + atMs,
+        new Event.MembershipChanged("s2", List.of(), List.of(node), List.of(), true));
+  }
+
+  private void decision(long atMs, String cause) {
+    builder.take(
+        BEGIN_MS + atMs,
+        new Effect.Decided(1, List.of(cause), List.of("  * Move   web ( s1 )"), 3));
+  }
+
+  private List<Incident> incidents() {
+    return IncidentFinder.in(builder.build());
+  }
+
+  @Test
+  void reportsNodeFailureWithResultingOutage() {
+    builder.runs(BEGIN_MS, Map.of("web", Set.of("s1"), "mail", Set.of("s2")));
+    loss(60_000, "s1");
+    decision(60_010, "s1 was lost");
+    FencingRequest order = new FencingRequest("s1", "off", 60_000, 0, 0);
+    builder.take(BEGIN_MS + 60_010, new Effect.FenceNode(null, 1, order));
+    FencingResult done = new FencingResult(FencingResult.Outcome.DONE, "", "ipmi");
+    builder.take(BEGIN_MS + 64_010, new Event.FencingFinished(null, order, done));
+    operation(66_000, "start", "web", "s2", 0, 1_900);
+    Incident incident = incidents().get(0);
+    assertEquals(1, incidents().size());
+    assertEquals("s1 was lost", incident.summary());
+    assertEquals("s1", incident.subject());
+    assertEquals(List.of(new Outage("web", "s1", "s2", 7_000)), incident.outages());
+    assertEquals("fence on s1 took 4.0 s", incident.longestStep());
+    assertEquals("s1 was lost", incident.decisions().get(0).text());
+    assertEquals(List.of("* Move web ( s1 )"), incident.decisions().get(0).details());
+  }
+
+  @Test
+  void reportsOutageUntilFailedResourceRestarts() {
+    builder.runs(BEGIN_MS, Map.of("web", Set.of("s1")));
+    operation(30_000, "monitor", "web", "s1", 0, 5);
+    operation(40_000, "monitor", "web", "s1", 7, 5);
+    operation(41_000, "stop", "web", "s1", 0, 900);
+    operation(43_000, "start", "web", "s1", 0, 1_000);
+    Incident incident = incidents().get(0);
+    assertEquals("web: monitor on s1 returned 'Not running' (disk full)", incident.summary());
+    assertEquals(List.of(new Outage("web", "s1", "s1", 3_000)), incident.outages());
+  }
+
+  @Test
+  void reportsOngoingOutage() {
+    builder.runs(BEGIN_MS, Map.of("web", Set.of("s1")));
+    loss(60_000, "s1");
+    decision(62_000, "fencing of s1 failed");
+    assertEquals("s1 was lost: ONGOING: web down since 11:07:39Z", incidents().get(0).account());
+  }
+
+  /** A requested move is not an incident, and losing one of several instances is not an outage. */
+  @Test
+  void doesNotReportMoveAsIncident() {
+    builder.runs(BEGIN_MS, Map.of("web", Set.of("s1"), "balancer", Set.of("s1", "s2")));
+    decision(10_000, "web prefers s2");
+    operation(11_000, "stop", "web", "s1", 0, 900);
+    operation(13_000, "start", "web", "s2", 0, 1_000);
+    assertEquals(List.of(), incidents());
+    loss(90_000, "s1");
+    assertEquals(List.of(), incidents().get(0).outages());
+  }
+
+  @Test
+  void reportsFailuresFarApartAsSeparateIncidents() {
+    builder.runs(BEGIN_MS, Map.of("web", Set.of("s1"), "mail", Set.of("s2")));
+    loss(10_000, "s1");
+    operation(12_000, "start", "web", "s2", 0, 1_000);
+    loss(100_000, "s3");
+    assertEquals(2, incidents().size());
+    assertEquals(List.of(), incidents().get(1).outages());
+    assertTrue(incidents().get(0).id().compareTo(incidents().get(1).id()) < 0);
+  }
+
+  /** Two of three hosts lose power; the third loses quorum and stops its services. */
+  @Test
+  void keepsIncidentOpenUntilServicesRecover() {
+    builder.runs(BEGIN_MS, Map.of("web", Set.of("s3")));
+    builder.take(
+        BEGIN_MS + 60_000,
+        new Event.MembershipChanged("s3", List.of(), List.of("s1", "s2"), List.of(), false));
+    operation(61_000, "stop", "web", "s3", 0, 1_000);
+    Timeline later = builder.build().until(BEGIN_MS + 90_000);
+    assertEquals(
+        "s1 was lost: ONGOING: web down since 11:07:40Z (no quorum)",
+        IncidentFinder.in(later).get(0).account());
+
+    // s1 returns and becomes leader; s2 is fenced.
+    builder.take(
+        BEGIN_MS + 95_000,
+        new Event.MembershipChanged("s1", List.of("s1"), List.of(), List.of(), true));
+    loss(95_100, "s2");
+    builder.runs(BEGIN_MS + 95_200, Map.of());
+    operation(99_000, "start", "web", "s1", 0, 1_000);
+    assertEquals(1, incidents().size(), incidents().toString());
+    assertEquals("s1 was lost: 1 service was down for up to 39.0 s", incidents().get(0).account());
+    assertEquals(39_000, incidents().get(0).toMs() - incidents().get(0).fromMs());
+  }
+
+  /** A saved timeline records what ran before the restart; the next leader's CIB does not. */
+  @Test
+  void continuesOutageAcrossRestart() {
+    builder.runs(BEGIN_MS, Map.of("web", Set.of("s1")));
+    loss(60_000, "s1");
+    TimelineBuilder restarted = new TimelineBuilder(1_000);
+    restarted.resume(builder.build());
+    restarted.runs(BEGIN_MS + 80_000, Map.of());
+    restarted.runs(BEGIN_MS + 90_000, Map.of("web", Set.of("s2")));
+    assertEquals(
+        List.of(new Outage("web", "s1", "s2", 31_000)),
+        IncidentFinder.in(restarted.build()).get(0).outages());
+  }
+
+  private void configured(long atMs, String meta) throws CibException {
+    Element configuration =
+        CibReader.parse(
+            """
+            <configuration><crm_config/><nodes/><resources>
+              <primitive id="web" class="ocf" provider="heartbeat" type="Dummy">%s</primitive>
+            </resources><constraints/></configuration>
+            """
+                .formatted(meta),
+            "test",
+            "configuration");
+    builder.take(
+        BEGIN_MS + atMs, new Event.ConfigurationChanged(configuration, "a change", "test"));
+  }
+
+  @Test
+  void reportsUnintendedOutageAsIncidentEvenWithoutFailure() throws CibException {
+    builder.runs(BEGIN_MS, Map.of("web", Set.of("s1")));
+    configured(10_000, "");
+    decision(10_010, "s1 is on standby");
+    operation(11_000, "stop", "web", "s1", 0, 900);
+    builder.news(BEGIN_MS + 60_000, "later");
+    Incident incident = incidents().get(0);
+    assertEquals("s1 is on standby: ONGOING: web down since 11:06:50Z", incident.account());
+    configured(70_000, STOPPED);
+    builder.news(BEGIN_MS + 90_000, "later");
+    assertEquals(
+        List.of(new Outage("web", "s1", Incident.ON_REQUEST, 59_900)),
+        incidents().get(0).outages());
+  }
+
+  @Test
+  void doesNotReportRequestedStopAsIncident() throws CibException {
+    builder.runs(BEGIN_MS, Map.of("web", Set.of("s1")));
+    configured(10_000, STOPPED);
+    decision(10_010, "web was stopped");
+    operation(11_000, "stop", "web", "s1", 0, 900);
+    builder.news(BEGIN_MS + 60_000, "later");
+    assertEquals(List.of(), incidents());
+  }
+}

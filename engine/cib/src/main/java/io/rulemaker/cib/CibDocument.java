@@ -1,0 +1,117 @@
+package io.rulemaker.cib;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Looks up parts of a CIB: sections, which may be anywhere, and the targets of {@code id-ref}.
+ * Indexes are built lazily, because few documents have references and the status section may be
+ * huge. Not thread-safe, and valid only while the CIB is unchanged.
+ */
+public final class CibDocument {
+  /** The maximum length of a reference chain; a longer chain is assumed to be a cycle. */
+  private static final int MAX_REFERENCE_DEPTH = 16;
+
+  /** The sections that are recognized anywhere in a CIB, provided that they occur only once. */
+  public static final Set<String> SECTIONS =
+      Set.of("op_defaults", "rsc_defaults", "crm_config", "nodes", "tags", "status");
+
+  /**
+   * The tag of the operation history, which makes up most of a large CIB and contains no sections.
+   */
+  private static final String HISTORY = "lrm";
+
+  private final Element cib;
+  private Map<String, Element> sections;
+  private Map<String, Element> templates;
+  private Map<String, Map<String, Element>> byTagAndId;
+
+  public CibDocument(Element cib) {
+    this.cib = cib;
+  }
+
+  /**
+   * Returns one of the sections {@code op_defaults rsc_defaults crm_config nodes tags status} from
+   * anywhere in the CIB, or null unless there is exactly one (chapter 01 §1).
+   */
+  public Element section(String tag) {
+    if (sections == null) {
+      sections = new HashMap<>();
+      findSections(cib, new HashSet<>());
+    }
+    return sections.get(tag);
+  }
+
+  private void findSections(Element element, Set<String> ambiguous) {
+    for (Element child : element.children()) {
+      if (SECTIONS.contains(child.name())) {
+        if (ambiguous.contains(child.name())) {
+          continue;
+        }
+        if (sections.remove(child.name()) != null) {
+          ambiguous.add(child.name());
+        } else {
+          sections.put(child.name(), child);
+        }
+      }
+      if (!child.is(HISTORY)) {
+        findSections(child, ambiguous);
+      }
+    }
+  }
+
+  /** Returns the section {@code /cib/configuration/<tag>}, or null if there is none. */
+  public Element configuration(String tag) {
+    Element configuration = cib.child("configuration");
+    return configuration == null ? null : configuration.child(tag);
+  }
+
+  /** Returns the first resource template with the given ID, or null if there is none. */
+  public Element template(String id) {
+    if (templates == null) {
+      templates = new HashMap<>();
+      Element resources = configuration("resources");
+      if (resources != null) {
+        resources.children("template").forEach(t -> templates.putIfAbsent(t.id(), t));
+      }
+    }
+    return templates.get(id);
+  }
+
+  /**
+   * Returns the element itself or, if it has an {@code id-ref}, the unique element with the same
+   * tag and that ID (CF-16). Returns null if there is no such element, or more than one.
+   */
+  public Element resolve(Element element) {
+    Element current = element;
+    for (int hop = 0; hop < MAX_REFERENCE_DEPTH; hop++) {
+      String reference = current.get("id-ref");
+      if (reference == null) {
+        return current;
+      }
+      if (byTagAndId == null) {
+        byTagAndId = new HashMap<>();
+        index(cib);
+      }
+      current = byTagAndId.getOrDefault(current.name(), Map.of()).get(reference);
+      if (current == null) {
+        return null;
+      }
+    }
+    return null;
+  }
+
+  private void index(Element element) {
+    String id = element.id();
+    if (id != null) {
+      Map<String, Element> ofTag =
+          byTagAndId.computeIfAbsent(element.name(), tag -> new HashMap<>());
+      ofTag.put(id, ofTag.containsKey(id) ? null : element);
+    }
+    for (Element child : element.children()) {
+      index(child);
+    }
+  }
+}

@@ -1,0 +1,171 @@
+package io.rulemaker.cib;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.CharacterCodingException;
+import javax.xml.stream.Location;
+import javax.xml.stream.XMLInputFactory;
+import javax.xml.stream.XMLStreamConstants;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamReader;
+
+/** Parses XML text into elements and converts every failure to a one-line error. */
+final class CibParser {
+  private static final String NO_CIB =
+      "expected a CIB in XML, plain or compressed with gzip or bzip2";
+
+  private final String name;
+  private final String rootTag;
+  private final StringDeduplicator texts = new StringDeduplicator();
+  private int elements;
+
+  CibParser(String name, String rootTag) {
+    this.rootTag = rootTag;
+    this.name = name;
+  }
+
+  private static XMLInputFactory factory() {
+    XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
+    factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
+    factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
+    factory.setProperty(XMLInputFactory.IS_NAMESPACE_AWARE, false);
+    factory.setProperty(XMLInputFactory.IS_COALESCING, false);
+    // Without a reporter the JDK prints some errors to standard error before it throws them.
+    factory.setXMLReporter((message, type, related, location) -> {});
+    return factory;
+  }
+
+  Element parse(InputStream in) throws CibException, IOException {
+    XMLStreamReader reader = null;
+    try {
+      reader = factory().createXMLStreamReader(XmlDecoder.decode(in));
+      Element root = document(reader);
+      reader.close();
+      return root;
+    } catch (XMLStreamException e) {
+      throw malformed(e, reader);
+    } catch (OutOfMemoryError e) {
+      // The parsed elements are garbage by now, so there is enough memory to go on.
+      throw new CibException(
+          "Document does not fit in the Java heap of ["
+              + (Runtime.getRuntime().maxMemory() >> 20)
+              + " MB] ("
+              + name
+              + "): check that this is a CIB, or raise -Xmx",
+          e);
+    } catch (RuntimeException e) {
+      // The JDK parser throws runtime exceptions on some malformed input.
+      throw new CibException(
+          "Cannot parse XML [" + e.getClass().getSimpleName() + "] (" + name + "): " + NO_CIB, e);
+    }
+  }
+
+  private Element document(XMLStreamReader reader) throws XMLStreamException, CibException {
+    Element root = null;
+    Element open = null;
+    int depth = 0;
+    while (reader.hasNext()) {
+      switch (reader.next()) {
+        case XMLStreamConstants.START_ELEMENT -> {
+          Element element = element(reader);
+          if (root == null) {
+            root = requireRoot(element, reader);
+          } else {
+            open.add(element);
+          }
+          open = element;
+          if (++depth > CibReader.MAX_DEPTH) {
+            throw refused("elements nested deeper than", CibReader.MAX_DEPTH, reader);
+          }
+        }
+        case XMLStreamConstants.END_ELEMENT -> {
+          depth--;
+          open.trimChildren();
+          open = open.parent();
+        }
+        case XMLStreamConstants.DTD ->
+            throw new CibException(
+                "Document type declarations are not allowed ("
+                    + at(reader.getLocation())
+                    + "): remove the <!DOCTYPE …>");
+        default -> {
+          // Text, comments and processing instructions are ignored in a CIB.
+        }
+      }
+    }
+    return root;
+  }
+
+  private Element element(XMLStreamReader reader) throws CibException {
+    if (++elements > CibReader.MAX_ELEMENTS) {
+      throw refused("more elements than", CibReader.MAX_ELEMENTS, reader);
+    }
+    int count = reader.getAttributeCount();
+    String[] attributes = new String[2 * count];
+    for (int i = 0; i < count; i++) {
+      attributes[2 * i] = reader.getAttributeLocalName(i);
+      attributes[2 * i + 1] = texts.of(reader.getAttributeValue(i));
+    }
+    return new Element(reader.getLocalName(), attributes);
+  }
+
+  private Element requireRoot(Element root, XMLStreamReader reader) throws CibException {
+    if (!root.is(rootTag)) {
+      throw new CibException(
+          "Root element is ["
+              + root.name()
+              + "] ("
+              + at(reader.getLocation())
+              + "): expected a complete document with root <"
+              + rootTag
+              + ">");
+    }
+    return root;
+  }
+
+  private CibException refused(String what, int limit, XMLStreamReader reader) {
+    return new CibException(
+        "Document has "
+            + what
+            + " ["
+            + limit
+            + "] ("
+            + at(reader.getLocation())
+            + "): check that this is a CIB");
+  }
+
+  /**
+   * Converts a parser exception to an error for the user.
+   *
+   * @param reader null if parsing failed before the reader was created
+   */
+  private CibException malformed(XMLStreamException e, XMLStreamReader reader) {
+    Location location = e.getLocation();
+    if (location == null && reader != null) {
+      location = reader.getLocation();
+    }
+    if (e.getNestedException() instanceof CharacterCodingException) {
+      return new CibException(
+          "Invalid bytes for the document's encoding (" + at(location) + "): " + NO_CIB, e);
+    }
+    if (e.getNestedException() instanceof IOException io) {
+      return CibReader.unreadable(name, io);
+    }
+    String message = e.getMessage() == null ? "unreadable" : e.getMessage();
+    int text = message.indexOf("Message: ");
+    String why = text < 0 ? message : message.substring(text + "Message: ".length());
+    return new CibException(
+        "XML is malformed [" + oneLine(why) + "] (" + at(location) + "): " + NO_CIB, e);
+  }
+
+  private static String oneLine(String text) {
+    String line = text.replaceAll("\\s+", " ").strip();
+    return line.length() > 200 ? line.substring(0, 200) + "…" : line;
+  }
+
+  private String at(Location location) {
+    return location == null
+        ? name
+        : name + ":" + location.getLineNumber() + ":" + location.getColumnNumber();
+  }
+}

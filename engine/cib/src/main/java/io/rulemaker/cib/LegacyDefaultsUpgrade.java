@@ -1,0 +1,67 @@
+package io.rulemaker.cib;
+
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Converts legacy cluster options to resource and operation defaults (CF-15). Published
+ * configurations still contain them, whatever schema they specify. If they were ignored, resources
+ * would move back after each failover.
+ */
+final class LegacyDefaultsUpgrade {
+  private static final Map<String, String> RESOURCE_DEFAULTS =
+      Map.of(
+          "default-resource-stickiness", "resource-stickiness",
+          "is-managed-default", "is-managed");
+
+  private final Element configuration;
+  private final UpgradeIdGenerator ids;
+
+  LegacyDefaultsUpgrade(Element configuration) {
+    this.configuration = configuration;
+    this.ids = new UpgradeIdGenerator(configuration);
+  }
+
+  void apply() {
+    Element options = configuration.child("crm_config");
+    if (options == null) {
+      return;
+    }
+    for (Element block : options.children("cluster_property_set")) {
+      Set<Element> leaving = new HashSet<>();
+      for (Element pair : block.children("nvpair")) {
+        if (moves(pair.get("name", ""), pair.get("value"))) {
+          leaving.add(pair);
+        }
+      }
+      if (!leaving.isEmpty()) {
+        block.removeChildren(leaving::contains);
+      }
+    }
+  }
+
+  private boolean moves(String name, String value) {
+    if (name.equals("default-action-timeout")) {
+      addDefault("op_defaults", "timeout", value);
+    } else if (RESOURCE_DEFAULTS.containsKey(name)) {
+      addDefault("rsc_defaults", RESOURCE_DEFAULTS.get(name), value);
+    } else if (!name.equals("default-resource-failure-stickiness")) {
+      return false;
+    } else if ("-INFINITY".equals(value)) {
+      addDefault("rsc_defaults", "migration-threshold", "1");
+    }
+    return true;
+  }
+
+  /** Adds a default before all others, so that every other setting of the name takes precedence. */
+  private void addDefault(String section, String name, String value) {
+    Element block = new Element("meta_attributes").set("id", ids.of(section + "-" + name));
+    block
+        .add(new Element("nvpair"))
+        .set("id", ids.of(section + "-" + name + "-value"))
+        .set("name", name)
+        .set("value", value);
+    configuration.getOrCreateChild(section).insert(0, block);
+  }
+}

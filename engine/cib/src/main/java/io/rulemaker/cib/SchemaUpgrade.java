@@ -1,0 +1,76 @@
+package io.rulemaker.cib;
+
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Upgrades a CIB from an older schema to the newest (CF-13 to CF-15), one series at a time. Each
+ * step changes only constructs that the next series does not support, so a CIB without any just
+ * gets the new schema name. Unlike the reference transformation, it does not reorder nvset blocks
+ * whose order has no effect.
+ */
+public final class SchemaUpgrade {
+  /** The newest schema. */
+  public static final String LATEST_SCHEMA = "pacemaker-4.0";
+
+  private static final String DISABLED =
+      "Schema validation of configuration is disabled (support for validate-with set to \"none\" is"
+          + " deprecated and will be removed in a future release)";
+  private static final Pattern NAME = Pattern.compile("pacemaker-(\\d{1,4})\\.(\\d{1,4})");
+  private static final int[] LAST_MINOR = {-1, 3, 10, 10, 0};
+
+  private SchemaUpgrade() {}
+
+  /**
+   * Upgrades a CIB in place.
+   *
+   * @param notices receives lines for standard error, such as a notice that validation is disabled
+   * @throws CibException if the schema is unknown
+   */
+  public static void upgrade(Element cib, Consumer<String> notices) throws CibException {
+    if (cib.child("configuration") == null) {
+      cib.insert(0, new Element("configuration"));
+    }
+    cib.getOrCreateChild("status");
+    String schema = cib.get("validate-with");
+    if ("none".equals(schema)) {
+      notices.accept(DISABLED);
+      return;
+    }
+    int series = series(schema);
+    Element configuration = cib.child("configuration");
+    if (series < 2) {
+      AclUpgrade.apply(configuration);
+    }
+    if (series < 3) {
+      new UpgradeToSeries3(configuration).apply();
+    }
+    if (series < 4) {
+      new UpgradeToSeries4(configuration).apply();
+    }
+    new LegacyDefaultsUpgrade(configuration).apply();
+    cib.set("validate-with", LATEST_SCHEMA);
+  }
+
+  /** Returns the major version of a schema name, or 1 if the CIB specifies no schema. */
+  private static int series(String schema) throws CibException {
+    if (schema == null) {
+      return 1;
+    }
+    Matcher name = NAME.matcher(schema);
+    if (name.matches()) {
+      int major = Integer.parseInt(name.group(1));
+      if (major < LAST_MINOR.length && Integer.parseInt(name.group(2)) <= LAST_MINOR[major]) {
+        return major;
+      }
+    }
+    throw new CibException(
+        "Unknown schema ["
+            + schema
+            + "] in validate-with of <cib>: expected pacemaker-1.0 to "
+            + LATEST_SCHEMA,
+        null,
+        CibException.Kind.SCHEMA);
+  }
+}

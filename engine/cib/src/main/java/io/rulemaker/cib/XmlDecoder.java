@@ -1,0 +1,70 @@
+package io.rulemaker.cib;
+
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.Reader;
+import java.nio.charset.Charset;
+import java.nio.charset.CodingErrorAction;
+import java.nio.charset.StandardCharsets;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Decodes XML according to its byte order mark or declaration, defaulting to UTF-8. This is not
+ * left to the JDK parser, which writes to standard error on invalid byte sequences.
+ */
+final class XmlDecoder {
+  private static final int DECLARATION_BYTES = 256;
+  private static final Pattern ENCODING =
+      Pattern.compile("^<\\?xml[^>]*?encoding\\s*=\\s*[\"']([A-Za-z0-9._:-]+)[\"']");
+
+  private XmlDecoder() {}
+
+  /**
+   * Returns a reader for the decoded characters of a document.
+   *
+   * @throws IOException if the encoding is unknown
+   */
+  static Reader decode(InputStream bytes) throws IOException {
+    BufferedInputStream in = new BufferedInputStream(bytes, 1 << 16);
+    in.mark(DECLARATION_BYTES);
+    byte[] start = in.readNBytes(DECLARATION_BYTES);
+    in.reset();
+    return new InputStreamReader(
+        in,
+        charset(in, start)
+            .newDecoder()
+            .onMalformedInput(CodingErrorAction.REPORT)
+            .onUnmappableCharacter(CodingErrorAction.REPORT));
+  }
+
+  private static Charset charset(InputStream in, byte[] start) throws IOException {
+    if (begins(start, 0xEF, 0xBB, 0xBF)) {
+      in.skipNBytes(3);
+      return StandardCharsets.UTF_8;
+    }
+    if (begins(start, 0xFE, 0xFF) || begins(start, 0xFF, 0xFE)) {
+      return StandardCharsets.UTF_16;
+    }
+    Matcher declared = ENCODING.matcher(new String(start, StandardCharsets.ISO_8859_1));
+    if (!declared.find()) {
+      return StandardCharsets.UTF_8;
+    }
+    try {
+      return Charset.forName(declared.group(1));
+    } catch (IllegalArgumentException e) {
+      throw new IOException("unknown encoding " + declared.group(1), e);
+    }
+  }
+
+  private static boolean begins(byte[] bytes, int... mark) {
+    for (int i = 0; i < mark.length; i++) {
+      if (i >= bytes.length || (bytes[i] & 0xff) != mark[i]) {
+        return false;
+      }
+    }
+    return true;
+  }
+}

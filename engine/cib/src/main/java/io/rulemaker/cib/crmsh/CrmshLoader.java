@@ -1,0 +1,175 @@
+package io.rulemaker.cib.crmsh;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.edit.ConfigurationEdit;
+import io.rulemaker.cib.edit.EditException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Applies statements of the crmsh language to a configuration (L-40). New elements get the ids that
+ * crmsh gives, which its users expect.
+ */
+public final class CrmshLoader {
+  /** The verbs that create elements. */
+  public static final List<String> VERBS =
+      List.of(
+          "primitive",
+          "rsc_template",
+          "group",
+          "clone",
+          "ms",
+          "master",
+          "bundle",
+          "location",
+          "colocation",
+          "order",
+          "rsc_ticket",
+          "property",
+          "rsc_defaults",
+          "op_defaults",
+          "node",
+          "tag",
+          "monitor",
+          "fencing_topology",
+          "alert",
+          "role",
+          "user",
+          "acl_target",
+          "acl_group",
+          "xml");
+
+  /**
+   * Keywords of crmsh scripts that are ignored, because all changes are submitted together at the
+   * end.
+   */
+  private static final Set<String> IDLE =
+      Set.of("crm", "configure", "show", "commit", "verify", "up", "end", "quit", "exit", "bye");
+
+  private static final Set<String> CONSTRAINTS =
+      Set.of("location", "colocation", "collocation", "order", "rsc_ticket");
+
+  private final Sections sections;
+
+  /**
+   * Creates a loader.
+   *
+   * @param configuration the {@code <configuration>} element, which is modified in place
+   * @param mayReplace whether existing elements may be replaced; if false, replacing one is an
+   *     error
+   */
+  public CrmshLoader(Element configuration, boolean mayReplace) {
+    this.sections = new Sections(configuration, mayReplace);
+  }
+
+  /** Returns whether the text starts with a crmsh statement. */
+  public static boolean recognizes(String text) {
+    String first = Lexer.firstWord(text);
+    return VERBS.contains(first) || CONSTRAINTS.contains(first) || IDLE.contains(first);
+  }
+
+  /**
+   * Returns the configuration section that holds elements with this XML tag, or null if none does.
+   */
+  public static String sectionOf(String tag) {
+    return Sections.of(tag);
+  }
+
+  /**
+   * Applies all statements in the text. Statement order matters only relative to a {@code delete}.
+   */
+  public void load(String text) throws EditException {
+    List<Statement> together = new ArrayList<>();
+    for (Statement statement : Lexer.statements(text)) {
+      if (statement.verb().equals("delete")) {
+        applyStatements(together);
+        together.clear();
+        carryOut(statement);
+      } else {
+        together.add(statement);
+      }
+    }
+    applyStatements(together);
+  }
+
+  /**
+   * Applies the statements, constraints last. A new clone inherits the existing constraints of its
+   * resource, but constraints in the same text must apply to the resource they name.
+   */
+  private void applyStatements(List<Statement> statements) throws EditException {
+    Definitions definitions = new Definitions(statements);
+    for (Statement statement : statements) {
+      if (!CONSTRAINTS.contains(statement.verb())) {
+        for (Statement next : definitions.withPendingDependencies(statement)) {
+          carryOut(next);
+        }
+      }
+    }
+    for (Statement statement : statements) {
+      if (CONSTRAINTS.contains(statement.verb())) {
+        carryOut(statement);
+      }
+    }
+  }
+
+  private void carryOut(Statement statement) throws EditException {
+    carryOut(new StatementCursor(statement.line(), statement.words()), statement.raw());
+  }
+
+  /** Applies one statement that has already been split into words. */
+  public void statement(List<String> words) throws EditException {
+    carryOut(new StatementCursor(0, words), String.join(" ", words));
+  }
+
+  private void carryOut(StatementCursor words, String raw) throws EditException {
+    String verb = words.next("a statement");
+    if (IDLE.contains(verb)) {
+      return;
+    }
+    switch (verb) {
+      case "primitive", "rsc_template", "group", "clone", "ms", "master", "bundle", "monitor" ->
+          new ResourceStatements(sections, words).carryOut(verb);
+      case "location", "colocation", "collocation", "order", "rsc_ticket" ->
+          constraint(verb, words);
+      case "role", "user", "acl_target", "acl_group" ->
+          new AclStatements(sections, words).carryOut(verb);
+      case "xml" -> new XmlStatement(sections, words).carryOut(raw);
+      case "delete" -> delete(words);
+      default -> new ClusterStatements(sections, words).carryOut(verb);
+    }
+  }
+
+  private void constraint(String verb, StatementCursor words) throws EditException {
+    String id = words.next("the id");
+    String tag =
+        switch (verb) {
+          case "location" -> "rsc_location";
+          case "order" -> "rsc_order";
+          case "rsc_ticket" -> "rsc_ticket";
+          default -> "rsc_colocation";
+        };
+    Element replaced = sections.replaced(words, id, tag);
+    UniqueIdGenerator ids = new UniqueIdGenerator(sections.configuration(), replaced);
+    ConstraintReader reader = new ConstraintReader(words, ids);
+    Element fresh =
+        switch (tag) {
+          case "rsc_location" -> reader.location(id);
+          case "rsc_order" -> reader.order(id);
+          case "rsc_ticket" -> reader.ticket(id);
+          default -> reader.colocation(id);
+        };
+    sections.put(fresh, replaced);
+  }
+
+  private void delete(StatementCursor words) throws EditException {
+    do {
+      String id = words.next("the id to delete");
+      try {
+        ConfigurationEdit.delete(sections.configuration(), id);
+      } catch (EditException e) {
+        throw words.error(e.kind(), e.getMessage());
+      }
+    } while (words.has());
+  }
+}

@@ -1,0 +1,124 @@
+package io.rulemaker.cib.crmsh;
+
+import io.rulemaker.cib.edit.EditException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Index of the elements defined by the statements of a text. Rejects duplicate definitions, because
+ * the later one would silently replace the earlier one, and lets a statement refer to members that
+ * are defined later.
+ */
+final class Definitions {
+  private static final Set<String> RESOURCES =
+      Set.of("primitive", "group", "clone", "ms", "master", "bundle");
+
+  private static final Set<String> OPTIONS = Set.of("property", "rsc_defaults", "op_defaults");
+
+  /** Verbs whose subject is in its own namespace and cannot collide with other element ids. */
+  private static final Set<String> SEPARATE_NAMESPACE_VERBS =
+      Set.of("node", "user", "acl_target", "acl_group");
+
+  private final Map<String, Statement> resources = new HashMap<>();
+  private final Set<Statement> executed = new HashSet<>();
+
+  Definitions(List<Statement> statements) throws EditException {
+    Map<String, Statement> known = new HashMap<>();
+    for (Statement statement : statements) {
+      for (String thing : defined(statement)) {
+        Statement before = known.putIfAbsent(thing, statement);
+        if (before != null) {
+          throw new EditException(
+              EditException.Kind.EXISTS,
+              "line "
+                  + statement.line()
+                  + ": ["
+                  + thing
+                  + "] is already defined on line "
+                  + before.line()
+                  + ": remove or rename one of the definitions");
+        }
+      }
+      if (RESOURCES.contains(statement.verb())) {
+        resources.put(statement.subject(), statement);
+      }
+    }
+  }
+
+  /** Returns unique names of the elements that a statement defines. */
+  private static List<String> defined(Statement statement) {
+    String verb = statement.verb();
+    if (verb.equals("fencing_topology")) {
+      return List.of(verb);
+    }
+    if (OPTIONS.contains(verb)) {
+      return optionsOf(statement);
+    }
+    if (verb.equals("monitor") || verb.equals("xml") || !CrmshLoader.VERBS.contains(verb)) {
+      return List.of();
+    }
+    String name = verb.equals("node") ? nodeOf(statement) : statement.subject();
+    return List.of(SEPARATE_NAMESPACE_VERBS.contains(verb) ? verb + " " + name : name);
+  }
+
+  /**
+   * Returns the id of an option set or, for options merged into an existing set, one name per
+   * option.
+   */
+  private static List<String> optionsOf(Statement statement) {
+    List<String> words = statement.words();
+    String first = words.size() > 1 ? words.get(1) : "";
+    if (first.startsWith("$id=")) {
+      return List.of(first.substring("$id=".length()));
+    }
+    if (Scores.hasTrailingColon(first) && Scores.read(Scores.withoutColon(first)) == null) {
+      return List.of(Scores.withoutColon(first));
+    }
+    if (words.contains("rule")) {
+      return List.of();
+    }
+    return words.stream()
+        .filter(word -> word.indexOf('=') > 0)
+        .map(word -> statement.verb() + " " + word.substring(0, word.indexOf('=')))
+        .distinct()
+        .toList();
+  }
+
+  /** Extracts the node name from {@code node [ID:|$id=ID] NAME[:TYPE]}. */
+  private static String nodeOf(Statement statement) {
+    List<String> words = statement.words();
+    String first = words.size() > 1 ? words.get(1) : "";
+    boolean id = first.startsWith("$id=") || Scores.hasTrailingColon(first);
+    return (id && words.size() > 2 ? words.get(2) : first).split(":", 2)[0];
+  }
+
+  /**
+   * Returns the statement, preceded by the not yet applied statements that define the resources it
+   * refers to. Returns an empty list if the statement has already been applied.
+   */
+  List<Statement> withPendingDependencies(Statement statement) {
+    List<Statement> open = new ArrayList<>();
+    collect(statement, open);
+    return open;
+  }
+
+  private void collect(Statement statement, List<Statement> open) {
+    if (!executed.add(statement)) {
+      return;
+    }
+    boolean names = RESOURCES.contains(statement.verb()) || statement.verb().equals("monitor");
+    if (names && !statement.verb().equals("primitive")) {
+      for (String word : statement.words()) {
+        Statement definition = resources.get(word.split(":", 2)[0]);
+        if (definition != null) {
+          collect(definition, open);
+        }
+      }
+    }
+    open.add(statement);
+  }
+}

@@ -1,0 +1,93 @@
+package io.rulemaker.cib.crmsh;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.edit.ConfigurationTree;
+import io.rulemaker.cib.edit.EditException;
+import java.util.List;
+import java.util.Map;
+
+/** Maps elements to their configuration sections and inserts them there. */
+final class Sections {
+  private static final Map<String, String> BY_TAG =
+      Map.ofEntries(
+          Map.entry("node", "nodes"),
+          Map.entry("template", "resources"),
+          Map.entry("primitive", "resources"),
+          Map.entry("group", "resources"),
+          Map.entry("clone", "resources"),
+          Map.entry("master", "resources"),
+          Map.entry("bundle", "resources"),
+          Map.entry("rsc_location", "constraints"),
+          Map.entry("rsc_colocation", "constraints"),
+          Map.entry("rsc_order", "constraints"),
+          Map.entry("rsc_ticket", "constraints"),
+          Map.entry("tag", "tags"),
+          Map.entry("alert", "alerts"),
+          Map.entry("acl_role", "acls"),
+          Map.entry("acl_target", "acls"),
+          Map.entry("acl_group", "acls"));
+
+  private final Element configuration;
+  private final ConfigurationTree tree;
+  private final boolean mayReplace;
+
+  Sections(Element configuration, boolean mayReplace) {
+    this.configuration = configuration;
+    this.tree = new ConfigurationTree(configuration);
+    this.mayReplace = mayReplace;
+  }
+
+  Element configuration() {
+    return configuration;
+  }
+
+  ConfigurationTree tree() {
+    return tree;
+  }
+
+  /** Returns the section that holds elements with this XML tag, or null if none does. */
+  static String of(String tag) {
+    return BY_TAG.get(tag);
+  }
+
+  /**
+   * Returns the element that a new one with this id will replace, or null if there is none.
+   *
+   * @param tags the XML tags that the existing element is allowed to have
+   */
+  Element replaced(StatementCursor words, String id, String... tags) throws EditException {
+    Element existing = tree.find(id);
+    if (existing == null) {
+      return null;
+    }
+    if (!List.of(tags).contains(existing.name())) {
+      throw words.error(
+          EditException.Kind.EXISTS,
+          "id [" + id + "] is already used by " + existing + "; choose another id");
+    }
+    if (!mayReplace) {
+      throw words.error(
+          EditException.Kind.EXISTS,
+          "["
+              + id
+              + "] already exists; choose another id, or change it with 'configure edit' or"
+              + " 'configure load'");
+    }
+    return existing;
+  }
+
+  /**
+   * Replaces {@code replaced} unless it is equivalent to the new element. If it is null, appends
+   * the new element to its section.
+   */
+  void put(Element fresh, Element replaced) {
+    if (replaced == null) {
+      configuration.getOrCreateChild(of(fresh.name())).add(fresh);
+    } else if (!SemanticComparison.same(fresh, replaced)) {
+      Element parent = replaced.parent();
+      int position = parent.children().indexOf(replaced);
+      replaced.detach();
+      parent.insert(position, fresh);
+    }
+  }
+}

@@ -1,0 +1,45 @@
+package io.rulemaker.cib.crmsh;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.edit.ConfigurationTree;
+import java.util.HashSet;
+import java.util.Set;
+
+/** Generates unused ids. */
+final class UniqueIdGenerator {
+  private final Set<String> taken = new HashSet<>();
+
+  /**
+   * Reserves the ids that a configuration already uses.
+   *
+   * @param replaced an element being replaced, whose ids may be reused; null if there is none
+   */
+  UniqueIdGenerator(Element configuration, Element replaced) {
+    collect(configuration, replaced);
+  }
+
+  private void collect(Element element, Element skipped) {
+    boolean free = element == skipped;
+    if (!free && ConfigurationTree.hasOwnId(element)) {
+      taken.add(element.id());
+    }
+    for (Element child : element.children()) {
+      // Resources in a replaced collective are kept, and so are their ids.
+      if (!free || ConfigurationTree.isResource(child)) {
+        collect(child, skipped);
+      }
+    }
+  }
+
+  /**
+   * Reserves and returns the requested id, with a suffix ({@code -0}, {@code -1}, …) if it is
+   * taken.
+   */
+  String of(String wanted) {
+    String id = wanted;
+    for (int n = 0; !taken.add(id); n++) {
+      id = wanted + "-" + n;
+    }
+    return id;
+  }
+}

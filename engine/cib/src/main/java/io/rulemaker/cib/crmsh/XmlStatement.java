@@ -1,0 +1,65 @@
+package io.rulemaker.cib.crmsh;
+
+import io.rulemaker.cib.CibException;
+import io.rulemaker.cib.CibReader;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.edit.EditException;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Applies {@code xml <…>}, the statement for elements that crmsh syntax cannot express. */
+final class XmlStatement {
+  private static final Pattern ROOT = Pattern.compile("(?s)\\s*<([\\w-]+).*");
+
+  /** Sections that are replaced as a whole. */
+  private static final Set<String> WHOLE =
+      Set.of(
+          "crm_config",
+          "rsc_defaults",
+          "op_defaults",
+          "fencing-topology",
+          "tags",
+          "alerts",
+          "acls");
+
+  private final Sections sections;
+  private final StatementCursor words;
+
+  XmlStatement(Sections sections, StatementCursor words) {
+    this.sections = sections;
+    this.words = words;
+  }
+
+  void carryOut(String raw) throws EditException {
+    Element element = read(raw.substring("xml".length()));
+    if (WHOLE.contains(element.name())) {
+      Element old = sections.configuration().child(element.name());
+      if (old != null) {
+        old.detach();
+      }
+      sections.configuration().add(element);
+      return;
+    }
+    Element replaced =
+        element.id() == null ? null : sections.replaced(words, element.id(), element.name());
+    boolean part =
+        replaced != null && WHOLE.contains(replaced.parent().name()); // e.g. an option set
+    if (element.id() == null || Sections.of(element.name()) == null && !part) {
+      throw words.error("<" + element.name() + "> cannot be configured on its own");
+    }
+    sections.put(element, replaced);
+  }
+
+  private Element read(String xml) throws EditException {
+    Matcher root = ROOT.matcher(xml);
+    if (!root.matches()) {
+      throw words.error("an element is missing after xml; expected xml <…>");
+    }
+    try {
+      return CibReader.parse(xml.strip(), "xml statement", root.group(1));
+    } catch (CibException e) {
+      throw words.error(e.getMessage());
+    }
+  }
+}

@@ -1,0 +1,73 @@
+package io.rulemaker.cib.edit;
+
+import io.rulemaker.cib.Element;
+import java.util.List;
+import java.util.Objects;
+import java.util.TreeSet;
+
+/**
+ * Reverts one configuration change while keeping later changes. An attribute or element is restored
+ * only if it is still as the reverted change left it.
+ */
+public final class ChangeReverter {
+  private ChangeReverter() {}
+
+  /**
+   * Reverts a change.
+   *
+   * @param current the current configuration, which is modified in place
+   * @param before the configuration before the change
+   * @param after the configuration after the change
+   */
+  public static void apply(Element current, Element before, Element after) {
+    TreeSet<String> names = new TreeSet<>();
+    before.forEachAttribute((name, value) -> names.add(name));
+    after.forEachAttribute((name, value) -> names.add(name));
+    for (String name : names) {
+      String old = before.get(name);
+      String changed = after.get(name);
+      if (!Objects.equals(old, changed) && Objects.equals(current.get(name), changed)) {
+        current.set(name, old);
+      }
+    }
+    for (Element fresh : after.children()) {
+      Element present = same(current, fresh);
+      Element old = same(before, fresh);
+      if (present != null && old == null) {
+        present.detach();
+      } else if (present != null) {
+        apply(present, old, fresh);
+      }
+    }
+    for (Element old : before.children()) {
+      if (same(after, old) == null && same(current, old) == null) {
+        current.insert(position(current, before, old), old.copy());
+      }
+    }
+  }
+
+  /** Returns the element with the same tag and id; without ids, the one with the same content. */
+  private static Element same(Element parent, Element wanted) {
+    boolean single = wanted.id() == null && wanted.parent().children(wanted.name()).size() == 1;
+    for (Element child : parent.children(wanted.name())) {
+      if (wanted.id() == null
+          ? single || child.contentEquals(wanted)
+          : wanted.id().equals(child.id())) {
+        return child;
+      }
+    }
+    return null;
+  }
+
+  /** Returns the index just after the nearest former predecessor that still exists. */
+  private static int position(Element current, Element before, Element old) {
+    List<Element> siblings = before.children();
+    for (int i = siblings.indexOf(old) - 1; i >= 0; i--) {
+      Element neighbour = same(current, siblings.get(i));
+      if (neighbour != null) {
+        return current.children().indexOf(neighbour) + 1;
+      }
+    }
+    return 0;
+  }
+}

@@ -1,0 +1,246 @@
+package io.rulemaker.cib.edit;
+
+import io.rulemaker.cib.Element;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Edits a configuration using the same ID conventions as other administration tools (L-39), so that
+ * each tool finds what another wrote. It works on a copy, which {@link #result} returns.
+ */
+public final class ConfigurationEdit {
+  private static final Set<String> OPTION_SECTIONS =
+      Set.of("crm_config", "rsc_defaults", "op_defaults");
+
+  private static final String META = "meta_attributes";
+  private static final String PARAMETERS = "instance_attributes";
+
+  private final Element configuration;
+  private final ConfigurationTree tree;
+  private final PlacementEdit placement;
+
+  /** Starts an edit on a copy of a CIB's configuration. */
+  public ConfigurationEdit(Element cib) {
+    Element old = cib.child("configuration");
+    this.configuration = old == null ? new Element("configuration") : old.copy();
+    this.tree = new ConfigurationTree(configuration);
+    this.placement = new PlacementEdit(configuration);
+  }
+
+  /** Returns the edited {@code <configuration>} element. */
+  public Element result() {
+    return configuration;
+  }
+
+  /** Returns a view of the configuration, including the edits so far. */
+  public ConfigurationTree tree() {
+    return tree;
+  }
+
+  /** Makes a resource prefer a node with infinite score ({@code crm_resource --move}). */
+  public ConfigurationEdit move(String resource, String node) throws EditException {
+    return move(resource, MoveTarget.on(node));
+  }
+
+  /**
+   * Makes a resource prefer a node with infinite score. Removes an earlier move, and a ban from
+   * that node, but not bans from other nodes.
+   */
+  public ConfigurationEdit move(String resource, MoveTarget where) throws EditException {
+    require(resource, where.node());
+    placement.move(resource, where);
+    return this;
+  }
+
+  /** Bans a resource from a node ({@code crm_resource --ban}). */
+  public ConfigurationEdit ban(String resource, String node) throws EditException {
+    return ban(resource, MoveTarget.on(node));
+  }
+
+  /** Bans a resource from a node, and removes a move to that node. */
+  public ConfigurationEdit ban(String resource, MoveTarget where) throws EditException {
+    require(resource, where.node());
+    placement.ban(resource, where);
+    return this;
+  }
+
+  private void require(String resource, String node) throws EditException {
+    tree.resource(resource);
+    tree.requireRunnableNode(node);
+  }
+
+  /**
+   * Removes moves and bans ({@code crm_resource --clear}).
+   *
+   * @param node null for all nodes
+   */
+  public ConfigurationEdit clear(String resource, String node) throws EditException {
+    clear(resource, node, null);
+    return this;
+  }
+
+  /**
+   * Removes moves and bans.
+   *
+   * @param node null for all nodes
+   * @param expiredAt removes only those that expired before this time, {@code YYYY-MM-DD
+   *     hh:mm:ssZ}; null for all
+   * @return the IDs of the removed constraints
+   */
+  public List<String> clear(String resource, String node, String expiredAt) throws EditException {
+    tree.resource(resource);
+    return placement.clear(resource, node, expiredAt);
+  }
+
+  /** Sets a meta-attribute of a resource; a null value removes it. */
+  public ConfigurationEdit meta(String resource, String name, String value) throws EditException {
+    set(tree.resource(resource), META, name, value);
+    return this;
+  }
+
+  /** Sets a parameter of a resource; a null value removes it. */
+  public ConfigurationEdit parameter(String resource, String name, String value)
+      throws EditException {
+    set(tree.resource(resource), PARAMETERS, name, value);
+    return this;
+  }
+
+  /** Sets a utilization attribute of a resource; a null value removes it. */
+  public ConfigurationEdit utilization(String resource, String name, String value)
+      throws EditException {
+    set(tree.resource(resource), "utilization", name, value);
+    return this;
+  }
+
+  private void set(Element owner, String block, String name, String value) {
+    NameValueBlocks.set(tree, owner, block, owner.id() + "-" + block, name, value);
+  }
+
+  /**
+   * Sets a meta-attribute that requests a resource state, such as {@code target-role}. If the
+   * resource is in a clone, it is set on the clone, unless the resource has its own value.
+   *
+   * <p>Removes the attribute from all descendants, where it would take precedence. Otherwise a
+   * group could not be started after one of its members had been stopped.
+   *
+   * @param value the new value; null removes the attribute
+   * @return the ID of the resource on which the value was set
+   */
+  public String request(String resource, String name, String value) throws EditException {
+    Element told = tree.resource(resource);
+    Element clone = ConfigurationTree.enclosingClone(told);
+    if (clone != null && NameValueBlocks.get(told, META, name) == null) {
+      told = clone;
+    }
+    for (Element inner : tree.resources()) {
+      if (isBelow(inner, told)) {
+        set(inner, META, name, null);
+      }
+    }
+    set(told, META, name, value);
+    return told.id();
+  }
+
+  private static boolean isBelow(Element inner, Element outer) {
+    for (Element e = inner.parent(); e != null; e = e.parent()) {
+      if (e == outer) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Sets a cluster option; a null value removes it. */
+  public ConfigurationEdit property(String name, String value) {
+    NameValueBlocks.set(
+        tree,
+        configuration.getOrCreateChild("crm_config"),
+        "cluster_property_set",
+        "cib-bootstrap-options",
+        name,
+        value);
+    return this;
+  }
+
+  /**
+   * Removes the values that a set of cluster options or defaults had when it was printed for
+   * editing. The edited text is merged into the set, and merging alone would not remove deleted
+   * values.
+   */
+  public void removePrintedOptions(Element printed) {
+    Element set = tree.find(printed.id());
+    if (set != null && OPTION_SECTIONS.contains(set.parent().name())) {
+      set.removeChildren(
+          pair ->
+              printed.children("nvpair").stream()
+                  .anyMatch(old -> old.get("name", "").equals(pair.get("name"))));
+    }
+  }
+
+  /** Sets a permanent attribute of a node, such as {@code standby}; a null value removes it. */
+  public ConfigurationEdit nodeAttribute(String node, String name, String value)
+      throws EditException {
+    Element element = tree.node(node);
+    NameValueBlocks.set(tree, element, PARAMETERS, "nodes-" + element.id(), name, value);
+    return this;
+  }
+
+  /** Sets a utilization attribute of a node, its capacity; a null value removes it. */
+  public ConfigurationEdit nodeUtilization(String node, String name, String value)
+      throws EditException {
+    Element element = tree.node(node);
+    String block = "nodes-" + element.id() + "-utilization";
+    NameValueBlocks.set(tree, element, "utilization", block, name, value);
+    return this;
+  }
+
+  /** Sets a cluster option in the named property set; a null value removes it. */
+  public ConfigurationEdit property(String set, String name, String value) {
+    Element options = configuration.getOrCreateChild("crm_config");
+    Element own =
+        options.children("cluster_property_set").stream()
+            .filter(each -> set.equals(each.id()))
+            .findFirst()
+            .orElse(null);
+    if (own == null) {
+      if (value == null) {
+        return this;
+      }
+      own = options.add(new Element("cluster_property_set").set("id", set));
+    }
+    NameValueBlocks.set(tree, own, name, value);
+    return this;
+  }
+
+  /**
+   * Removes the element with the given ID. For a resource, also removes all constraints, tags and
+   * fencing levels that refer to no other resource.
+   */
+  public ConfigurationEdit delete(String id) throws EditException {
+    delete(configuration, id);
+    return this;
+  }
+
+  /** Removes a node, and the constraints and fencing levels that apply only to it. */
+  public ConfigurationEdit deleteNode(String name) throws EditException {
+    new ElementDeleter(configuration, tree).deleteNode(name);
+    return this;
+  }
+
+  /** Changes an existing value, identified by its path {@code ID.[OPERATION.][INTERVAL.]NAME}. */
+  public ConfigurationEdit value(String path, String value) throws EditException {
+    new ValuePath(tree).set(path, value);
+    return this;
+  }
+
+  /** Changes the ID of an element and updates all references to it. */
+  public ConfigurationEdit rename(String id, String fresh) throws EditException {
+    new ElementRenamer(configuration, tree).rename(id, fresh);
+    return this;
+  }
+
+  /** Like {@link #delete(String)}, but modifies the given configuration in place. */
+  public static void delete(Element configuration, String id) throws EditException {
+    new ElementDeleter(configuration, new ConfigurationTree(configuration)).delete(id);
+  }
+}

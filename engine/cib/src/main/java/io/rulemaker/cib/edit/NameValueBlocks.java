@@ -1,0 +1,100 @@
+package io.rulemaker.cib.edit;
+
+import io.rulemaker.cib.Element;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * Reads and writes {@code nvpair}s in the blocks of an element, such as {@code meta_attributes}.
+ */
+public final class NameValueBlocks {
+  private NameValueBlocks() {}
+
+  /** Returns the raw value from the first block that has the name, or null if none has it. */
+  public static String get(Element owner, String block, String name) {
+    Element pair = owner.pair(block, name);
+    return pair == null ? null : pair.get("value");
+  }
+
+  /** Returns all values in the blocks with the given tag. For duplicate names, the first wins. */
+  public static Map<String, String> all(Element owner, String block) {
+    Map<String, String> values = new LinkedHashMap<>();
+    for (Element set : owner.children(block)) {
+      for (Element pair : set.children("nvpair")) {
+        if (pair.has("name")) {
+          values.putIfAbsent(pair.get("name"), pair.get("value", ""));
+        }
+      }
+    }
+    return values;
+  }
+
+  /**
+   * Sets a value in the block that already has the name, else in the first unconditional block,
+   * else in a new block.
+   *
+   * @param blockId the ID to use if a block must be created
+   * @param value the new value; null removes the name
+   */
+  public static void set(
+      ConfigurationTree tree,
+      Element owner,
+      String block,
+      String blockId,
+      String name,
+      String value) {
+    Element pair = owner.pair(block, name);
+    Element set = pair == null ? firstUnconditionalBlock(owner, block) : pair.parent();
+    if (set == null && value != null) {
+      set = owner.insert(position(owner, block), new Element(block));
+      set.set("id", tree.unusedId(blockId));
+    }
+    if (set != null) {
+      set(tree, set, name, value);
+    }
+  }
+
+  /** Sets a value in one specific block, ignoring other blocks; a null value removes the name. */
+  public static void set(ConfigurationTree tree, Element block, String name, String value) {
+    Element pair =
+        block.children("nvpair").stream()
+            .filter(each -> name.equals(each.get("name")))
+            .findFirst()
+            .orElse(null);
+    if (value == null) {
+      block.removeChildren(each -> name.equals(each.get("name")));
+    } else if (pair != null) {
+      pair.set("value", value);
+    } else {
+      block.add(
+          new Element("nvpair")
+              .set("id", tree.unusedId(block.id() + "-" + name))
+              .set("name", name)
+              .set("value", value));
+    }
+  }
+
+  /** Returns the first unconditional block: one that is not a reference and has no rule. */
+  private static Element firstUnconditionalBlock(Element owner, String block) {
+    return owner.children(block).stream()
+        .filter(set -> !set.has("id-ref") && set.child("rule") == null)
+        .findFirst()
+        .orElse(null);
+  }
+
+  /**
+   * Returns the index for a new block: except for utilization, before operations and child
+   * resources, as schemas before 3.0 require.
+   */
+  private static int position(Element owner, String block) {
+    int position = 0;
+    for (Element child : owner.children()) {
+      boolean after = child.is("operations") || ConfigurationTree.isResource(child);
+      if (after && !block.equals("utilization")) {
+        return position;
+      }
+      position++;
+    }
+    return position;
+  }
+}

@@ -1,0 +1,57 @@
+package io.rulemaker.cib.edit;
+
+import io.rulemaker.cib.Element;
+import java.util.List;
+
+/** Changes an existing value, identified by its path {@code ID.[OPERATION.][INTERVAL.]NAME}. */
+final class ValuePath {
+  private static final List<String> BLOCKS =
+      List.of("instance_attributes", "meta_attributes", "utilization", "cluster_property_set");
+
+  private final ConfigurationTree tree;
+
+  ValuePath(ConfigurationTree tree) {
+    this.tree = tree;
+  }
+
+  void set(String path, String value) throws EditException {
+    // IDs may contain dots, so try the longest prefix first.
+    for (int end = path.lastIndexOf('.'); end > 0; end = path.lastIndexOf('.', end - 1)) {
+      Element owner = tree.find(path.substring(0, end));
+      if (owner != null && set(owner, path.substring(end + 1).split("\\."), value)) {
+        return;
+      }
+    }
+    throw new EditException(
+        EditException.Kind.NO_SUCH_THING,
+        "["
+            + path
+            + "] is not set; to add a value, use 'rulemaker resource param' or 'rulemaker"
+            + " resource meta'");
+  }
+
+  private static boolean set(Element owner, String[] names, String value) {
+    String name = names[names.length - 1];
+    if (names.length > 1) {
+      for (Element operation : owner.getOrCreateChild("operations").children("op")) {
+        boolean suggestion = names.length < 3 || names[1].equals(operation.get("interval"));
+        if (suggestion && names[0].equals(operation.get("name"))) {
+          operation.set(name, value);
+          return true;
+        }
+      }
+      return false;
+    }
+    for (String block : BLOCKS) {
+      for (Element set : owner.is(block) ? List.of(owner) : owner.children(block)) {
+        for (Element pair : set.children("nvpair")) {
+          if (name.equals(pair.get("name"))) {
+            pair.set("value", value);
+            return true;
+          }
+        }
+      }
+    }
+    return false;
+  }
+}

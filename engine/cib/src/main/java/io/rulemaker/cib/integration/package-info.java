@@ -1,0 +1,2 @@
+/** Integrations with external systems that receive events from the cluster or send events to it. */
+package io.rulemaker.cib.integration;

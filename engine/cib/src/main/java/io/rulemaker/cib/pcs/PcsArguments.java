@@ -1,0 +1,129 @@
+package io.rulemaker.cib.pcs;
+
+import io.rulemaker.cib.edit.EditException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The arguments of a pcs command, split into options such as {@code --group G} and positional
+ * words.
+ */
+final class PcsArguments {
+  private static final Set<String> OPTIONS_WITH_VALUE =
+      Set.of("--group", "--before", "--after", "--request-timeout");
+
+  private final Map<String, String> options = new LinkedHashMap<>();
+  private final List<String> words = new ArrayList<>();
+  private int at;
+
+  PcsArguments(List<String> typed) throws EditException {
+    for (int i = 0; i < typed.size(); i++) {
+      String word = typed.get(i);
+      int equals = word.indexOf('=');
+      if (!word.startsWith("--")) {
+        words.add(word);
+      } else if (equals > 0) {
+        options.put(word.substring(0, equals), word.substring(equals + 1));
+      } else if (!OPTIONS_WITH_VALUE.contains(word)) {
+        options.put(word, "");
+      } else if (i + 1 < typed.size()) {
+        options.put(word, typed.get(++i));
+      } else {
+        throw new EditException("option [" + word + "] requires a value");
+      }
+    }
+  }
+
+  /**
+   * Returns the value of an option: empty if the option takes no value, null if it was not given.
+   */
+  String option(String name) {
+    return options.get(name);
+  }
+
+  boolean has() {
+    return at < words.size();
+  }
+
+  /** Returns the next word without consuming it, or an empty string if there are no more words. */
+  String peek() {
+    return has() ? words.get(at) : "";
+  }
+
+  String next(String what) throws EditException {
+    if (!has()) {
+      throw new EditException(what + " is missing after [" + String.join(" ", words) + "]");
+    }
+    return words.get(at++);
+  }
+
+  /** Consumes the next word if it is one of the given words, and returns whether it did. */
+  boolean take(String... wanted) {
+    boolean there = has() && List.of(wanted).contains(peek());
+    at += there ? 1 : 0;
+    return there;
+  }
+
+  /** Returns whether the next word is {@code NAME=VALUE}. */
+  boolean atPair() {
+    int equals = peek().indexOf('=');
+    return equals > 0
+        && peek().substring(0, equals).indexOf(' ')
+            < 0; // a space before '=' indicates an expression
+  }
+
+  /** Consumes and returns the consecutive {@code NAME=VALUE} pairs at the current position. */
+  Map<String, String> pairs() {
+    Map<String, String> pairs = new LinkedHashMap<>();
+    for (; atPair(); at++) {
+      int equals = peek().indexOf('=');
+      pairs.put(peek().substring(0, equals), peek().substring(equals + 1));
+    }
+    return pairs;
+  }
+
+  /** Consumes and returns all remaining words. */
+  List<String> rest() {
+    List<String> rest = new ArrayList<>(words.subList(at, words.size()));
+    at = words.size();
+    return rest;
+  }
+
+  /**
+   * Returns the remaining words as the tokens of a crmsh rule. A single argument may contain the
+   * whole rule, and parentheses need no surrounding spaces.
+   */
+  List<String> expression() {
+    String rule = String.join(" ", rest()).replace("date-spec ", "date spec ");
+    return List.of(rule.replaceAll("[()]", " $0 ").strip().split("\\s+"));
+  }
+
+  /** Consumes and returns the words up to, but not including, any of the given words. */
+  List<String> upTo(String... ends) {
+    List<String> taken = new ArrayList<>();
+    while (has() && !List.of(ends).contains(peek())) {
+      taken.add(words.get(at++));
+    }
+    return taken;
+  }
+
+  /** Throws an exception if any words remain. */
+  void end() throws EditException {
+    if (has()) {
+      throw new EditException("unexpected [" + peek() + "] in [" + String.join(" ", words) + "]");
+    }
+  }
+
+  /** Returns the next word, which must be one of the given subcommands. */
+  String verb(String... valid) throws EditException {
+    String expected = "one of " + String.join(", ", valid);
+    String verb = next(expected);
+    if (!List.of(valid).contains(verb)) {
+      throw new EditException("unknown subcommand [" + verb + "]; expected " + expected);
+    }
+    return verb;
+  }
+}

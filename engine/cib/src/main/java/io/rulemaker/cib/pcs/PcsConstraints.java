@@ -1,0 +1,335 @@
+package io.rulemaker.cib.pcs;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.crmsh.CrmshLoader;
+import io.rulemaker.cib.edit.ConfigurationEdit;
+import io.rulemaker.cib.edit.EditException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Implements the {@code pcs constraint …} commands that change the configuration, in old and new
+ * syntax.
+ */
+final class PcsConstraints {
+  private static final Set<String> ACTIONS = Set.of("start", "stop", "promote", "demote");
+
+  private static final Set<String> ROLES =
+      Set.of("started", "stopped", "master", "slave", "promoted", "unpromoted");
+
+  private final ConfigurationEdit edit;
+  private final PcsArguments words;
+
+  PcsConstraints(ConfigurationEdit edit, PcsArguments words) {
+    this.edit = edit;
+    this.words = words;
+  }
+
+  String execute() throws EditException {
+    String kind = words.next("location, order, colocation, ticket or remove");
+    return switch (kind) {
+      case "location" -> location();
+      case "order" -> order();
+      case "colocation" -> colocation();
+      case "ticket" -> ticket();
+      case "remove", "delete" -> delete(words.rest());
+      default ->
+          throw new EditException(
+              "unknown subcommand ["
+                  + kind
+                  + "]; expected location, order, colocation, ticket or remove");
+    };
+  }
+
+  private String delete(List<String> ids) throws EditException {
+    for (String id : ids) {
+      edit.delete(id);
+    }
+    return "deleted " + String.join(", ", ids);
+  }
+
+  /** Applies a statement; it replaces an existing constraint, as pcs does. */
+  private String statement(List<String> statement) throws EditException {
+    new CrmshLoader(edit.result(), true).statement(statement);
+    return "configured constraint " + statement.get(1);
+  }
+
+  private String location() throws EditException {
+    String first = words.next("the resource");
+    if (first.equals("remove") || first.equals("delete")) {
+      return delete(words.rest());
+    }
+    if (first.equals("add")) {
+      String id = words.next("the id");
+      String resource = resource(words.next("the resource"));
+      String node = words.next("the node");
+      String score = words.has() && !words.atPair() ? words.next("the score") : "INFINITY";
+      List<String> statement = new ArrayList<>(List.of("location", id, resource));
+      words.pairs().forEach((name, value) -> statement.add(name + "=" + value));
+      words.end();
+      statement.addAll(List.of(score + ":", node));
+      return statement(statement);
+    }
+    String resource = resource(first);
+    String verb = words.next("prefers, avoids or rule");
+    if (verb.equals("rule")) {
+      return rule(first, resource);
+    }
+    if (!verb.equals("prefers") && !verb.equals("avoids")) {
+      throw new EditException("unknown keyword [" + verb + "]; expected prefers, avoids or rule");
+    }
+    List<String> made = new ArrayList<>();
+    for (String place : words.rest()) {
+      int equals = place.indexOf('=');
+      String node = equals < 0 ? place : place.substring(0, equals);
+      String score = equals < 0 ? "INFINITY" : place.substring(equals + 1);
+      if (verb.equals("avoids")) {
+        score = score.startsWith("-") ? score.substring(1) : "-" + score;
+      }
+      edit.tree().requireRunnableNode(node);
+      String id = "location-" + first.replaceAll("[^\\w.-]", "") + "-" + node;
+      edit.result()
+          .getOrCreateChild("constraints")
+          .removeChildren(old -> old.id() != null && old.id().startsWith(id + "-"));
+      statement(List.of("location", id + "-" + score, resource, score + ":", node));
+      made.add(node + " (" + score + ")");
+    }
+    if (made.isEmpty()) {
+      throw new EditException("the node is missing; expected NODE or NODE=SCORE");
+    }
+    return first + " " + verb + " " + String.join(", ", made);
+  }
+
+  /**
+   * Converts a pcs resource reference to crmsh syntax, in which a pattern is written between
+   * slashes.
+   */
+  private String resource(String text) throws EditException {
+    if (text.startsWith("regexp%")) {
+      return "/" + text.substring("regexp%".length()) + "/";
+    }
+    return edit.tree().resource(text.replaceFirst("^resource%", "")).id();
+  }
+
+  private String rule(String named, String resource) throws EditException {
+    Map<String, String> options = words.pairs();
+    String id = options.getOrDefault("constraint-id", "location-" + named);
+    List<String> statement =
+        new ArrayList<>(List.of("location", edit.tree().unusedId(id), resource));
+    if (options.containsKey("resource-discovery")) {
+      statement.add("resource-discovery=" + options.get("resource-discovery"));
+    }
+    statement.add("rule");
+    if (options.containsKey("id")) {
+      statement.add("$id=" + options.get("id"));
+    }
+    if (options.containsKey("role")) {
+      statement.add("$role=" + options.get("role"));
+    }
+    statement.add(
+        options.getOrDefault("score", options.getOrDefault("score-attribute", "INFINITY")) + ":");
+    statement.addAll(words.expression());
+    return statement(statement);
+  }
+
+  private String order() throws EditException {
+    if (words.take("remove", "delete")) {
+      return forget("rsc_order", "first", "then");
+    }
+    if (words.take("set")) {
+      return sets("rsc_order", "order", "action");
+    }
+    words.take("add");
+    String first = name(ACTIONS);
+    words.take("then");
+    String then = name(ACTIONS);
+    String kind = "Mandatory";
+    List<String> more = new ArrayList<>();
+    String id = null;
+    while (words.has()) {
+      if (words.take("symmetrical")) {
+        more.add("symmetrical=true");
+      } else if (words.take("nonsymmetrical")) {
+        more.add("symmetrical=false");
+      } else if (!words.atPair()) {
+        kind = words.next("the score").equals("0") ? "Optional" : "Mandatory";
+      }
+      for (Map.Entry<String, String> option : words.pairs().entrySet()) {
+        switch (option.getKey()) {
+          case "id" -> id = option.getValue();
+          case "kind" -> kind = option.getValue();
+          case "score" -> kind = option.getValue().equals("0") ? "Optional" : "Mandatory";
+          default -> more.add(option.getKey() + "=" + option.getValue());
+        }
+      }
+    }
+    if (id == null) {
+      id = "order-" + plain(first) + "-" + plain(then) + "-" + kind.toLowerCase(Locale.ROOT);
+    }
+    List<String> statement = new ArrayList<>(List.of("order", id, kind + ":", first, then));
+    statement.addAll(more);
+    statement(statement);
+    return "ordered " + first + " before " + then;
+  }
+
+  /**
+   * Parses a resource with an optional action or role prefix into crmsh syntax: {@code promote db}
+   * becomes db:promote.
+   */
+  private String name(Set<String> prefixes) throws EditException {
+    String word = words.next("the resource");
+    boolean prefixed =
+        prefixes.contains(word.toLowerCase(Locale.ROOT))
+            && words.has()
+            && !words.atPair()
+            && !words.peek().equals("then")
+            && !words.peek().equals("with");
+    if (!prefixed) {
+      return edit.tree().resource(word).id();
+    }
+    return edit.tree().resource(words.next("the resource")).id() + ":" + role(word);
+  }
+
+  private static String role(String word) {
+    return switch (word.toLowerCase(Locale.ROOT)) {
+      case "master", "promoted" -> "Promoted";
+      case "slave", "unpromoted" -> "Unpromoted";
+      case "started" -> "Started";
+      case "stopped" -> "Stopped";
+      default -> word;
+    };
+  }
+
+  private static String plain(String name) {
+    return name.replaceFirst(":.*", "");
+  }
+
+  private String colocation() throws EditException {
+    if (words.take("remove", "delete")) {
+      return forget("rsc_colocation", "rsc", "with-rsc");
+    }
+    if (words.take("set")) {
+      return sets("rsc_colocation", "colocation", "role");
+    }
+    words.take("add");
+    String dependent = name(ROLES);
+    words.take("with");
+    String primary = name(ROLES);
+    String score = "INFINITY";
+    if (words.has() && !words.atPair()) {
+      score = words.next("the score");
+    }
+    Map<String, String> options = words.pairs();
+    words.end();
+    score = options.getOrDefault("score", score);
+    if (options.containsKey("rsc-role")) {
+      dependent = plain(dependent) + ":" + role(options.get("rsc-role"));
+    }
+    if (options.containsKey("with-rsc-role")) {
+      primary = plain(primary) + ":" + role(options.get("with-rsc-role"));
+    }
+    String id = "colocation-" + plain(dependent) + "-" + plain(primary) + "-" + score;
+    List<String> statement = new ArrayList<>();
+    statement.addAll(List.of("colocation", options.getOrDefault("id", id), score + ":"));
+    statement.addAll(List.of(dependent, primary));
+    if (options.containsKey("influence")) {
+      statement.add("influence=" + options.get("influence"));
+    }
+    statement(statement);
+    return "colocated " + dependent + " with " + primary + " (score " + score + ")";
+  }
+
+  /**
+   * Removes the constraints of this kind between two resources, or all that refer to a given name.
+   */
+  private String forget(String tag, String one, String other) throws EditException {
+    List<String> named = words.rest();
+    Element constraints = edit.result().getOrCreateChild("constraints");
+    int before = constraints.children().size();
+    constraints.removeChildren(
+        constraint ->
+            constraint.is(tag)
+                && (named.size() == 2
+                    ? named.get(0).equals(constraint.get(one))
+                        && named.get(1).equals(constraint.get(other))
+                    : named.contains(constraint.id())
+                        || named.contains(constraint.get(one))
+                        || named.contains(constraint.get(other))));
+    if (constraints.children().size() == before) {
+      throw new EditException(
+          EditException.Kind.NO_SUCH_THING, "no such constraint exists between " + named);
+    }
+    return "deleted the constraints between " + String.join(" and ", named);
+  }
+
+  /**
+   * Parses {@code set R… [K=V…] [set R… [K=V…]]… [setoptions K=V…]}; the first word has already
+   * been consumed.
+   */
+  private String sets(String tag, String prefix, String suffix) throws EditException {
+    Element constraint = new Element(tag);
+    List<String> names = new ArrayList<>();
+    do {
+      Element set = constraint.add(new Element("resource_set"));
+      while (words.has()
+          && !words.atPair()
+          && !List.of("set", "setoptions").contains(words.peek())) {
+        String id = edit.tree().resource(words.next("the resource")).id();
+        set.add(new Element("resource_ref").set("id", id));
+        names.add(id);
+      }
+      words
+          .pairs()
+          .forEach((name, value) -> set.set(name, name.equals("role") ? role(value) : value));
+    } while (words.take("set"));
+    if (words.take("setoptions")) {
+      words.pairs().forEach(constraint::set);
+    }
+    words.end();
+    if (names.isEmpty()) {
+      throw new EditException("the resources are missing; expected set RESOURCE…");
+    }
+    if (tag.equals("rsc_ticket") && !constraint.has("ticket")) {
+      throw new EditException("the ticket is missing; expected setoptions ticket=TICKET");
+    }
+    if (tag.equals("rsc_colocation") && !constraint.has("score")) {
+      constraint.set("score", "INFINITY");
+    }
+    String id = constraint.has("id") ? constraint.id() : prefix + "_set_" + String.join("_", names);
+    constraint.set("id", edit.tree().unusedId(id));
+    int number = 0;
+    for (Element set : constraint.children("resource_set")) {
+      set.set("id", edit.tree().unusedId(constraint.id() + "-set-" + number++));
+    }
+    edit.result().getOrCreateChild("constraints").add(constraint);
+    return "created " + prefix + " constraint for " + String.join(", ", names);
+  }
+
+  private String ticket() throws EditException {
+    if (words.take("remove", "delete")) {
+      return forget("rsc_ticket", "ticket", "rsc");
+    }
+    if (words.take("set")) {
+      return sets("rsc_ticket", "ticket", "role");
+    }
+    words.take("add");
+    String ticket = words.next("the ticket");
+    String resource = name(ROLES);
+    Map<String, String> options = words.pairs();
+    String id = options.remove("id");
+    List<String> statement =
+        new ArrayList<>(
+            List.of(
+                "rsc_ticket",
+                id == null ? "ticket-" + ticket + "-" + plain(resource) : id,
+                ticket + ":",
+                resource));
+    options.forEach((name, value) -> statement.add(name + "=" + value));
+    words.end();
+    statement(statement);
+    return resource + " now requires ticket " + ticket;
+  }
+}

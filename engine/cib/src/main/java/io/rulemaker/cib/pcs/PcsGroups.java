@@ -1,0 +1,109 @@
+package io.rulemaker.cib.pcs;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.crmsh.CrmshLoader;
+import io.rulemaker.cib.edit.ConfigurationEdit;
+import io.rulemaker.cib.edit.ConfigurationTree;
+import io.rulemaker.cib.edit.EditException;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Adds resources to groups and removes them. */
+final class PcsGroups {
+  private final ConfigurationEdit edit;
+  private String before;
+  private String after;
+
+  /**
+   * Creates a group editor.
+   *
+   * @param words the command, whose {@code --before} and {@code --after} options specify a position
+   *     in the group
+   */
+  PcsGroups(ConfigurationEdit edit, PcsArguments words) {
+    this.edit = edit;
+    before = words.option("--before");
+    after = words.option("--after");
+  }
+
+  /** Parses an optional position given as {@code before} or {@code after} without dashes. */
+  void parsePosition(PcsArguments words) throws EditException {
+    if (words.take("before")) {
+      before = words.next("a member of the group");
+    } else if (words.take("after")) {
+      after = words.next("a member of the group");
+    }
+  }
+
+  /** Adds resources to a group, creating the group if it does not exist. */
+  String putInto(String id, List<String> members) throws EditException {
+    Element group = edit.tree().findResource(id);
+    if (group == null) {
+      List<String> statement = new ArrayList<>(List.of("group", id));
+      statement.addAll(members);
+      new CrmshLoader(edit.result(), false).statement(statement);
+    } else if (!group.is("group")) {
+      throw new EditException("[" + id + "] is a " + group.name() + ", not a group");
+    } else {
+      int position = position(group);
+      for (String name : members) {
+        Element member = edit.tree().resource(name);
+        if (!member.is("primitive") || ConfigurationTree.isResource(member.parent())) {
+          throw new EditException(
+              "["
+                  + name
+                  + "] already belongs to ["
+                  + member.parent().id()
+                  + "]; remove it first with 'rulemaker resource ungroup'");
+        }
+        member.detach();
+        group.insert(position++, member);
+      }
+    }
+    edit.tree().resource(id);
+    return "group " + id + " contains " + String.join(", ", members);
+  }
+
+  private int position(Element group) throws EditException {
+    if (before == null && after == null) {
+      return group.children().size();
+    }
+    Element other = edit.tree().resource(before == null ? after : before);
+    int position = group.children().indexOf(other);
+    if (position < 0) {
+      throw new EditException("[" + other.id() + "] is not in group [" + group.id() + "]");
+    }
+    return before == null ? position + 1 : position;
+  }
+
+  /**
+   * Removes members from a group and places them after it as standalone resources. If no members or
+   * all of them are given, the group is dissolved.
+   */
+  String removeFromGroup(String id, List<String> members) throws EditException {
+    Element group = edit.tree().resource(id);
+    if (!group.is("group")) {
+      throw new EditException("[" + id + "] is a " + group.name() + ", not a group");
+    }
+    Set<Element> leaving = new LinkedHashSet<>();
+    for (String name : members) {
+      Element member = edit.tree().resource(name);
+      if (member.parent() != group) {
+        throw new EditException("[" + name + "] is not in group [" + id + "]");
+      }
+      leaving.add(member);
+    }
+    if (leaving.isEmpty() || leaving.size() == group.children("primitive").size()) {
+      edit.delete(id);
+      return "removed group " + id;
+    }
+    for (Element member : leaving) {
+      Element outer = group.parent();
+      member.detach();
+      outer.insert(outer.children().indexOf(group) + 1, member);
+    }
+    return "removed " + String.join(", ", members) + " from group " + id;
+  }
+}

@@ -1,0 +1,283 @@
+package io.rulemaker.cib.pcs;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.edit.ConfigurationTree;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Prints a configuration, or one section of it, in the format of {@code pcs config} (pcs 0.11). */
+public final class PcsPrinter {
+  /** The order in which pcs shows top-level resources. */
+  private static final List<String> ORDER = List.of("primitive", "group", "clone", "bundle");
+
+  private final Element configuration;
+
+  /**
+   * Creates a printer.
+   *
+   * @param configuration the {@code <configuration>} element
+   */
+  public PcsPrinter(Element configuration) {
+    this.configuration = configuration.copy();
+  }
+
+  /** Returns the whole configuration as {@code pcs config} prints it. */
+  public String all() {
+    PcsOutputBuilder out = new PcsOutputBuilder(true);
+    Map<String, String> options = properties();
+    out.add(0, "Cluster Name: " + options.getOrDefault("cluster-name", ""));
+    String nodes =
+        children("nodes").stream().map(n -> n.get("uname")).collect(Collectors.joining(" "));
+    for (String kind : List.of("Corosync Nodes:", "Pacemaker Nodes:")) {
+      out.add(0, kind);
+      out.add(0, " " + nodes);
+    }
+    out.space();
+    out.add(0, "Resources:");
+    resources(resource -> !isDevice(resource), 1, out);
+    out.space();
+    out.add(0, "Stonith Devices:");
+    resources(PcsPrinter::isDevice, 1, out);
+    out.add(0, "Fencing Levels:");
+    levels(1, out);
+    out.space();
+    new PcsConstraintPrinter(configuration, out).all();
+    out.space();
+    PcsListings listings = new PcsListings(configuration, out);
+    listings.alerts();
+    out.space();
+    out.add(0, "Resources Defaults:");
+    defaults("rsc_defaults", 1, out);
+    out.add(0, "Operations Defaults:");
+    defaults("op_defaults", 1, out);
+    out.space();
+    properties(List.of(), out);
+    out.space();
+    out.add(0, "Tags:");
+    listings.tags(1);
+    return out.toString();
+  }
+
+  /**
+   * Returns one section as the corresponding pcs command prints it.
+   *
+   * @param name the section, such as {@code constraint} or {@code property}
+   * @param words the items to show, such as ids; empty for all
+   * @param ids whether constraints are shown with their ids
+   * @return the text; null if there is no such section
+   */
+  public String section(String name, List<String> words, boolean ids) {
+    PcsOutputBuilder out = new PcsOutputBuilder(ids);
+    PcsConstraintPrinter constraints = new PcsConstraintPrinter(configuration, out);
+    PcsListings listings = new PcsListings(configuration, out);
+    switch (name) {
+      case "resource" -> resources(r -> words.isEmpty() && !isDevice(r) || named(words, r), 0, out);
+      case "stonith" -> {
+        resources(r -> words.isEmpty() && isDevice(r) || named(words, r), 0, out);
+        if (words.isEmpty()) {
+          out.space();
+          out.add(0, "Fencing Levels:");
+          levels(1, out);
+        }
+      }
+      case "level" -> levels(0, out);
+      case "constraint" -> constraints.all();
+      case "location" -> constraints.locations();
+      case "order" -> constraints.orders();
+      case "colocation" -> constraints.colocations();
+      case "ticket" -> constraints.tickets();
+      case "property" -> properties(words, out);
+      case "defaults" -> defaults("rsc_defaults", 0, out);
+      case "op-defaults" -> defaults("op_defaults", 0, out);
+      case "alert" -> listings.alerts();
+      case "acl" -> listings.permissions("true".equals(properties().get("enable-acl")));
+      case "node-attributes" -> listings.values("node", "instance_attributes", words);
+      case "node-utilization" -> listings.values("node", "utilization", words);
+      case "utilization" -> listings.values("resource", "utilization", words);
+      case "references" -> listings.references(words);
+      case "group" -> {
+        for (Element group : all("group")) {
+          String members =
+              group.children("primitive").stream()
+                  .map(Element::id)
+                  .collect(Collectors.joining(" "));
+          out.add(0, group.id() + ": " + members);
+        }
+      }
+      case "tag" -> listings.tags(0);
+      default -> {
+        return null;
+      }
+    }
+    return out.toString();
+  }
+
+  private List<Element> children(String section) {
+    return configuration.getOrCreateChild(section).children();
+  }
+
+  private List<Element> all(String tag) {
+    List<Element> found = new ArrayList<>();
+    configuration.walk(
+        element -> {
+          if (element.is(tag)) {
+            found.add(element);
+          }
+        });
+    return found;
+  }
+
+  private static boolean isDevice(Element resource) {
+    return "stonith".equals(resource.get("class"));
+  }
+
+  private static boolean named(List<String> ids, Element resource) {
+    return ids.contains(resource.id());
+  }
+
+  private void resources(Predicate<Element> wanted, int level, PcsOutputBuilder out) {
+    List<Element> found = new ArrayList<>();
+    for (Element top : children("resources")) {
+      if (wanted.test(top)) {
+        found.add(top);
+      } else {
+        top.walk(
+            inner -> {
+              if (inner != top && ConfigurationTree.isResource(inner) && wanted.test(inner)) {
+                found.add(inner);
+              }
+            });
+      }
+    }
+    found.sort(Comparator.comparing((Element each) -> ORDER.indexOf(each.name())));
+    found.removeIf(each -> found.contains(each.parent()));
+    found.forEach(each -> resource(each, level, out));
+  }
+
+  private void resource(Element resource, int level, PcsOutputBuilder out) {
+    switch (resource.name()) {
+      case "primitive" -> {
+        String provider = resource.has("provider") ? " provider=" + resource.get("provider") : "";
+        String agent =
+            "class=" + resource.get("class") + provider + " type=" + resource.get("type");
+        out.add(level, "Resource: " + resource.id() + " (" + agent + ")");
+      }
+      case "group" -> out.add(level, "Group: " + resource.id());
+      case "bundle" -> {
+        out.add(level, "Bundle: " + resource.id());
+        bundle(resource, level + 1, out);
+      }
+      default -> out.add(level, "Clone: " + resource.id());
+    }
+    blocks(resource, "instance_attributes", "Attributes", level + 1, out);
+    blocks(resource, "meta_attributes", "Meta Attributes", level + 1, out);
+    blocks(resource, "utilization", "Utilization", level + 1, out);
+    Element operations = resource.child("operations");
+    if (operations != null && !operations.children("op").isEmpty()) {
+      out.add(level + 1, "Operations:");
+      operations.children("op").forEach(operation -> operation(operation, level + 2, out));
+    }
+    resource.children().stream()
+        .filter(ConfigurationTree::isResource)
+        .forEach(child -> resource(child, level + 1, out));
+  }
+
+  private static void blocks(
+      Element owner, String tag, String heading, int level, PcsOutputBuilder out) {
+    for (Element block : owner.children(tag)) {
+      out.add(level, heading + ": " + block.id());
+      PcsOutputBuilder.pairs(block)
+          .forEach((name, value) -> out.add(level + 1, PcsOutputBuilder.pair(name, value)));
+    }
+  }
+
+  private static void operation(Element operation, int level, PcsOutputBuilder out) {
+    out.add(level, operation.get("name") + ": " + operation.id());
+    Map<String, String> pairs =
+        new LinkedHashMap<>(PcsOutputBuilder.attributes(operation, "id", "name"));
+    operation.children().forEach(block -> pairs.putAll(PcsOutputBuilder.pairs(block)));
+    pairs.forEach((name, value) -> out.add(level + 1, PcsOutputBuilder.pair(name, value)));
+  }
+
+  private static void bundle(Element bundle, int level, PcsOutputBuilder out) {
+    for (Element part : bundle.children()) {
+      switch (part.name()) {
+        case "docker" -> out.add(level, "Docker: " + PcsOutputBuilder.written(part));
+        case "podman" -> out.add(level, "Podman: " + PcsOutputBuilder.written(part));
+        case "rkt" -> out.add(level, "Rkt: " + PcsOutputBuilder.written(part));
+        case "network" -> {
+          out.add(level, "Network: " + PcsOutputBuilder.written(part));
+          mappings("Port Mapping:", part, level, out);
+        }
+        case "storage" -> mappings("Storage Mapping:", part, level, out);
+        default -> {} // resources and attribute blocks are printed by the caller
+      }
+    }
+  }
+
+  private static void mappings(String heading, Element owner, int level, PcsOutputBuilder out) {
+    if (!owner.children().isEmpty()) {
+      out.add(level, heading);
+      for (Element mapping : owner.children()) {
+        out.add(level + 1, PcsOutputBuilder.written(mapping) + " (" + mapping.id() + ")");
+      }
+    }
+  }
+
+  private void levels(int indent, PcsOutputBuilder out) {
+    Map<String, Map<Integer, String>> targets = new LinkedHashMap<>();
+    for (Element level : children("fencing-topology")) {
+      String target =
+          level.has("target-pattern")
+              ? "Target (regexp): " + level.get("target-pattern")
+              : level.has("target-attribute")
+                  ? "Target: " + level.get("target-attribute") + "=" + level.get("target-value")
+                  : "Target: " + level.get("target");
+      targets
+          .computeIfAbsent(target, t -> new TreeMap<>())
+          .put(Integer.parseInt(level.get("index", "0")), level.get("devices", ""));
+    }
+    targets.forEach(
+        (target, devices) -> {
+          out.add(indent, target);
+          devices.forEach((index, ids) -> out.add(indent + 1, "Level " + index + " - " + ids));
+        });
+  }
+
+  private void defaults(String section, int level, PcsOutputBuilder out) {
+    if (children(section).isEmpty()) {
+      out.add(level, "No defaults set");
+    }
+    for (Element set : children(section)) {
+      String score = set.has("score") ? " score=" + set.get("score") : "";
+      out.add(level, "Meta Attrs: " + set.id() + score);
+      PcsOutputBuilder.pairs(set)
+          .forEach((name, value) -> out.add(level + 1, PcsOutputBuilder.pair(name, value)));
+      set.children("rule").forEach(rule -> PcsConstraintPrinter.rule(rule, level + 1, out));
+    }
+  }
+
+  private Map<String, String> properties() {
+    Map<String, String> properties = new TreeMap<>();
+    children("crm_config")
+        .forEach(set -> PcsOutputBuilder.pairs(set).forEach(properties::putIfAbsent));
+    return properties;
+  }
+
+  private void properties(List<String> names, PcsOutputBuilder out) {
+    out.add(0, "Cluster Properties:");
+    properties()
+        .forEach(
+            (name, value) -> {
+              if (names.isEmpty() || names.contains(name)) {
+                out.add(0, " " + name + ": " + value);
+              }
+            });
+  }
+}

@@ -1,0 +1,2 @@
+/** Configuration changes in pcs syntax. */
+package io.rulemaker.cib.pcs;

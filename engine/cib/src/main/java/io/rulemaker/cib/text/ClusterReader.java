@@ -1,0 +1,172 @@
+package io.rulemaker.cib.text;
+
+import io.rulemaker.cib.CibException;
+import io.rulemaker.cib.CibReader;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.crmsh.CrmshLoader;
+import io.rulemaker.cib.edit.EditException;
+import io.rulemaker.cib.pcs.PcsConfigParser;
+import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+
+/**
+ * Reads a cluster from any common format: CIB XML, the output of {@code crm configure show} or
+ * {@code pcs config} (the usual formats of published configurations), or the commands that create a
+ * configuration.
+ */
+public final class ClusterReader {
+  /** The maximum number of bytes of whitespace and byte order mark to skip when detecting XML. */
+  private static final int MAX_XML_PREFIX_BYTES = 4096;
+
+  /** The maximum size of a text configuration. A larger file is assumed not to be one. */
+  private static final int MAX_TEXT_BYTES = 16 << 20;
+
+  /** The status to assume for a configuration without one. */
+  public enum Status {
+    /** Assume no status: no node has been seen. */
+    NONE,
+    /** Assume that all nodes are members and that no resource is running yet. */
+    NODES_UP
+  }
+
+  private ClusterReader() {}
+
+  /** Reads a file, plain or compressed. */
+  public static Element read(Path file, Status unsaid) throws CibException {
+    return CibReader.read(file, in -> read(in, file.toString(), unsaid));
+  }
+
+  /**
+   * Reads a stream to its end. The caller must close it.
+   *
+   * @param name the name of the source, for messages
+   */
+  public static Element read(InputStream in, String name, Status unsaid) throws CibException {
+    try {
+      BufferedInputStream plain = new BufferedInputStream(CibReader.decompressed(in));
+      if (isEmpty(plain)) {
+        throw new CibException(
+            "Cannot read ["
+                + name
+                + "]: the file is empty: expected a CIB, or a crmsh or pcs configuration");
+      }
+      Element cib = isText(plain) ? cluster(text(plain, name), name) : CibReader.read(plain, name);
+      if (unsaid == Status.NODES_UP && neverRan(cib)) {
+        nodesUp(cib);
+      }
+      return cib;
+    } catch (IOException e) {
+      throw CibReader.unreadable(name, e);
+    }
+  }
+
+  /** Reads a cluster from a text. */
+  public static Element parse(String text, String name, Status unsaid) throws CibException {
+    return read(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), name, unsaid);
+  }
+
+  /** Returns whether a file contains a text configuration rather than XML. */
+  public static boolean isText(Path file) throws IOException {
+    try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
+      return isText(new BufferedInputStream(CibReader.decompressed(in)));
+    }
+  }
+
+  private static String text(InputStream in, String name) throws IOException, CibException {
+    byte[] bytes = in.readNBytes(MAX_TEXT_BYTES);
+    if (in.read() >= 0) {
+      throw new CibException(
+          "Cannot read [" + name + "]: a text configuration is limited to 16 MiB; use CIB XML");
+    }
+    return new String(bytes, StandardCharsets.UTF_8);
+  }
+
+  private static boolean isEmpty(BufferedInputStream in) throws IOException {
+    in.mark(1);
+    int first = in.read();
+    in.reset();
+    return first < 0;
+  }
+
+  /** Returns whether the content does not begin with an XML element. */
+  private static boolean isText(BufferedInputStream in) throws IOException {
+    in.mark(MAX_XML_PREFIX_BYTES + 1);
+    int first = in.read();
+    for (int n = 0; n < MAX_XML_PREFIX_BYTES && (first > 0 && first <= ' ' || first > 0x7f); n++) {
+      first = in.read();
+    }
+    in.reset();
+    return first > ' ' && first != '<';
+  }
+
+  /** Returns whether the text is in crmsh or pcs syntax. */
+  private static boolean isSupportedSyntax(String text) {
+    return CrmshLoader.recognizes(text) || PcsConfigParser.recognizes(text);
+  }
+
+  private static Element cluster(String written, String name) throws CibException {
+    String plain =
+        written.startsWith("\uFEFF")
+            ? written.substring(1)
+            : written; // some editors add a byte order mark
+    String cleaned = PastedTextCleaner.clean(plain);
+    String text =
+        isSupportedSyntax(cleaned) ? cleaned : PastedTextCleaner.cleanWithRootPrompt(plain);
+    Element cib = new Element("cib").set("validate-with", "pacemaker-4.0");
+    Element configuration = cib.add(new Element("configuration"));
+    for (String section : new String[] {"crm_config", "nodes", "resources", "constraints"}) {
+      configuration.add(new Element(section));
+    }
+    if (!isSupportedSyntax(text)) {
+      throw new CibException(
+          "Cannot read ["
+              + name
+              + "]: unrecognized format: expected a CIB in XML, or a crmsh or pcs"
+              + " configuration");
+    }
+    try {
+      if (PcsConfigParser.recognizes(text)) {
+        configuration = PcsConfigParser.read(cib, text);
+        cib.removeChildren(old -> true);
+        cib.add(configuration);
+      } else {
+        new CrmshLoader(configuration, false).load(text);
+      }
+    } catch (EditException e) {
+      throw new CibException(name + ": " + e.getMessage(), e);
+    }
+    cib.add(new Element("status"));
+    return cib;
+  }
+
+  /**
+   * Returns whether the configuration has never been run. A recorded cluster, or a CIB with an
+   * execution date, is used unchanged; there, a missing status means that no node has been seen.
+   */
+  private static boolean neverRan(Element cib) {
+    return cib.getOrCreateChild("status").children("node_state").isEmpty()
+        && Stream.of("have-quorum", "dc-uuid", "execution-date").noneMatch(cib::has);
+  }
+
+  private static void nodesUp(Element cib) {
+    cib.set("have-quorum", "1");
+    for (Element node :
+        cib.getOrCreateChild("configuration").getOrCreateChild("nodes").children("node")) {
+      if (!"remote".equals(node.get("type"))) {
+        cib.child("status").add(member(node));
+      }
+    }
+  }
+
+  private static Element member(Element node) {
+    Element state = new Element("node_state").set("id", node.id()).set("uname", node.get("uname"));
+    state.set("in_ccm", "true").set("crmd", "online").set("join", "member");
+    return state.set("expected", "member");
+  }
+}

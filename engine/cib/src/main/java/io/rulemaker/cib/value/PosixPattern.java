@@ -1,0 +1,111 @@
+package io.rulemaker.cib.value;
+
+import com.google.re2j.Matcher;
+import com.google.re2j.Pattern;
+import com.google.re2j.PatternSyntaxException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+
+/**
+ * A POSIX extended regular expression from the configuration, with longest-match semantics.
+ * Matching takes linear time in the length of the text; otherwise any user allowed to write a
+ * constraint could stall the leader. Back-references are therefore not supported.
+ */
+public final class PosixPattern {
+  /**
+   * The maximum expression length in characters, with counted repetitions expanded. Matching time
+   * also grows with this length.
+   */
+  private static final int LONGEST = 4_000;
+
+  private final Pattern pattern;
+
+  private PosixPattern(Pattern pattern) {
+    this.pattern = pattern;
+  }
+
+  /**
+   * Compiles an expression.
+   *
+   * @param anyCase whether matching ignores case
+   * @return the pattern, or null if the expression is invalid or too long
+   */
+  public static PosixPattern compile(String expression, boolean anyCase) {
+    if (expression.length() > LONGEST || length(expression) > LONGEST) {
+      return null;
+    }
+    int flags = Pattern.DOTALL | Pattern.LONGEST_MATCH | (anyCase ? Pattern.CASE_INSENSITIVE : 0);
+    try {
+      return new PosixPattern(Pattern.compile(expression, flags));
+    } catch (PatternSyntaxException | StackOverflowError e) {
+      return null;
+    }
+  }
+
+  /**
+   * Returns the length of an expression with repetitions expanded ({@code x{3}} counts as {@code
+   * xxx}); infinite on overflow.
+   */
+  private static double length(String expression) {
+    Deque<double[]> groups =
+        new ArrayDeque<>(); // per open group: its total length and the length of its last element
+    groups.push(new double[2]);
+    for (int i = 0; i < expression.length(); i++) {
+      double[] group = groups.peek();
+      char c = expression.charAt(i);
+      if (c == '(') {
+        groups.push(new double[2]);
+        continue;
+      }
+      double part = 1;
+      if (c == ')' && groups.size() > 1) {
+        part += groups.pop()[0];
+        group = groups.peek();
+      } else if (c == '{') {
+        part = group[1] * (most(expression, i) - 1);
+      } else if (c == '\\') {
+        i++;
+      } else if (c == '[') {
+        i = Math.max(i, expression.indexOf(']', i + 2));
+      }
+      group[0] += part;
+      group[1] = c == '{' ? group[1] + part : part;
+    }
+    return groups.stream().mapToDouble(group -> group[0]).sum();
+  }
+
+  /** Returns the largest number in the braces that start at a position, or 1 if there is none. */
+  private static double most(String expression, int from) {
+    double most = 1;
+    double number = 0;
+    for (int i = from + 1; i < expression.length() && expression.charAt(i) != '}'; i++) {
+      char c = expression.charAt(i);
+      number = Character.isDigit(c) ? 10 * number + c - '0' : 0;
+      most = Math.max(most, number);
+    }
+    return most;
+  }
+
+  /** Returns whether the pattern matches anywhere in the text. */
+  public boolean matchesAnywhere(String text) {
+    return pattern.matcher(text).find();
+  }
+
+  /**
+   * Returns the first match followed by its groups (null for an unmatched group), or null if there
+   * is no match.
+   */
+  public List<String> match(String text) {
+    Matcher matcher = pattern.matcher(text);
+    if (!matcher.find()) {
+      return null;
+    }
+    List<String> groups = new ArrayList<>();
+    for (int i = 0; i <= matcher.groupCount(); i++) {
+      groups.add(matcher.group(i));
+    }
+    return groups;
+  }
+}

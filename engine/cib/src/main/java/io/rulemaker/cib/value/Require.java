@@ -1,0 +1,145 @@
+package io.rulemaker.cib.value;
+
+import io.rulemaker.cib.Element;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Validates record fields. Their values are untrusted: they come from other versions, other
+ * programs, agents or attackers. An invalid value is rejected when the record is created, with a
+ * one-line message that names the field, so code that receives a record can rely on it.
+ */
+public final class Require {
+  /**
+   * The maximum length in bytes of a string passed to a process. Linux allows 128 KiB per
+   * environment string, including the name and terminator.
+   */
+  public static final int MAX_PROCESS_STRING_BYTES = (128 << 10) - 1024;
+
+  /**
+   * An upper bound that no cluster reaches: at one election per second it would take thousands of
+   * years.
+   */
+  private static final long MAX_VALID_EPOCH = 1L << 50;
+
+  /** The maximum length of a name, in characters. */
+  private static final int MAX_NAME_LENGTH = 1024;
+
+  /**
+   * Thrown if a field has an invalid value. The message is a single line for whoever supplied the
+   * value.
+   */
+  public static final class InvalidFieldException extends IllegalArgumentException {
+    private static final long serialVersionUID = 1L;
+
+    public InvalidFieldException(String message) {
+      super(message);
+    }
+  }
+
+  private Require() {}
+
+  /** Requires a value that is not null. */
+  public static <T> T present(T value, String field) {
+    if (value == null) {
+      throw new InvalidFieldException(field + " is missing");
+    }
+    return value;
+  }
+
+  /** Requires a valid name, such as a node name: a single non-blank line. */
+  public static String name(String value, String field) {
+    present(value, field);
+    if (value.isBlank()
+        || value.length() > MAX_NAME_LENGTH
+        || value.chars().anyMatch(Character::isISOControl)) {
+      throw new InvalidFieldException(
+          "invalid " + field + " [" + shown(value) + "]: expected a single non-empty line");
+    }
+    return value;
+  }
+
+  /** Requires a name, or null for none. */
+  public static String nameOrNull(String value, String field) {
+    return value == null ? null : name(value, field);
+  }
+
+  /** Requires null or a string that fits into the environment of a process. */
+  public static String textOrNull(String value, String field) {
+    if (value != null && !fitsProcessLimit(value)) {
+      throw new InvalidFieldException(
+          field
+              + " ["
+              + shown(value)
+              + "] exceeds ["
+              + MAX_PROCESS_STRING_BYTES
+              + "] bytes, the limit for passing a value to a process");
+    }
+    return value;
+  }
+
+  /** Returns whether a string is short enough to be passed to a process. */
+  public static boolean fitsProcessLimit(String text) {
+    return text.length() <= MAX_PROCESS_STRING_BYTES / 3
+        || text.getBytes(StandardCharsets.UTF_8).length <= MAX_PROCESS_STRING_BYTES;
+  }
+
+  /** Requires a number that is not negative. */
+  public static long nonNegative(long value, String field) {
+    if (value < 0) {
+      throw new InvalidFieldException(field + " [" + value + "] is negative");
+    }
+    return value;
+  }
+
+  /**
+   * Requires an epoch that a cluster can reach. An excessive value would leave no higher epoch for
+   * future elections.
+   */
+  public static long epoch(long value, String field) {
+    if (value > MAX_VALID_EPOCH) {
+      throw new InvalidFieldException(field + " [" + value + "] is outside the valid range");
+    }
+    return nonNegative(value, field);
+  }
+
+  /** Requires a CIB that has a configuration section, without which a leader cannot use it. */
+  public static Element document(Element value, String field) {
+    if (!present(value, field).is("cib") || value.child("configuration") == null) {
+      throw new InvalidFieldException(field + " is not a <cib> with a <configuration>");
+    }
+    return value;
+  }
+
+  /** Returns an immutable copy of a list; neither it nor an entry may be null. */
+  public static <T> List<T> all(List<T> values, String field) {
+    present(values, field).forEach(value -> present(value, "an entry of " + field));
+    return List.copyOf(values);
+  }
+
+  /**
+   * Returns an immutable copy of a list, or an empty list for null, because older versions omit the
+   * field.
+   */
+  public static <T> List<T> copyOrEmpty(List<T> values, String field) {
+    return values == null ? List.of() : all(values, field);
+  }
+
+  /** Returns an immutable copy of a map; neither it nor an entry may be null. */
+  public static <V> Map<String, V> all(Map<String, V> values, String field) {
+    present(values, field)
+        .forEach(
+            (name, value) -> {
+              present(name, "a name in " + field);
+              present(value, "[" + name + "] of " + field);
+            });
+    return Map.copyOf(values);
+  }
+
+  /** Truncates a string and replaces its control characters, for use in error messages. */
+  private static String shown(String text) {
+    String line = text.replaceAll("\\p{Cntrl}", "?");
+    return line.length() > 60 ? line.substring(0, 60) + "…" : line;
+  }
+}

@@ -1,0 +1,48 @@
+package io.rulemaker.cib.value;
+
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * A stable top-down merge sort that accepts any comparator. Some orders in the specification are
+ * not consistent total orders (history entries without call ids, clone instances). The java.util
+ * sort may throw on these, and its result would depend on its merge strategy. Here the result is
+ * well defined: ranges are split at floor(n/2), and the left of two equal elements comes first.
+ */
+public final class StableMergeSort {
+  private StableMergeSort() {}
+
+  /** Sorts a modifiable list in place. */
+  public static <T> void sort(List<T> list, Comparator<? super T> order) {
+    int size = list.size();
+    if (size < 2) {
+      return;
+    }
+    @SuppressWarnings("unchecked")
+    T[] elements = (T[]) list.toArray();
+    sort(elements, elements.clone(), 0, size, order);
+    for (int i = 0; i < size; i++) {
+      list.set(i, elements[i]);
+    }
+  }
+
+  /**
+   * Sorts the range from {@code start} to {@code end} into {@code to}. Both arrays must initially
+   * hold the same elements in that range.
+   */
+  private static <T> void sort(T[] to, T[] from, int start, int end, Comparator<? super T> order) {
+    if (end - start < 2) {
+      return;
+    }
+    int middle = start + (end - start) / 2;
+    sort(from, to, start, middle, order);
+    sort(from, to, middle, end, order);
+    int left = start;
+    int right = middle;
+    for (int at = start; at < end; at++) {
+      boolean takeLeft =
+          right >= end || (left < middle && order.compare(from[left], from[right]) <= 0);
+      to[at] = takeLeft ? from[left++] : from[right++];
+    }
+  }
+}

@@ -1,0 +1,76 @@
+package io.rulemaker.cib.value;
+
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * The task of an action. Its string form is the name used in histories, in graphs and by executors.
+ */
+public enum Task {
+  START("start"),
+  STOP("stop"),
+  PROMOTE("promote"),
+  DEMOTE("demote"),
+  MONITOR("monitor"),
+  /** A failure reported from outside a monitor, for example by {@code crm_resource --fail}. */
+  ASYNCMON("asyncmon"),
+  MIGRATE_TO("migrate_to"),
+  MIGRATE_FROM("migrate_from"),
+  RELOAD("reload"),
+  RELOAD_AGENT("reload-agent"),
+  META_DATA("meta-data"),
+  NOTIFY("notify"),
+  CANCEL("cancel"),
+  /** Clears the fail count of a resource on a node. */
+  CLEAR_FAILCOUNT("clear_failcount"),
+  /** Deletes a resource from a node's executor. */
+  DELETE("delete"),
+  /** Deletes the history of a resource on a node. */
+  LRM_DELETE("lrm_delete"),
+  /** Fences or unfences a node. */
+  STONITH("stonith"),
+  DO_SHUTDOWN("do_shutdown"),
+
+  // Pseudo-actions that signal that all children of a group, clone or bundle have finished.
+  RUNNING("running"),
+  STOPPED("stopped"),
+  PROMOTED("promoted"),
+  DEMOTED("demoted"),
+  NOTIFIED("notified"),
+  MAINTENANCE_NODES("maintenance_nodes"),
+
+  /** An agent-specific operation, or a pseudo-action with its own name. */
+  OTHER("other");
+
+  private static final Map<String, Task> BY_TEXT = new HashMap<>();
+
+  static {
+    for (Task task : values()) {
+      BY_TEXT.put(task.text, task);
+    }
+  }
+
+  private final String text;
+
+  Task(String text) {
+    this.text = text;
+  }
+
+  /** Returns the task with the given name, or {@link #OTHER} if the name is unknown. */
+  public static Task of(String text) {
+    return BY_TEXT.getOrDefault(text, OTHER);
+  }
+
+  /**
+   * Returns whether the task can make a resource multiple active if another node is still running
+   * it.
+   */
+  public boolean isActivating() {
+    return this == START || this == PROMOTE || this == MIGRATE_TO || this == MIGRATE_FROM;
+  }
+
+  @Override
+  public String toString() {
+    return text;
+  }
+}

@@ -1,0 +1,69 @@
+package io.rulemaker.cib.pcs;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.cib.CibException;
+import io.rulemaker.cib.crmsh.CrmshPrinter;
+import io.rulemaker.cib.edit.ConfigurationEdit;
+import io.rulemaker.cib.edit.EditException;
+import io.rulemaker.cib.text.ClusterReader;
+import io.rulemaker.cib.text.ClusterReader.Status;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Verifies that only a correct pcs command removes anything. */
+class PcsRemovalTest {
+  private static ConfigurationEdit cluster() throws CibException {
+    String text =
+        """
+        primitive a Dummy op monitor interval=10s
+        primitive b Dummy
+        primitive c Dummy
+        primitive pdu stonith:fence_dummy
+        group g a b
+        fencing_topology n1: pdu
+        """;
+    return new ConfigurationEdit(ClusterReader.parse(text, "test", Status.NODES_UP));
+  }
+
+  private static String after(String command) throws CibException, EditException {
+    ConfigurationEdit edit = cluster();
+    PcsChange.apply(edit, List.of(command.split(" ")));
+    return new CrmshPrinter(edit.result()).all();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "stonith level ad 1 n1 pdu, unknown subcommand [ad]",
+    "resource op ad a monitor, unknown subcommand [ad]",
+    "resource group remove g a c, [c] is not in group [g]",
+    "resource ungroup c, not a group",
+    "resource ungroup g a c, [c] is not in group [g]"
+  })
+  void rejectsMistake(String command, String expected) {
+    String message = assertThrows(EditException.class, () -> after(command)).getMessage();
+    assertTrue(message.contains(expected), message);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "stonith level delete 1, n1",
+    "stonith level remove 1 n1, n1",
+    "resource op delete a monitor, monitor",
+    "resource op remove a monitor, monitor",
+    "resource ungroup g b a, group"
+  })
+  void removesNamedObject(String command, String removed) throws CibException, EditException {
+    assertTrue(new CrmshPrinter(cluster().result()).all().contains(removed));
+    assertFalse(after(command).contains(removed));
+  }
+
+  @Test
+  void repeatedMemberDoesNotDissolveGroup() throws CibException, EditException {
+    assertTrue(after("resource ungroup g a a").contains("group g b"));
+  }
+}

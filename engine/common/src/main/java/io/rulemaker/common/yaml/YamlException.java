@@ -1,0 +1,10 @@
+package io.rulemaker.common.yaml;
+
+/** Thrown if a YAML file is invalid. The message is one line: {@code file:line: problem}. */
+public final class YamlException extends Exception {
+  private static final long serialVersionUID = 1L;
+
+  YamlException(String message, Throwable cause) {
+    super(message, cause);
+  }
+}

@@ -1,0 +1,140 @@
+package io.rulemaker.controller;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.cib.value.TransitionKey;
+import io.rulemaker.controller.ControllerTimer.Kind;
+import io.rulemaker.controller.Effect.FenceNode;
+import io.rulemaker.controller.Effect.PerformOperation;
+import io.rulemaker.controller.Effect.SetTimer;
+import io.rulemaker.controller.port.FencingRequest;
+import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.scheduler.transition.GraphAction;
+import java.util.Objects;
+
+/**
+ * Starts the actions of a transition (L-13), either by dispatching them to executors and fencers or
+ * by updating the CIB.
+ */
+final class ActionStarter {
+  private final Controller controller;
+
+  ActionStarter(Controller controller) {
+    this.controller = controller;
+  }
+
+  /** Starts an action, and confirms it immediately if it needs no response. */
+  void start(GraphAction action, Step step) {
+    if (action.isPseudo()) {
+      if (action.is(Task.MAINTENANCE_NODES)) {
+        recordMaintenance(action);
+      }
+      return;
+    }
+    if (action.isResourceOperation()) {
+      if (isObsolete(action)) {
+        controller.transition().confirm(action.id());
+      } else if (action.is(Task.NOTIFY) && !cib().isMember(action.executor())) {
+        // An aborted transition still sends its notifications, but a lost node would never respond.
+        controller.transition().fail(action.id());
+      } else {
+        perform(action, step);
+      }
+      return;
+    }
+    if (action.isFencing()) {
+      fence(action, step);
+      return;
+    }
+    switch (action.type()) {
+      case DO_SHUTDOWN -> controller.allowToLeave(action.node());
+      case CLEAR_FAILCOUNT -> clearFailures(action);
+      case LRM_DELETE ->
+          cib().status().removeResourceHistory(state(action), action.primitive().id());
+      default -> step.wants(new Effect.Note("skipped unknown action [" + action.key() + "]"));
+    }
+    controller.transition().confirm(action.id());
+  }
+
+  /**
+   * Returns whether an action that deletes a resource's history is obsolete, because the resource
+   * has since run with its current agent. Clone instances share a name: after an agent change, each
+   * instance deletes the history on all nodes, including nodes where another instance may have
+   * started in the meantime.
+   */
+  private boolean isObsolete(GraphAction action) {
+    GraphAction.Instance now = action.primitive();
+    return action.is(Task.DELETE)
+        && cib().isConfigured(now.id())
+        && cib().status().histories(state(action), now.id()).stream()
+            .anyMatch(
+                history ->
+                    Objects.equals(now.agentClass(), history.get("class"))
+                        && Objects.equals(now.provider(), history.get("provider"))
+                        && Objects.equals(now.type(), history.get("type")));
+  }
+
+  private void perform(GraphAction action, Step step) {
+    TransitionKey key = controller.key(action.id(), action.expectedExitCode());
+    OperationRequest request = ActionRequestFactory.operation(action);
+    controller.records().begun(action, key, step.nowSeconds());
+    step.wants(
+        new PerformOperation(key, controller.identity().epoch(), action.executor(), request));
+    if (expectsNoResponse(action)) {
+      controller.transition().confirm(action.id());
+      return;
+    }
+    expectResponse(action, request.timeoutMs() + request.startDelayMs(), step);
+  }
+
+  private static boolean expectsNoResponse(GraphAction action) {
+    return "true".equals(action.meta().get("op_no_wait"));
+  }
+
+  private void fence(GraphAction action, Step step) {
+    FencingRequest request =
+        ActionRequestFactory.fencing(
+            action, controller.settings().fencingTimeoutMs(), controller.watchdogMs(action.node()));
+    step.wants(
+        new FenceNode(controller.key(action.id(), 0), controller.identity().epoch(), request));
+    expectResponse(action, request.timeoutMs(), step);
+  }
+
+  private void expectResponse(GraphAction action, long timeoutMs, Step step) {
+    long number = controller.transitions();
+    step.wants(
+        new SetTimer(
+            new ControllerTimer(Kind.ACTION, controller.identity().epoch(), number, action.id()),
+            timeoutMs + controller.settings().clusterDelayMs()));
+  }
+
+  /**
+   * Clears the failures of a resource on a node. If there were any, a new decision is needed,
+   * because the current one still counted them.
+   */
+  private void clearFailures(GraphAction action) {
+    String resource = action.primitive().id();
+    boolean failed = FailCountAttributes.forget(cib().status(), state(action), resource);
+    cib().statusChanged();
+    if (failed) {
+      controller.happened(resource + ": failure on " + action.node() + " was cleared");
+    }
+  }
+
+  private void recordMaintenance(GraphAction action) {
+    action
+        .maintenance()
+        .forEach(
+            (id, on) ->
+                cib().status().nodeState(id, id).set("node_in_maintenance", on ? "1" : "0"));
+    cib().statusChanged();
+  }
+
+  private Element state(GraphAction action) {
+    return cib().status().nodeState(action.node(), action.nodeId());
+  }
+
+  private WorkingCib cib() {
+    return controller.working();
+  }
+}

@@ -1,0 +1,460 @@
+package io.rulemaker.controller;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Require;
+import io.rulemaker.cib.value.Score;
+import io.rulemaker.cib.value.TransitionKey;
+import io.rulemaker.controller.Effect.Decided;
+import io.rulemaker.controller.Effect.LetLeave;
+import io.rulemaker.controller.Effect.Note;
+import io.rulemaker.controller.Effect.PerformOperation;
+import io.rulemaker.controller.Effect.TransitionEnded;
+import io.rulemaker.controller.status.ActionNames;
+import io.rulemaker.rules.PolicySet;
+import io.rulemaker.scheduler.ClusterSnapshot;
+import io.rulemaker.scheduler.Decision;
+import io.rulemaker.scheduler.model.Options;
+import io.rulemaker.scheduler.transition.GraphAction;
+import io.rulemaker.scheduler.transition.TransitionGraph;
+import io.rulemaker.scheduler.transition.TransitionRun;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The leader's controller, implemented as a pure state machine (L-12 to L-18): it takes an event
+ * and the time, and returns effects. It holds the working CIB, runs the scheduler when the cluster
+ * state changes, and executes the resulting transition step by step, aborting it if the state
+ * changes again. It uses no clock, threads or I/O, so replay, simulation and the live service run
+ * identical steps.
+ *
+ * <p>Not thread-safe.
+ */
+public final class Controller {
+  private static final String UNEXECUTED_ACTIONS_CAUSE =
+      "actions were left unexecuted because of a dependency cycle";
+
+  private final Decider decider;
+  private final WorkingCib cib;
+  private final Identity identity;
+  private final ActionStarter starter;
+  private final ResultProcessor results;
+  private final EventHandler events;
+  private final DecisionTimer timer;
+  private final List<String> causes = new ArrayList<>();
+
+  private Settings settings = new Settings(Options.DEFAULT);
+  private Decision decision;
+  private Question question;
+  private TransitionRun transition;
+  private OperationHistoryWriter records;
+  private final Set<String> leaving = new LinkedHashSet<>();
+  private long transitions;
+  private boolean wanted;
+
+  /**
+   * Whether the current transition was computed only because the previous one left actions
+   * unexecuted.
+   */
+  private boolean isRetryForUnexecutedActions;
+
+  /**
+   * The identity of a controller.
+   *
+   * @param id the ID used in transition keys; a UUID in a live cluster
+   * @param node its node, the designated controller
+   * @param epoch the epoch of its leadership, higher than that of any earlier leader
+   */
+  public record Identity(String id, String node, long epoch) {
+    public Identity {
+      Require.name(id, "id");
+      Require.name(node, "node");
+    }
+  }
+
+  /** Computes the decision for a snapshot without modifying the snapshot. */
+  @FunctionalInterface
+  public interface Decider {
+    /**
+     * Computes a decision, or starts computing it asynchronously.
+     *
+     * @return the decision, or null if it will be delivered later through {@link
+     *     Controller#decided}; until then the snapshot must not change, so no step may be taken
+     */
+    Decision decide(ClusterSnapshot snapshot);
+  }
+
+  /** A pending decision request: the time of the step that made it, and its causes. */
+  private record Question(long atMs, List<String> causes) {}
+
+  /**
+   * Creates the controller of a new leader. It makes no decision before the first event, which is
+   * normally {@link Event.MembershipChanged}.
+   *
+   * @param decider computes decisions, normally {@code SchedulerSession::decide}
+   * @param cib the CIB, upgraded to the newest schema; the controller modifies it in place
+   */
+  public Controller(Decider decider, PolicySet policies, Identity identity, Element cib) {
+    this.decider = decider;
+    this.identity = identity;
+    this.cib = new WorkingCib(cib);
+    this.starter = new ActionStarter(this);
+    this.results = new ResultProcessor(this, policies);
+    this.events = new EventHandler(this, results);
+    this.timer = new DecisionTimer(identity.epoch());
+  }
+
+  /**
+   * Creates a controller that resumes from a recorded checkpoint.
+   *
+   * @param before the previous decision, made for the same CIB; null if the next step makes a
+   *     decision
+   */
+  public static Controller resume(
+      Decider decider, PolicySet policies, Recording.SegmentBegun from, Decision before) {
+    Controller controller = new Controller(decider, policies, from.controller(), from.cib());
+    controller.transitions = from.transitions();
+    controller.timer.restore(from.timers());
+    controller.results.restore(from.failedFencings());
+    from.causes().forEach(controller::requestDecision);
+    if (before != null) {
+      controller.decision = before;
+      controller.settings = new Settings(before.cluster().options());
+    }
+    return controller;
+  }
+
+  /**
+   * Returns the state of this controller, for {@link #resume}. May be called only while no
+   * transition is in progress, or from within {@link Decider#decide}.
+   *
+   * @param nowMs the time, in ms since the Unix epoch
+   */
+  public Recording.SegmentBegun checkpoint(long nowMs) {
+    return new Recording.SegmentBegun(
+        nowMs,
+        identity,
+        cib.element().copy(),
+        transitions,
+        timer.timers(),
+        results.failedFencings(),
+        List.of(),
+        0);
+  }
+
+  /** Returns the working CIB. The caller must not modify it. */
+  public Element cib() {
+    return cib.element();
+  }
+
+  /** Returns a node's promise to fence itself, if it has made one. */
+  public Optional<WatchdogPromise> watchdogPromise(String node) {
+    return WatchdogPromise.of(cib.status().find(node));
+  }
+
+  /**
+   * Returns the time after which a node is guaranteed to have been reset by its own watchdog.
+   *
+   * @return the time in ms; 0 if the watchdog cannot be relied on
+   */
+  public long watchdogMs(String node) {
+    return watchdogPromise(node).map(settings::watchdogWaitMs).orElse(0L);
+  }
+
+  /**
+   * Returns whether the last decision was made without watchdog fencing; false before the first.
+   */
+  public boolean ignoresWatchdogs() {
+    return decision != null && !settings.watchdog().isActive();
+  }
+
+  /** Returns the last decision, or null before the first. */
+  public Decision decision() {
+    return decision;
+  }
+
+  /** Returns whether no transition is in progress and no decision is due or pending. */
+  public boolean idle() {
+    return transition == null && !wanted && question == null;
+  }
+
+  /** Returns whether a decision is being computed. */
+  public boolean decides() {
+    return question != null;
+  }
+
+  /** Returns whether a new decision is due and is waiting only for in-flight actions. */
+  public boolean waits() {
+    return transition != null && wanted;
+  }
+
+  /**
+   * Processes an event.
+   *
+   * @param nowMs the time, in ms since the Unix epoch
+   * @return the effects, to be executed in order
+   */
+  public Effects step(Event event, long nowMs) {
+    return step(List.of(event), nowMs);
+  }
+
+  /**
+   * Processes a batch of events. No action is started and no decision is made until all of them are
+   * applied. A pending decision is discarded and replaced by one that covers both its causes and
+   * these events.
+   *
+   * @param nowMs the time, in ms since the Unix epoch
+   * @return the effects, to be executed in order
+   */
+  public Effects step(List<Event> news, long nowMs) {
+    if (question != null) {
+      question.causes().forEach(this::requestDecision);
+      question = null;
+    }
+    Step step = new Step(nowMs);
+    news.forEach(event -> take(event, step));
+    advance(step);
+    return step.effects();
+  }
+
+  /**
+   * Accepts an asynchronously computed decision and resumes the step that requested it, using that
+   * step's time.
+   *
+   * @return the effects, to be executed in order
+   */
+  public Effects decided(Decision made) {
+    Step step = new Step(question.atMs());
+    carryOut(made, step);
+    advance(step);
+    return step.effects();
+  }
+
+  /**
+   * Handles a failed attempt to compute a decision. The results of the last transition are kept.
+   * The decision is retried after a delay, or on the next event that needs one.
+   *
+   * @return the effects, to be executed in order
+   */
+  public Effects undecided() {
+    Step step = new Step(question.atMs());
+    question = null;
+    timer.scheduleRetry(settings, decision, step);
+    return step.effects();
+  }
+
+  /** Returns whether a decision is needed and the last attempt to compute it failed. */
+  public boolean needsDecisionRetry() {
+    return timer.needsDecisionRetry();
+  }
+
+  /** Returns the node states that may have changed since the last call. */
+  public Set<Element> drainModifiedStates() {
+    return cib.status().drainAccessedStates();
+  }
+
+  /** Returns the nodes whose states were removed since the last call. */
+  public List<String> drainRemovedStates() {
+    return cib.status().drainRemovedNodes();
+  }
+
+  private void take(Event event, Step step) {
+    if (event instanceof Event.TimerFired fired) {
+      fired(fired.timer(), step);
+    } else {
+      events.take(event, step);
+    }
+  }
+
+  private void fired(ControllerTimer fired, Step step) {
+    if (fired.epoch() != identity.epoch()) {
+      return; // set by an earlier leader
+    }
+    switch (fired.kind()) {
+      case ACTION -> results.overdue(fired, step);
+      case DECIDE -> timer.markBatchDelayElapsed();
+      case RECHECK -> {
+        if (timer.isNewest(fired) && transition == null) {
+          happened("recheck timer expired");
+        }
+      }
+    }
+  }
+
+  /**
+   * Aborts the transition and requests a new decision because of an external event. Actions that
+   * have not started may now be wrong or even harmful (L-16).
+   */
+  void happened(String cause) {
+    if (transition != null) {
+      transition.abort(Score.INFINITY);
+    }
+    requestDecision(cause);
+  }
+
+  /** Requests a new decision, to be made once no action is in flight. */
+  void requestDecision(String cause) {
+    wanted = true;
+    if (!causes.contains(cause)) {
+      causes.add(cause);
+    }
+  }
+
+  /**
+   * Makes as much progress as possible: starts actions, ends the transition, and makes the next
+   * decision.
+   */
+  private void advance(Step step) {
+    while (true) {
+      if (transition != null) {
+        List<GraphAction> begun = transition.begin();
+        begun.forEach(action -> starter.start(action, step));
+        if (!begun.isEmpty()) {
+          continue;
+        }
+        releaseLeavingNodes(false, step);
+        if (!transition.over()) {
+          return;
+        }
+        if (transition.unblockProbes()) {
+          continue;
+        }
+        end(step);
+      }
+      if (question != null || !wanted || !timer.mayDecide(settings, step)) {
+        return;
+      }
+      decide(step);
+    }
+  }
+
+  private void decide(Step step) {
+    wanted = false;
+    question = new Question(step.nowMs(), List.copyOf(causes));
+    causes.clear();
+    Decision made = decider.decide(new ClusterSnapshot(cib.element(), step.nowSeconds()));
+    if (made != null) {
+      carryOut(made, step);
+    }
+  }
+
+  private void carryOut(Decision made, Step step) {
+    List<String> why = question.causes();
+    isRetryForUnexecutedActions = why.equals(List.of(UNEXECUTED_ACTIONS_CAUSE));
+    question = null;
+    timer.decided();
+    decision = made;
+    settings = new Settings(decision.cluster().options());
+    transitions++;
+    TransitionGraph graph = decision.graph();
+    if (isRetryForUnexecutedActions) {
+      graph = ConnectionCycles.removeFrom(graph, decision.cluster());
+    }
+    transition = new TransitionRun(PromotionBarrier.addTo(graph), settings.limits());
+    records =
+        new OperationHistoryWriter(
+            cib, new ActionNames(decision.cluster()), problem -> step.wants(new Note(problem)));
+    step.wants(new Decided(transitions, why, decision.summary().lines(), transition.actions()));
+  }
+
+  private void end(Step step) {
+    TransitionEnded ended = new TransitionEnded(transitions, transition.outcome());
+    if (ended.outcome() == TransitionRun.Outcome.TERMINATED) {
+      handleUnexecutedActions(transition.deadlockedActions(), step);
+    }
+    releaseLeavingNodes(true, step);
+    leaving.clear();
+    transition = null;
+    step.wants(ended);
+    if (!wanted) {
+      timer.scheduleRecheck(settings, decision, step);
+    }
+  }
+
+  /**
+   * Handles actions that wait for each other, or for an action that the decision omitted. The
+   * executed actions changed the state, so a second decision may succeed. If that one also leaves
+   * actions over, they are reported in a note. Pseudo-actions delay nothing else.
+   */
+  private void handleUnexecutedActions(List<GraphAction> actions, Step step) {
+    if (actions.isEmpty()) {
+      return;
+    }
+    if (!isRetryForUnexecutedActions) {
+      requestDecision(UNEXECUTED_ACTIONS_CAUSE);
+      return;
+    }
+    String names = actions.stream().map(GraphAction::toString).collect(Collectors.joining(", "));
+    step.wants(new Note("skipped actions with a dependency cycle: " + names));
+  }
+
+  /** Returns the transition key for an action of the current transition. */
+  TransitionKey key(int action, int targetRc) {
+    return new TransitionKey(action, transitions, targetRc, identity.id());
+  }
+
+  /** Returns whether a key belongs to the current transition. */
+  boolean isCurrent(TransitionKey key) {
+    return transition != null
+        && key != null
+        && key.transition() == transitions
+        && key.controller().equals(identity.id());
+  }
+
+  /** Returns whether the result of an action that was held back is still awaited. */
+  public boolean isAwaitingResult(PerformOperation order) {
+    return isCurrent(order.key()) && transition.underWay(order.key().action()) != null;
+  }
+
+  /** Allows a node to leave as soon as no action is in flight on it. */
+  void allowToLeave(String node) {
+    leaving.add(node);
+  }
+
+  /**
+   * Releases the leaving nodes whose actions are complete. A node must stay while a probe is in
+   * flight on it or has found an active resource; otherwise its resources could be started
+   * elsewhere while still running there. The leader's own node leaves last, because it must execute
+   * the rest of the transition.
+   */
+  private void releaseLeavingNodes(boolean atEnd, Step step) {
+    for (String node : List.copyOf(leaving)) {
+      if (transition.hasSucceededOn(node) && (atEnd || !node.equals(identity.node()))) {
+        leaving.remove(node);
+        cib.nodeState(node).set("expected", "down");
+        cib.statusChanged();
+        step.wants(new LetLeave(key(0, 0), identity.epoch(), node));
+      }
+    }
+  }
+
+  Identity identity() {
+    return identity;
+  }
+
+  WorkingCib working() {
+    return cib;
+  }
+
+  Settings settings() {
+    return settings;
+  }
+
+  /** Returns the number of transitions so far, including the current one. */
+  long transitions() {
+    return transitions;
+  }
+
+  /** Returns the current transition, or null if there is none. */
+  TransitionRun transition() {
+    return transition;
+  }
+
+  /** Returns the records of the current transition, or null before the first decision. */
+  OperationHistoryWriter records() {
+    return records;
+  }
+}

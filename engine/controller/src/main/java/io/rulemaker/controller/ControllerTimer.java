@@ -1,0 +1,30 @@
+package io.rulemaker.controller;
+
+import io.rulemaker.cib.value.Require;
+
+/**
+ * A timer of the controller.
+ *
+ * @param kind its purpose
+ * @param epoch the epoch of the leader that set it
+ * @param number distinguishes it from earlier timers; a timer with an outdated number is ignored
+ * @param action the action whose result is awaited; 0 for other kinds
+ */
+public record ControllerTimer(Kind kind, long epoch, long number, int action) {
+  public ControllerTimer {
+    Require.present(kind, "kind");
+  }
+
+  /** The purpose of a timer. */
+  public enum Kind {
+    /** The result of an action is overdue (L-14). */
+    ACTION,
+    /** The delay for batching events before a decision has elapsed (L-2, transition-delay). */
+    DECIDE,
+    /**
+     * Time-based rules or timeouts may have changed the desired state (L-2,
+     * cluster-recheck-interval).
+     */
+    RECHECK
+  }
+}

@@ -1,0 +1,102 @@
+package io.rulemaker.controller;
+
+import io.rulemaker.controller.ControllerTimer.Kind;
+import io.rulemaker.controller.Effect.SetTimer;
+import io.rulemaker.scheduler.Decision;
+
+/**
+ * Schedules the controller's decisions: after batching events (L-2, transition-delay), when the
+ * passage of time may change the result, and after a failed attempt.
+ */
+final class DecisionTimer {
+  /** The initial delay before a failed decision is retried, in ms. It doubles with each failure. */
+  private static final long INITIAL_RETRY_DELAY_MS = 5_000;
+
+  private static final int MAX_BACKOFF_DOUBLINGS = 5;
+
+  private final long epoch;
+  private long timers;
+  private boolean batching;
+  private boolean gathered;
+
+  /** The number of consecutive failed decisions. */
+  private int undecided;
+
+  /**
+   * Creates an instance with no timers set.
+   *
+   * @param epoch the epoch of the controller's leadership
+   */
+  DecisionTimer(long epoch) {
+    this.epoch = epoch;
+  }
+
+  /** Restores the timer count of a recorded controller. */
+  void restore(long number) {
+    timers = number;
+  }
+
+  /** Returns the number of timers set so far. */
+  long timers() {
+    return timers;
+  }
+
+  /** Returns whether the batching delay has elapsed. If not, sets a timer for it. */
+  boolean mayDecide(Settings settings, Step step) {
+    boolean may = settings.transitionDelayMs() == 0 || gathered;
+    gathered = false;
+    if (!may && !batching) {
+      batching = true;
+      set(Kind.DECIDE, settings.transitionDelayMs(), step);
+    }
+    return may;
+  }
+
+  /** Marks the batching delay as elapsed. */
+  void markBatchDelayElapsed() {
+    batching = false;
+    gathered = true;
+  }
+
+  /** Returns whether a timer is the most recently set one. */
+  boolean isNewest(ControllerTimer timer) {
+    return timer.number() == timers;
+  }
+
+  /** Resets the failure count after a successful decision. */
+  void decided() {
+    undecided = 0;
+  }
+
+  /** Returns whether a decision is needed and the last attempt to compute it failed. */
+  boolean needsDecisionRetry() {
+    return undecided > 0;
+  }
+
+  /** Sets a timer to retry a failed decision, with exponential backoff. */
+  void scheduleRetry(Settings settings, Decision last, Step step) {
+    scheduleRecheck(
+        settings, last, INITIAL_RETRY_DELAY_MS << Math.min(undecided, MAX_BACKOFF_DOUBLINGS), step);
+    undecided++;
+  }
+
+  /** Sets a timer to re-evaluate an idle cluster, whose decision may change with time alone. */
+  void scheduleRecheck(Settings settings, Decision last, Step step) {
+    scheduleRecheck(settings, last, Long.MAX_VALUE, step);
+  }
+
+  private void scheduleRecheck(Settings settings, Decision last, long mostMs, Step step) {
+    long delayMs = settings.recheckMs() == 0 ? mostMs : Math.min(mostMs, settings.recheckMs());
+    long recheckAt = last == null ? 0 : last.cluster().recheckAt();
+    if (recheckAt > 0) {
+      delayMs = Math.min(delayMs, Math.max(1000, recheckAt * 1000 - step.nowMs()));
+    }
+    if (delayMs < Long.MAX_VALUE) {
+      set(Kind.RECHECK, delayMs, step);
+    }
+  }
+
+  private void set(Kind kind, long delayMs, Step step) {
+    step.wants(new SetTimer(new ControllerTimer(kind, epoch, ++timers, 0), delayMs));
+  }
+}

@@ -1,0 +1,219 @@
+package io.rulemaker.controller;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Require;
+import io.rulemaker.cib.value.TransitionKey;
+import io.rulemaker.controller.port.FencingRequest;
+import io.rulemaker.controller.port.FencingResult;
+import io.rulemaker.controller.port.Message;
+import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.controller.port.OperationResult;
+import java.util.List;
+
+/** An input event of the controller. */
+public sealed interface Event extends Message {
+
+  /**
+   * The membership or quorum changed. One event carries all changes, because a decision based on
+   * only some of them would be wrong (L-6, L-33).
+   *
+   * @param leader the node whose controller receives this event
+   * @param joined nodes that are now members and whose executors respond
+   * @param lost nodes that disappeared and may still be running their resources
+   * @param left nodes that stopped their resources and left
+   * @param quorate whether the members now have quorum
+   * @param histories the {@code node_state} of each joined node that retained its history, which
+   *     replaces the recorded one; the other joined nodes are probed
+   */
+  record MembershipChanged(
+      String leader,
+      List<String> joined,
+      List<String> lost,
+      List<String> left,
+      boolean quorate,
+      List<Element> histories)
+      implements Event {
+    public MembershipChanged {
+      Require.name(leader, "leader");
+      joined = Require.all(joined, "joined");
+      lost = Require.all(lost, "lost");
+      left = Require.all(left, "left");
+      histories = Require.copyOrEmpty(histories, "histories");
+    }
+
+    /** Creates a change in which no joined node has retained its history. */
+    public MembershipChanged(
+        String leader, List<String> joined, List<String> lost, List<String> left, boolean quorate) {
+      this(leader, joined, lost, left, quorate, List.of());
+    }
+
+    /** Returns the state that a joined node retained, or null if it has none. */
+    Element historyOf(String node) {
+      return histories.stream()
+          .filter(state -> node.equals(state.get("uname")))
+          .findFirst()
+          .orElse(null);
+    }
+  }
+
+  /** A node requests a graceful shutdown: it leaves once its resources have been moved. */
+  record ShutdownRequested(String node) implements Event {
+    public ShutdownRequested {
+      Require.name(node, "node");
+    }
+  }
+
+  /**
+   * An executor reports the result of an action, or a changed result of a recurring operation.
+   *
+   * @param key the key of the action that requested the operation
+   * @param node the node on which it ran
+   */
+  record OperationFinished(
+      TransitionKey key, String node, OperationRequest request, OperationResult result)
+      implements Event {
+    public OperationFinished {
+      Require.present(key, "key");
+      Require.name(node, "node");
+      Require.present(request, "request");
+      Require.present(result, "result");
+    }
+  }
+
+  /**
+   * A fencing operation finished.
+   *
+   * @param key the key of the action that requested it; null if no action did
+   */
+  record FencingFinished(TransitionKey key, FencingRequest request, FencingResult result)
+      implements Event {
+    public FencingFinished {
+      Require.present(request, "request");
+      Require.present(result, "result");
+    }
+
+    /** Returns whether the target is now known to be running no resources. */
+    public boolean confirmsTargetDown() {
+      return result.succeeded() && !request.unfences();
+    }
+  }
+
+  /**
+   * The configuration was changed.
+   *
+   * @param configuration the new {@code <configuration>} element
+   * @param what a human-readable description, such as {@code resource web was moved to s2}
+   * @param origin the program that changed it, such as {@code crm_resource on s1}
+   */
+  record ConfigurationChanged(Element configuration, String what, String origin) implements Event {
+    public ConfigurationChanged {
+      Require.present(configuration, "configuration");
+    }
+  }
+
+  /**
+   * A transient attribute of a node was set or removed.
+   *
+   * @param value the new value; null if it was removed
+   * @param forAgents whether it is private to agents: it is replicated to all members, but is
+   *     invisible to rules and triggers no decision
+   */
+  record AttributeChanged(String node, String name, String value, boolean forAgents)
+      implements Event {
+    public AttributeChanged {
+      Require.name(node, "node");
+      Require.name(name, "name");
+      Require.textOrNull(value, "value");
+    }
+
+    /** Creates a change of an attribute that is visible to rules. */
+    public AttributeChanged(String node, String name, String value) {
+      this(node, name, value, false);
+    }
+  }
+
+  /**
+   * A ticket was changed.
+   *
+   * @param granted the new value; null if unchanged
+   * @param standby the new value; null if unchanged
+   */
+  record TicketChanged(String ticket, Boolean granted, Boolean standby) implements Event {
+    public TicketChanged {
+      Require.name(ticket, "ticket");
+    }
+  }
+
+  /**
+   * An operator cleared resource history, so that it is discarded or rediscovered by probes (L-39).
+   *
+   * @param resource null for all resources
+   * @param node null for all nodes
+   * @param failuresOnly true for a cleanup, which clears only failures; false for a refresh, which
+   *     clears all history
+   */
+  record HistoryCleared(String resource, String node, boolean failuresOnly) implements Event {
+    public HistoryCleared {
+      Require.nameOrNull(resource, "resource");
+      Require.nameOrNull(node, "node");
+    }
+
+    /** Returns whether the event applies to all resources on all nodes. */
+    public boolean appliesToAll() {
+      return resource == null && node == null;
+    }
+  }
+
+  /**
+   * An executor started or reconnected. It is probed, and the failures of its connection are
+   * cleared.
+   *
+   * @param node its name, which is also the ID of its connection resource
+   */
+  record RemoteJoined(String node) implements Event {
+    public RemoteJoined {
+      Require.name(node, "node");
+    }
+  }
+
+  /**
+   * An executor is unreachable: its connection cannot be started anywhere, and its actions get no
+   * response. The connection's monitor will soon report the failure, which triggers a decision.
+   *
+   * @param unknown whether it has not been probed since it joined, and so may be running unknown
+   *     resources
+   */
+  record RemoteLost(String node, boolean unknown) implements Event {
+    public RemoteLost {
+      Require.name(node, "node");
+    }
+  }
+
+  /** An executor is no longer expected, because its connection was stopped or it is absent. */
+  record RemoteLeft(String node) implements Event {
+    public RemoteLeft {
+      Require.name(node, "node");
+    }
+  }
+
+  /**
+   * A different set of user policies is now active.
+   *
+   * @param policies the content-derived name of the set; empty for none
+   */
+  record PoliciesChanged(String policies) implements Event {
+    public PoliciesChanged {
+      Require.present(policies, "policies");
+    }
+  }
+
+  /** The leader's wall clock was stepped. */
+  record ClockStepped() implements Event {}
+
+  /** A timer set by the controller has expired. */
+  record TimerFired(ControllerTimer timer) implements Event {
+    public TimerFired {
+      Require.present(timer, "timer");
+    }
+  }
+}

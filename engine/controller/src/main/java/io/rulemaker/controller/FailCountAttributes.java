@@ -1,0 +1,138 @@
+package io.rulemaker.controller;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Score;
+import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.controller.status.FailCountWriter;
+import io.rulemaker.controller.status.HistoryWriter;
+import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.rules.Phase;
+import io.rulemaker.rules.PolicySet;
+import io.rulemaker.rules.control.EndedBadly;
+import io.rulemaker.rules.control.FailureCount;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Manages fail counts, which are transient attributes of the node on which an operation failed
+ * (L-15, L-27).
+ */
+public final class FailCountAttributes {
+  private static final String COUNT = "fail-count-";
+  private static final String TIME = "last-failure-";
+
+  private final PolicySet policies;
+
+  FailCountAttributes(PolicySet policies) {
+    this.policies = policies;
+  }
+
+  /** Records that a resource cannot be started on a node, so that no start is attempted. */
+  static void markStartImpossible(Element nodeState, String resource, long nowSeconds) {
+    String operation = resource + "#start_0";
+    StatusDocument.setTransientAttribute(nodeState, COUNT + operation, "INFINITY");
+    StatusDocument.setTransientAttribute(nodeState, TIME + operation, Long.toString(nowSeconds));
+  }
+
+  /** Returns whether a resource is recorded as unable to start on a node. */
+  public static boolean isStartImpossible(Element nodeState, String resource) {
+    String count = StatusDocument.transientAttribute(nodeState, COUNT + resource + "#start_0");
+    return Score.text(Score.INFINITY).equals(count);
+  }
+
+  /** Records a failure in the fail count, as determined by the policies. */
+  void count(
+      Element nodeState, OperationRequest request, boolean startFailureIsFatal, long nowSeconds) {
+    FailureCount count =
+        policies.askOne(
+            Phase.CONTROL,
+            new EndedBadly(
+                request.task(),
+                request.recurring(),
+                "ignore".equals(request.meta().get("on_fail")),
+                startFailureIsFatal),
+            FailureCount.class);
+    if (count == null) {
+      return;
+    }
+    String operation = request.resource() + "#" + request.task() + "_" + request.intervalMs();
+    switch (count.amount()) {
+      case TIME_ONLY -> {}
+      case ONE -> {
+        String old = StatusDocument.transientAttribute(nodeState, COUNT + operation);
+        StatusDocument.setTransientAttribute(
+            nodeState, COUNT + operation, FailCountWriter.incrementCount(old));
+      }
+      case INFINITY ->
+          StatusDocument.setTransientAttribute(
+              nodeState, COUNT + operation, Score.text(Score.INFINITY));
+    }
+    StatusDocument.setTransientAttribute(nodeState, TIME + operation, Long.toString(nowSeconds));
+  }
+
+  /** Returns whether a resource has a fail count on a node. */
+  static boolean any(Element nodeState, String resource) {
+    return !names(nodeState, resource, COUNT).isEmpty();
+  }
+
+  /**
+   * Removes the fail count and last-failure attributes of a resource on a node, and returns whether
+   * there were any.
+   */
+  static boolean clear(Element nodeState, String resource) {
+    boolean any = false;
+    for (String prefix : List.of(COUNT, TIME)) {
+      for (String name : names(nodeState, resource, prefix)) {
+        StatusDocument.setTransientAttribute(nodeState, name, null);
+        any = true;
+      }
+    }
+    return any;
+  }
+
+  /**
+   * Clears the failures of a resource on a node, together with the last result of the failed
+   * operation. Executors report only changes, so an operation that keeps failing would not be
+   * reported again. Without a recorded result, the next decision reschedules it.
+   *
+   * @return whether a failure was recorded
+   */
+  public static boolean forget(StatusDocument status, Element state, String resource) {
+    boolean any = clear(state, resource);
+    for (Element record : status.histories(state, resource)) {
+      List<Element> entries = List.copyOf(record.children("lrm_rsc_op"));
+      for (Element failure : entries) {
+        if (!(resource + "_last_failure_0").equals(failure.id())) {
+          continue;
+        }
+        failure.detach();
+        any = true;
+        String before = failure.get("operation_key");
+        for (Element entry : entries) {
+          boolean recurring = !"0".equals(entry.get("interval", "0"));
+          boolean older = HistoryWriter.callId(entry) < HistoryWriter.callId(failure);
+          if (recurring && older && entry.id().equals(before)) {
+            entry.detach();
+          }
+        }
+      }
+    }
+    return any;
+  }
+
+  private static List<String> names(Element nodeState, String resource, String prefix) {
+    List<String> names = new ArrayList<>();
+    Element attributes = nodeState.child("transient_attributes");
+    if (attributes != null) {
+      for (Element set : attributes.children("instance_attributes")) {
+        for (Element pair : set.children("nvpair")) {
+          String name = pair.get("name", "");
+          if (name.startsWith(prefix + resource + "#") || name.equals(prefix + resource)) {
+            names.add(name);
+          }
+        }
+      }
+    }
+    return names;
+  }
+}

@@ -1,0 +1,299 @@
+package io.rulemaker.controller;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Require;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * The member list. After its first change, it is stored as an attribute of the CIB root, so that it
+ * is replicated and the newest copy takes precedence. Until then, each node reads the members from
+ * its own configuration file.
+ *
+ * <p>A member may send messages and follow a leader. The set of members whose votes are expected
+ * ({@link Voters}) is separate, and changes in its own steps.
+ *
+ * @param all the members by name
+ * @param next the number to assign to the next new member
+ * @param twoNode whether one of two votes suffices while there are two members
+ */
+public record Members(Map<String, MemberEntry> all, int next, boolean twoNode) {
+  /**
+   * The exclusive upper bound of ranks. Epochs of the same election round differ by the candidate's
+   * rank.
+   */
+  public static final int RANK_LIMIT = 64;
+
+  private static final String ATTRIBUTE = "members";
+  private static final String NEXT = "next=";
+  private static final String TWO_NODE = "two_node";
+  private static final Pattern ONE = Pattern.compile("([^#\\s]+)#(\\d{1,9})([+-]?)=(\\S*)");
+
+  /** The state of a member. */
+  public enum State {
+    /** The member was added and does not have a vote yet. */
+    NEW("+"),
+    /** The member has been given a vote. */
+    MEMBER(""),
+    /**
+     * The member is being removed: it loses its vote, shuts down gracefully, and is then deleted
+     * from the list.
+     */
+    REMOVED("-");
+
+    private final String sign;
+
+    State(String sign) {
+      this.sign = sign;
+    }
+
+    private static State of(String sign) {
+      return sign.equals(NEW.sign) ? NEW : sign.equals(REMOVED.sign) ? REMOVED : MEMBER;
+    }
+  }
+
+  /**
+   * An entry of the member list.
+   *
+   * @param number distinguishes its epochs from those of all other members, including former ones
+   * @param addresses its listen addresses, one {@code host:port} per link; empty if the bus needs
+   *     none
+   */
+  public record MemberEntry(int number, List<String> addresses, State state) {
+    public MemberEntry {
+      addresses = List.copyOf(addresses);
+    }
+
+    private MemberEntry in(State other) {
+      return new MemberEntry(number, addresses, other);
+    }
+  }
+
+  public Members {
+    all = Collections.unmodifiableMap(new TreeMap<>(all));
+  }
+
+  /**
+   * Creates the initial list from a node's configuration file. All of these members have a vote
+   * from the start.
+   *
+   * @param addresses the addresses by member name; entries may be missing
+   */
+  public static Members first(
+      Collection<String> names, Map<String, List<String>> addresses, boolean twoNode) {
+    Map<String, MemberEntry> all = new TreeMap<>();
+    names.stream()
+        .sorted()
+        .forEach(
+            name -> {
+              List<String> where = addresses.getOrDefault(name, List.of());
+              all.put(name, new MemberEntry(all.size(), where, State.MEMBER));
+            });
+    return new Members(all, all.size(), twoNode);
+  }
+
+  /** Reads the list from the CIB root. Returns empty if there is none. */
+  public static Optional<Members> of(Element cib) {
+    return cib == null ? Optional.empty() : parse(cib.get(ATTRIBUTE));
+  }
+
+  /** Parses the output of {@link #text}. Returns empty for null or malformed text. */
+  public static Optional<Members> parse(String text) {
+    Map<String, MemberEntry> all = new TreeMap<>();
+    int next = 0;
+    boolean twoNode = false;
+    for (String word : text == null ? new String[0] : text.split(" ")) {
+      Matcher one = ONE.matcher(word);
+      if (word.equals(TWO_NODE)) {
+        twoNode = true;
+      } else if (word.matches(NEXT + "\\d{1,9}")) {
+        next = Integer.parseInt(word.substring(NEXT.length()));
+      } else if (one.matches()) {
+        List<String> addresses =
+            one.group(4).isEmpty() ? List.of() : List.of(one.group(4).split(","));
+        int number = Integer.parseInt(one.group(2));
+        all.put(one.group(1), new MemberEntry(number, addresses, State.of(one.group(3))));
+      } else {
+        return Optional.empty();
+      }
+    }
+    return all.isEmpty() ? Optional.empty() : Optional.of(new Members(all, next, twoNode));
+  }
+
+  /** Serializes the list as one line, for {@link #parse}. */
+  public String text() {
+    String start = NEXT + next + (twoNode ? " " + TWO_NODE : "");
+    return all.entrySet().stream()
+        .map(
+            entry -> {
+              MemberEntry one = entry.getValue();
+              String where = String.join(",", one.addresses());
+              return entry.getKey() + "#" + one.number() + one.state().sign + "=" + where;
+            })
+        .collect(Collectors.joining(" ", start + " ", ""));
+  }
+
+  /** Writes the list to the CIB root. */
+  public void writeTo(Element cib) {
+    cib.set(ATTRIBUTE, text());
+  }
+
+  /** Copies the list from the root of one CIB to that of another. */
+  public static void copy(Element from, Element to) {
+    to.set(ATTRIBUTE, from.get(ATTRIBUTE));
+  }
+
+  public Set<String> names() {
+    return all.keySet();
+  }
+
+  /** Returns the names of the members in the given state. */
+  public Set<String> names(State state) {
+    return all.entrySet().stream()
+        .filter(entry -> entry.getValue().state() == state)
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toSet());
+  }
+
+  /** Returns the addresses of all members, by name. */
+  public Map<String, List<String>> addresses() {
+    return all.entrySet().stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, entry -> entry.getValue().addresses()));
+  }
+
+  /**
+   * Returns a copy with members added or their addresses changed.
+   *
+   * @param places the addresses of each new or changed member, by name
+   * @throws Require.InvalidFieldException if a member is being removed, an address is used twice,
+   *     or the members' numbers of addresses differ
+   */
+  public Members with(Map<String, List<String>> places) {
+    Members others = this;
+    for (Map.Entry<String, List<String>> place : new TreeMap<>(places).entrySet()) {
+      others = others.with(place.getKey(), place.getValue());
+    }
+    others.check();
+    return others;
+  }
+
+  private Members with(String name, List<String> addresses) {
+    MemberEntry known = all.get(name);
+    if (known != null && known.state() == State.REMOVED) {
+      throw new Require.InvalidFieldException(
+          "[" + name + "] is being removed; add it again after the removal completes");
+    }
+    if (known != null) {
+      return changed(name, old -> new MemberEntry(old.number(), addresses, old.state()), next);
+    }
+    int number = next;
+    while (isTaken(number % RANK_LIMIT)) {
+      number++;
+    }
+    MemberEntry added = new MemberEntry(number, addresses, State.NEW);
+    return changed(name, none -> added, number + 1);
+  }
+
+  private void check() {
+    Map<String, String> owners = new TreeMap<>();
+    String first = all.keySet().iterator().next();
+    int links = all.get(first).addresses().size();
+    all.forEach(
+        (name, one) -> {
+          if (one.addresses().size() != links) {
+            throw new Require.InvalidFieldException(
+                "["
+                    + first
+                    + "] has ["
+                    + links
+                    + "] addresses but ["
+                    + name
+                    + "] has ["
+                    + one.addresses().size()
+                    + "]; every member needs one address per network, in the same order");
+          }
+          for (String address : one.addresses()) {
+            String owner = owners.put(address, name);
+            if (owner != null) {
+              throw new Require.InvalidFieldException(
+                  "address ["
+                      + address
+                      + "] cannot be assigned to both ["
+                      + owner
+                      + "] and ["
+                      + name
+                      + "]");
+            }
+          }
+        });
+  }
+
+  private boolean isTaken(int rank) {
+    return all.values().stream().anyMatch(one -> one.number() % RANK_LIMIT == rank);
+  }
+
+  /**
+   * Returns the rank that distinguishes a member's epochs from those of others: from 0 to {@link
+   * #RANK_LIMIT}, exclusive.
+   */
+  public int rank(String name) {
+    return all.get(name).number() % RANK_LIMIT;
+  }
+
+  /** Returns the list with one member marked as being removed. */
+  public Members withMemberRemoving(String name) {
+    return changed(name, one -> one.in(State.REMOVED), next);
+  }
+
+  /** Returns the list without a member. */
+  public Members without(String name) {
+    return changed(name, one -> null, next);
+  }
+
+  /**
+   * Returns a copy in which new members are promoted to full members, if they are voters and no
+   * voter change is in progress.
+   */
+  public Members withVotersPromoted(Voters voters) {
+    Map<String, MemberEntry> others = new TreeMap<>(all);
+    others.replaceAll(
+        (name, one) ->
+            one.state() == State.NEW && voters.before() == null && voters.members().contains(name)
+                ? one.in(State.MEMBER)
+                : one);
+    return new Members(others, next, twoNode);
+  }
+
+  /**
+   * Returns whether one of two votes currently suffices. This stops once a third member has become
+   * a voter, and holds again once that member is deleted from the list.
+   */
+  public boolean isTwoNodeQuorum() {
+    return twoNode && all.size() - names(State.NEW).size() <= 2;
+  }
+
+  /** Returns whether one of two votes will suffice once the pending removals are complete. */
+  public boolean willBeTwoNodeQuorum() {
+    return twoNode && names(State.MEMBER).size() <= 2;
+  }
+
+  private Members changed(String name, Function<MemberEntry, MemberEntry> how, int nextNumber) {
+    Map<String, MemberEntry> others = new TreeMap<>(all);
+    MemberEntry one = how.apply(others.get(name));
+    if (one == null) {
+      others.remove(name);
+    } else {
+      others.put(name, one);
+    }
+    return new Members(others, nextNumber, twoNode);
+  }
+}

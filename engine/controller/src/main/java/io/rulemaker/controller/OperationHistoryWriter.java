@@ -1,0 +1,297 @@
+package io.rulemaker.controller;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.ExitCode;
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.cib.value.TransitionKey;
+import io.rulemaker.controller.Event.OperationFinished;
+import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.controller.port.OperationResult;
+import io.rulemaker.controller.status.ActionNames;
+import io.rulemaker.controller.status.HistoryEffects;
+import io.rulemaker.controller.status.HistoryWriter;
+import io.rulemaker.controller.status.OperationRecord;
+import io.rulemaker.controller.status.OperationRecord.Ending;
+import io.rulemaker.controller.status.ParameterDigest;
+import io.rulemaker.scheduler.status.ConfigurationChanges;
+import io.rulemaker.scheduler.transition.GraphAction;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Writes the results that executors report into the CIB status (L-20). */
+final class OperationHistoryWriter {
+  private static final Set<Task> TASKS_WITHOUT_PENDING_ENTRY =
+      Set.of(Task.CANCEL, Task.DELETE, Task.META_DATA, Task.NOTIFY);
+
+  private final WorkingCib cib;
+
+  /**
+   * Operations that run with the parameters with which the resource was started. If those differ
+   * from the configured ones, a restart is due, and a decision made before that restart must still
+   * see the difference.
+   */
+  private static final Set<Task> ROLE_CHANGING_TASKS = Set.of(Task.PROMOTE, Task.DEMOTE);
+
+  private final HistoryEffects history;
+
+  /**
+   * Creates the recorder for one transition.
+   *
+   * @param names the scheduler's names for the resources
+   * @param problems receives a message for each operation that cannot be recorded in the history
+   */
+  OperationHistoryWriter(WorkingCib cib, ActionNames names, Consumer<String> problems) {
+    this.cib = cib;
+    this.history = new HistoryEffects(cib.status(), names, problems);
+  }
+
+  /** Records an operation as pending. The entry remains if no result ever arrives. */
+  void begun(GraphAction action, TransitionKey key, long nowSeconds) {
+    if (!TASKS_WITHOUT_PENDING_ENTRY.contains(action.type())
+        && !"false".equals(action.meta().get("record_pending"))) {
+      for (Element record :
+          cib.status().histories(history.nodeState(action), action.primitive().id())) {
+        cib.remember(key, record);
+      }
+      history.record(action, action.expectedExitCode(), Ending.pending(key.toString(), nowSeconds));
+      cib.statusChanged();
+    }
+  }
+
+  /**
+   * Records the result of an operation of the transition, using the request as it was actually
+   * executed.
+   */
+  void ended(GraphAction action, OperationFinished event, long nowSeconds) {
+    cib.takeSavedHistory(event.key());
+    Element state = history.nodeState(action);
+    OperationResult result = event.result();
+    boolean otherwise = !ActionRequestFactory.operation(action).isFor(event.request());
+    if (event.request().probes() && otherwise) {
+      foreign(cib, event, result.exitCode(), nowSeconds);
+      return;
+    }
+    if (otherwise && ROLE_CHANGING_TASKS.contains(action.type())) {
+      foreign(cib, event, expected(action, result), nowSeconds);
+      for (Element record : cib.status().histories(state, event.request().resource())) {
+        for (Element entry : record.children("lrm_rsc_op")) {
+          if (event.key().toString().equals(entry.get("transition-key"))) {
+            entry.set(ConfigurationChanges.STARTED_WITH_OLD_DEFINITION, "true");
+          }
+        }
+      }
+      return;
+    }
+    switch (action.type()) {
+      case CANCEL -> removeHistoryEntry(state, action.primitive().id(), cancelledEntry(action));
+      case DELETE -> cib.status().removeResourceHistory(state, action.primitive().id());
+      case META_DATA -> {}
+      default -> {
+        int expected = expected(action, result);
+        history.record(action, expected, ending(event.key(), result, nowSeconds));
+      }
+    }
+    cib.statusChanged();
+  }
+
+  /**
+   * Returns the expected exit code. For a probe, any code that establishes whether the resource is
+   * running counts as expected.
+   */
+  private static int expected(GraphAction action, OperationResult result) {
+    boolean found =
+        switch (result.exitCode()) {
+          case ExitCode.OK,
+                  ExitCode.NOT_RUNNING,
+                  ExitCode.PROMOTED,
+                  ExitCode.DEGRADED,
+                  ExitCode.DEGRADED_PROMOTED ->
+              true;
+          default -> false;
+        };
+    return action.isProbe() && found ? result.exitCode() : action.expectedExitCode();
+  }
+
+  private static String cancelledEntry(GraphAction action) {
+    String task = action.meta().get("operation");
+    return action.primitive().id()
+        + "_"
+        + (task == null ? "monitor" : task)
+        + "_"
+        + action.intervalMs();
+  }
+
+  void removeHistoryEntry(Element state, String resource, String entry) {
+    for (Element record : cib.status().histories(state, resource)) {
+      for (Element operation : record.children("lrm_rsc_op")) {
+        if (entry.equals(operation.id())) {
+          operation.detach();
+        }
+      }
+    }
+  }
+
+  /**
+   * Handles an operation that was rejected without being attempted. It is not recorded as a
+   * failure; otherwise a node could be fenced because of a stop that an earlier leader dispatched.
+   *
+   * <p>If the action never reached any node, the previous history is restored, since it may now be
+   * impossible to probe the node. Otherwise the history is cleared, so that the resource is probed.
+   * A resource that is no longer configured is never probed: it is treated as running and stopped.
+   */
+  static void refused(WorkingCib cib, OperationFinished event, long nowSeconds) {
+    TransitionKey key = event.key();
+    OperationRequest request = event.request();
+    Element state = cib.nodeState(request.node());
+    for (Element record : cib.status().histories(state, request.resource())) {
+      Element beginning =
+          record.children("lrm_rsc_op").stream()
+              .filter(entry -> key.toString().equals(entry.get("transition-key")))
+              .findFirst()
+              .orElse(null);
+      boolean begun = beginning != null;
+      Element before = begun && event.result().wasUndelivered() ? cib.takeSavedHistory(key) : null;
+      if (before != null) {
+        takeBack(record, beginning, before);
+        cib.statusChanged();
+        return;
+      }
+      if (begun) {
+        cib.status().clearOperationHistory(state, record.id());
+        cib.stopUnprobed(nowSeconds);
+        cib.statusChanged();
+        return;
+      }
+    }
+  }
+
+  /**
+   * Restores only the entry that the pending record replaced, so that failures cleared in the
+   * meantime do not reappear.
+   */
+  private static void takeBack(Element record, Element beginning, Element before) {
+    int index = record.children().indexOf(beginning);
+    beginning.detach();
+    before.children("lrm_rsc_op").stream()
+        .filter(entry -> beginning.id().equals(entry.id()))
+        .forEach(entry -> record.insert(index, entry.copy()));
+  }
+
+  /** Records the result of an operation that does not belong to the transition. */
+  static void foreign(WorkingCib cib, OperationFinished event, long nowSeconds) {
+    cib.takeSavedHistory(event.key());
+    int expected = event.key().targetRc();
+    boolean succeededOnce =
+        !event.request().recurring() && isExpectedResult(expected, event.result());
+    TransitionKey stop = succeededOnce ? laterPendingStop(cib, event) : null;
+    if (stop == null) {
+      foreign(cib, event, expected, nowSeconds);
+    } else {
+      cib.takeSavedHistory(stop); // outdated: if the stop is never delivered, a probe follows
+    }
+  }
+
+  /**
+   * Returns the key of a stop that is queued behind a finished operation, or null. The result must
+   * not replace its pending entry, or the next leader would monitor a resource that is stopping.
+   */
+  private static TransitionKey laterPendingStop(WorkingCib cib, OperationFinished event) {
+    OperationRequest request = event.request();
+    return cib.status().histories(cib.nodeState(request.node()), request.resource()).stream()
+        .flatMap(history -> history.children("lrm_rsc_op").stream())
+        .filter(entry -> Task.STOP.toString().equals(entry.get("operation")))
+        .filter(entry -> "-1".equals(entry.get("op-status")))
+        .map(entry -> TransitionKey.fromTransitionMagic(entry.get("transition-magic")))
+        .filter(key -> key != null && !key.equals(event.key()))
+        .findFirst()
+        .orElse(null);
+  }
+
+  private static void foreign(
+      WorkingCib cib, OperationFinished event, int expected, long nowSeconds) {
+    OperationRequest request = event.request();
+    Element state = cib.nodeState(request.node());
+    if (request.probes()) {
+      recordProbeAgent(cib, state, request);
+    }
+    OperationRecord record =
+        new OperationRecord(
+            new OperationRecord.Agent(
+                request.resource(),
+                request.agent().standard(),
+                request.agent().provider(),
+                request.agent().type()),
+            request.task(),
+            request.intervalMs(),
+            expected,
+            request.node(),
+            digest(cib, state, event),
+            null,
+            null,
+            request.meta().get("notify_type"),
+            request.meta().get("notify_operation"),
+            ending(event.key(), event.result(), nowSeconds));
+    new HistoryWriter(cib.status()).record(state, request.resource(), record);
+    cib.statusChanged();
+  }
+
+  /**
+   * Records the agent that a probe used. If the resource was started with an agent other than the
+   * configured one, it is then replaced.
+   */
+  private static void recordProbeAgent(WorkingCib cib, Element state, OperationRequest request) {
+    for (Element record : cib.status().histories(state, request.resource())) {
+      record
+          .set("class", request.agent().standard())
+          .set("provider", request.agent().provider())
+          .set("type", request.agent().type());
+    }
+  }
+
+  /**
+   * Returns the digest of an operation's parameters. A recurring operation keeps the digest
+   * recorded when it began, since its request may come from an earlier leader or from a recording.
+   */
+  private static ParameterDigest digest(WorkingCib cib, Element state, OperationFinished event) {
+    OperationRequest request = event.request();
+    if (request.recurring()) {
+      for (Element record : cib.status().histories(state, request.resource())) {
+        for (Element entry : record.children("lrm_rsc_op")) {
+          if (request.key().equals(entry.id()) && entry.has("op-digest")) {
+            return ParameterDigest.known(entry.get("op-digest"));
+          }
+        }
+      }
+    }
+    return ParameterDigest.of(
+        request.parameters(),
+        request.recurring(),
+        request.meta().get("timeout"),
+        event.result().traits());
+  }
+
+  private static Ending ending(TransitionKey key, OperationResult result, long nowSeconds) {
+    return new Ending(
+        result.exitCode(),
+        result.exitReason(),
+        result.status().code,
+        result.execTimeMs(),
+        key.toString(),
+        nowSeconds,
+        result.traits());
+  }
+
+  /**
+   * Returns whether an operation completed with the expected exit code. Degraded codes count as
+   * their healthy equivalents.
+   */
+  static boolean isExpectedResult(int expected, OperationResult result) {
+    int exitCode =
+        switch (result.exitCode()) {
+          case ExitCode.DEGRADED -> ExitCode.OK;
+          case ExitCode.DEGRADED_PROMOTED -> ExitCode.PROMOTED;
+          default -> result.exitCode();
+        };
+    return result.status() == io.rulemaker.cib.value.ExecutionStatus.DONE && exitCode == expected;
+  }
+}

@@ -1,0 +1,180 @@
+package io.rulemaker.controller;
+
+import io.rulemaker.cib.Element;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Records which sets of user policies worked or failed on leaders. Each set is named by its
+ * content. The record is stored as attributes of the CIB root, so that it is replicated and
+ * available to every later leader.
+ *
+ * @param good the set last used for a successful decision; null for none
+ * @param tried the unproven set that a leader is currently trying; null for none
+ * @param triedBy the instance ID of that leader
+ * @param setAside the sets that failed, newest last
+ * @param undecided why a required decision could not be made; null if none is outstanding
+ * @param unusableBy the members that cannot use the configured policies because they run a
+ *     different version, each with the reason; as leader, such a member uses the last policies that
+ *     it could use
+ */
+public record PolicyRecord(
+    String good,
+    String tried,
+    String triedBy,
+    List<SetAside> setAside,
+    String undecided,
+    SortedMap<String, String> unusableBy) {
+  private static final String GOOD = "policies-good";
+  private static final String TRIED = "policies-tried";
+  private static final String TRIED_BY = "policies-tried-by";
+  private static final String QUARANTINED = "policies-set-aside-";
+  private static final String UNDECIDED = "undecided";
+  private static final String UNUSABLE_BY = "policies-unusable-by-";
+
+  /** The maximum number of failed sets that are recorded. */
+  private static final int MOST = 8;
+
+  private static final int MAX_REASON_CHARS = 1_000;
+
+  /** The empty record. */
+  public static final PolicyRecord NONE =
+      new PolicyRecord(null, null, null, List.of(), null, new TreeMap<>());
+
+  public PolicyRecord {
+    int size = setAside.size();
+    setAside = List.copyOf(setAside.subList(Math.max(0, size - MOST), size));
+    undecided = undecided == null ? null : writable(undecided);
+    unusableBy = Collections.unmodifiableSortedMap(new TreeMap<>(unusableBy));
+  }
+
+  /**
+   * A policy set that is temporarily disabled because a decision with it failed.
+   *
+   * @param policies the name of the set
+   * @param times how many times it has failed
+   * @param untilMs when it will be retried, in ms since the Unix epoch
+   * @param why a human-readable reason
+   */
+  public record SetAside(String policies, int times, long untilMs, String why) {
+    public SetAside {
+      why = writable(why);
+    }
+  }
+
+  /**
+   * Converts a text to one short line without control characters, so that it can be stored in the
+   * CIB.
+   */
+  private static String writable(String text) {
+    String line = text.replaceAll("[^\\x20-\\uD7FF\\uE000-\\uFFFD]+", " ").strip();
+    return line.length() <= MAX_REASON_CHARS
+        ? line
+        : line.substring(0, MAX_REASON_CHARS - 3) + "...";
+  }
+
+  /** Reads the record from the CIB root. Malformed parts are treated as missing. */
+  public static PolicyRecord of(Element cib) {
+    List<SetAside> setAside = new ArrayList<>();
+    for (int i = 0; i < MOST; i++) {
+      String[] parts = cib.get(QUARANTINED + i, "").split(" ", 4);
+      if (parts.length == 4 && parts[1].matches("\\d{1,9}") && parts[2].matches("\\d{1,18}")) {
+        setAside.add(
+            new SetAside(parts[0], Integer.parseInt(parts[1]), Long.parseLong(parts[2]), parts[3]));
+      }
+    }
+    SortedMap<String, String> unusableBy = new TreeMap<>();
+    cib.forEachAttribute(
+        (name, value) -> {
+          if (name.startsWith(UNUSABLE_BY)) {
+            unusableBy.put(name.substring(UNUSABLE_BY.length()), value);
+          }
+        });
+    return new PolicyRecord(
+        cib.get(GOOD), cib.get(TRIED), cib.get(TRIED_BY), setAside, cib.get(UNDECIDED), unusableBy);
+  }
+
+  /** Writes the record to the CIB root. */
+  public void writeTo(Element cib) {
+    cib.set(GOOD, good).set(TRIED, tried).set(TRIED_BY, triedBy).set(UNDECIDED, undecided);
+    of(cib).unusableBy.keySet().forEach(node -> cib.set(UNUSABLE_BY + node, null));
+    unusableBy.forEach((node, why) -> cib.set(UNUSABLE_BY + node, why));
+    for (int i = 0; i < MOST; i++) {
+      SetAside one = i < setAside.size() ? setAside.get(i) : null;
+      cib.set(
+          QUARANTINED + i,
+          one == null
+              ? null
+              : one.policies() + " " + one.times() + " " + one.untilMs() + " " + one.why());
+    }
+  }
+
+  /** Returns the recorded failure of a set, or null if there is none. */
+  public SetAside setAside(String policies) {
+    for (SetAside one : setAside) {
+      if (one.policies().equals(policies)) {
+        return one;
+      }
+    }
+    return null;
+  }
+
+  /** Records that a leader is trying a set, which might crash its service. */
+  public PolicyRecord trying(String policies, String instance) {
+    return new PolicyRecord(good, policies, instance, setAside, undecided, unusableBy);
+  }
+
+  /** Records a successful decision with a set; null means the built-in policies only. */
+  public PolicyRecord decided(String policies) {
+    return new PolicyRecord(
+        policies == null ? good : policies, null, null, without(policies), null, unusableBy);
+  }
+
+  /**
+   * Clears all earlier failures after a successful decision with the newest set.
+   *
+   * @param newest the newest set; null if the operator removed all policies
+   */
+  public PolicyRecord withFailuresCleared(String newest) {
+    return new PolicyRecord(newest, null, null, List.of(), undecided, unusableBy);
+  }
+
+  /** Records that a decision with a set failed. */
+  public PolicyRecord failed(SetAside failure) {
+    List<SetAside> all = without(failure.policies());
+    all.add(failure);
+    return new PolicyRecord(good, null, null, all, undecided, unusableBy);
+  }
+
+  /** Records that a decision failed even with the built-in policies. */
+  public PolicyRecord undecided(String why) {
+    return new PolicyRecord(good, null, null, setAside, why, unusableBy);
+  }
+
+  /**
+   * Records whether a member can use the configured policies.
+   *
+   * @param problem why it cannot use them; null if it can
+   */
+  public PolicyRecord usableBy(String node, String problem) {
+    if (problem == null && !unusableBy.containsKey(node)) {
+      return this;
+    }
+    SortedMap<String, String> others = new TreeMap<>(unusableBy);
+    if (problem == null) {
+      others.remove(node);
+    } else {
+      others.put(node, writable(problem));
+    }
+    return new PolicyRecord(good, tried, triedBy, setAside, undecided, others);
+  }
+
+  private List<SetAside> without(String policies) {
+    List<SetAside> others = new ArrayList<>(setAside);
+    others.removeIf(one -> one.policies().equals(policies));
+    return others;
+  }
+}

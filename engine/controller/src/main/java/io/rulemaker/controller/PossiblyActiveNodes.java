@@ -1,0 +1,30 @@
+package io.rulemaker.controller;
+
+import io.rulemaker.cib.Element;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Tracks the nodes that may be running resources. The list is an attribute of the CIB root, so it
+ * is persisted on a quorum along with the configuration, and the newest copy takes precedence. A
+ * node is listed before it receives its first action, and stays listed until it is known to be
+ * down.
+ */
+public final class PossiblyActiveNodes {
+  private static final String NAMES = "nodes-up";
+
+  private PossiblyActiveNodes() {}
+
+  /** Returns the nodes listed in a CIB; empty if the CIB predates this attribute. */
+  public static Set<String> of(Element cib) {
+    String names = cib == null ? null : cib.get(NAMES);
+    return names == null || names.isEmpty() ? Set.of() : new TreeSet<>(List.of(names.split(" ")));
+  }
+
+  /** Replaces the list with the given nodes. */
+  public static void write(Element cib, Collection<String> names) {
+    cib.set(NAMES, String.join(" ", new TreeSet<>(names)));
+  }
+}

@@ -1,0 +1,235 @@
+package io.rulemaker.controller;
+
+import io.rulemaker.rules.Phase;
+import io.rulemaker.rules.PolicySet;
+import io.rulemaker.rules.control.ExpectedVotes;
+import io.rulemaker.rules.control.LowerExpectedVotes;
+import io.rulemaker.rules.control.Partition;
+import io.rulemaker.rules.control.VotesNeeded;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Counts the votes of the connected members (L-33). Policies determine how many votes are needed
+ * for quorum.
+ */
+public final class QuorumCounter {
+  private final PolicySet policies;
+  private final Settings settings;
+  private final Set<String> recovering = new HashSet<>();
+  private Members members;
+  private Voters voters;
+  private boolean sawAll;
+
+  /**
+   * The vote counting settings.
+   *
+   * @param votes the votes of each member ({@code quorum_votes}); usually one
+   * @param twoNode whether one of two votes suffices once both members have seen each other
+   * @param waitForAll whether quorum requires that all members have been seen together once
+   * @param autoTieBreaker whether half of the votes suffice if they include the tie-breaker node
+   * @param tieBreaker the tie-breaker node; null for the first by name
+   * @param lastManStandingMs {@code last_man_standing_window}: the time after which the votes of
+   *     lost members are no longer expected; 0 for never
+   * @param allowDownscale whether the votes of members that leave gracefully are no longer expected
+   */
+  public record Settings(
+      Map<String, Integer> votes,
+      boolean twoNode,
+      boolean waitForAll,
+      boolean autoTieBreaker,
+      String tieBreaker,
+      long lastManStandingMs,
+      boolean allowDownscale) {
+    public Settings {
+      votes = Map.copyOf(votes);
+    }
+
+    /** Creates settings with one vote for each member, all of them always expected. */
+    public Settings(
+        Set<String> members,
+        boolean twoNode,
+        boolean waitForAll,
+        boolean autoTieBreaker,
+        String tieBreaker) {
+      this(
+          members.stream().collect(Collectors.toMap(Function.identity(), member -> 1)),
+          twoNode,
+          waitForAll,
+          autoTieBreaker,
+          tieBreaker,
+          0,
+          false);
+    }
+
+    /** Returns the members listed in the node's configuration file. */
+    public Set<String> members() {
+      return votes.keySet();
+    }
+
+    /**
+     * Returns the total votes of the given members. A member that was added later has one vote, as
+     * does a witness.
+     */
+    private int votesOf(Collection<String> some) {
+      return some.stream().mapToInt(name -> votes.getOrDefault(name, 1)).sum();
+    }
+
+    /** Returns the tie-breaker node among the counted members. */
+    private String breaker(Set<String> counted) {
+      return tieBreaker != null && counted.contains(tieBreaker)
+          ? tieBreaker
+          : new TreeSet<>(counted)
+              .stream().filter(name -> !Voters.isWitness(name)).findFirst().orElse("");
+    }
+  }
+
+  public QuorumCounter(PolicySet policies, Settings settings) {
+    this.policies = policies;
+    this.settings = settings;
+    this.members = Members.first(settings.members(), Map.of(), settings.twoNode());
+    this.voters = new Voters(settings.members(), null);
+  }
+
+  /** Returns the member list of this node's current configuration. */
+  public Members members() {
+    return members;
+  }
+
+  /** Returns the members that have a vote, or had one and are not being removed. */
+  public Set<String> established() {
+    Set<String> names = new TreeSet<>(members.names(Members.State.MEMBER));
+    names.addAll(voters.memberNames());
+    return names;
+  }
+
+  /** Returns the voters: the members whose votes are expected. */
+  public Voters voters() {
+    return voters;
+  }
+
+  /** Replaces the member list and the voters. */
+  public void expect(Members all, Voters others) {
+    members = all;
+    voters = others;
+  }
+
+  /** Records whether a member is recovering. Its vote is then expected, but not counted. */
+  public void setRecovering(String member, boolean isRecovering) {
+    if (isRecovering) {
+      recovering.add(member);
+    } else {
+      recovering.remove(member);
+    }
+  }
+
+  /**
+   * Returns whether the given members have quorum, and records whether they include all established
+   * members.
+   */
+  public boolean quorate(Collection<String> present) {
+    sawAll |= present.containsAll(established());
+    return enough(present);
+  }
+
+  /** Returns whether one of two votes suffices, so that each member may have quorum alone. */
+  public boolean usesTwoNodeQuorum() {
+    return isTwoNodeQuorum(voters.members())
+        || (voters.before() != null && isTwoNodeQuorum(voters.before()));
+  }
+
+  private boolean isTwoNodeQuorum(Set<String> counted) {
+    return members.isTwoNodeQuorum()
+        && counted.size() == 2
+        && counted.stream().noneMatch(Voters::isWitness);
+  }
+
+  /** Returns whether this member or its leader has seen all members together since startup. */
+  public boolean sawAll() {
+    return sawAll;
+  }
+
+  /** Records that another member has seen all members together. */
+  public void recordAllMembersSeen() {
+    sawAll = true;
+  }
+
+  /** Returns whether the given members would have quorum. */
+  public boolean enough(Collection<String> present) {
+    return enough(present, voters);
+  }
+
+  /** Returns whether the given members would have quorum with the given voters. */
+  public boolean enough(Collection<String> present, Voters expected) {
+    return enough(present, expected.members())
+        && (expected.before() == null || enough(present, expected.before()));
+  }
+
+  private boolean enough(Collection<String> present, Set<String> counted) {
+    Set<String> seen = new HashSet<>(present);
+    seen.retainAll(counted);
+    seen.removeAll(recovering);
+    int expected = settings.votesOf(counted);
+    if (expected == 0) {
+      return false;
+    }
+    Partition partition =
+        new Partition(
+            isTwoNodeQuorum(counted),
+            settings.waitForAll(),
+            sawAll,
+            settings.autoTieBreaker() && seen.contains(settings.breaker(counted)));
+    VotesNeeded needed = policies.askOne(Phase.CONTROL, partition, VotesNeeded.class);
+    int votes =
+        switch (needed.rule()) {
+          case MAJORITY -> expected / 2 + 1;
+          case ONE_OF_TWO -> 1;
+          case HALF_WITH_TIE_BREAKER -> (expected + 1) / 2;
+          case ALL_FIRST -> expected;
+        };
+    return settings.votesOf(seen) >= votes;
+  }
+
+  /**
+   * Returns the members whose votes a quorate partition should expect from now on. Returning and
+   * new members are included once they have caught up; lost and leaving members may be excluded.
+   * Witnesses are not included.
+   *
+   * @param present the members in this partition
+   * @param leaving those of them that were asked to leave
+   * @param stableMs how long the membership has been unchanged, in ms
+   */
+  public Set<String> wanted(Collection<String> present, Collection<String> leaving, long stableMs) {
+    Set<String> here = new TreeSet<>(present);
+    here.retainAll(members.names());
+    Set<String> staying = new TreeSet<>(here);
+    staying.removeAll(leaving);
+    Set<String> expected = new TreeSet<>(voters.members());
+    expected.removeIf(Voters::isWitness);
+    (settings.allowDownscale() ? staying : here)
+        .stream().filter(name -> !recovering.contains(name)).forEach(expected::add);
+    Set<String> counted = new TreeSet<>(here);
+    counted.retainAll(expected);
+    ExpectedVotes shape =
+        new ExpectedVotes(
+            settings.lastManStandingMs() > 0,
+            settings.allowDownscale(),
+            settings.autoTieBreaker(),
+            stableMs >= settings.lastManStandingMs(),
+            settings.votesOf(expected),
+            settings.votesOf(counted),
+            settings.votesOf(counted.stream().filter(staying::contains).toList()));
+    for (LowerExpectedVotes lower : policies.ask(Phase.CONTROL, shape, LowerExpectedVotes.class)) {
+      switch (lower.whose()) {
+        case ABSENT -> expected.retainAll(here);
+        case LEAVING -> expected.removeAll(leaving);
+      }
+    }
+    return expected;
+  }
+}

@@ -1,0 +1,89 @@
+package io.rulemaker.controller;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Require;
+import io.rulemaker.controller.port.Message;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * An entry in the recording of a controller's steps. The controller is deterministic, so a
+ * recording can be replayed later or elsewhere and yields the same decisions. The contained
+ * elements are never modified.
+ */
+public sealed interface Recording extends Message {
+
+  /**
+   * Marks the start of a recording, or its continuation under a new leader. No transition is in
+   * progress.
+   *
+   * @param atMs the time, in ms since the Unix epoch
+   * @param controller the controller whose steps follow
+   * @param cib its configuration and status at this point
+   * @param transitions the number of transitions that it has computed
+   * @param timers the number of timers that it has set
+   * @param failedFencings the number of consecutive failed fencing attempts, by node
+   * @param causes the causes of a decision that is due in the next step regardless of its events;
+   *     empty if none is due
+   * @param ownPolicies the number of active user rules, in addition to the built-in ones
+   */
+  record SegmentBegun(
+      long atMs,
+      Controller.Identity controller,
+      Element cib,
+      long transitions,
+      long timers,
+      Map<String, Integer> failedFencings,
+      List<String> causes,
+      int ownPolicies)
+      implements Recording {
+    public SegmentBegun {
+      Require.present(controller, "controller");
+      Require.present(cib, "cib");
+      failedFencings =
+          failedFencings == null ? Map.of() : Require.all(failedFencings, "failedFencings");
+      causes = Require.copyOrEmpty(causes, "causes");
+    }
+
+    /** Returns a copy with the given causes for a decision in the next step. */
+    public SegmentBegun withDecisionCauses(List<String> why) {
+      return new SegmentBegun(
+          atMs, controller, cib, transitions, timers, failedFencings, why, ownPolicies);
+    }
+
+    /** Returns a copy with the given number of user rules. */
+    public SegmentBegun withUserRuleCount(int rules) {
+      return new SegmentBegun(
+          atMs, controller, cib, transitions, timers, failedFencings, causes, rules);
+    }
+  }
+
+  /**
+   * One step of the controller.
+   *
+   * @param atMs the time, in ms since the Unix epoch
+   * @param events the batch of events that it processed
+   * @param decisions the decisions made in this step, in order
+   */
+  record StepTaken(long atMs, List<Event> events, List<Decided> decisions) implements Recording {
+    public StepTaken {
+      events = Require.copyOrEmpty(events, "events");
+      decisions = Require.copyOrEmpty(decisions, "decisions");
+    }
+  }
+
+  /**
+   * One decision of the controller.
+   *
+   * @param transition the transition number
+   * @param causes the events that triggered it
+   * @param summary the lines of the transition summary
+   * @param graph the transition graph
+   */
+  record Decided(long transition, List<String> causes, List<String> summary, Element graph) {
+    public Decided {
+      causes = Require.copyOrEmpty(causes, "causes");
+      summary = Require.copyOrEmpty(summary, "summary");
+    }
+  }
+}

@@ -1,0 +1,220 @@
+package io.rulemaker.controller;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.ExecutionStatus;
+import io.rulemaker.cib.value.ExitCode;
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.cib.value.TransitionKey;
+import io.rulemaker.controller.Event.FencingFinished;
+import io.rulemaker.controller.Event.OperationFinished;
+import io.rulemaker.controller.port.FencingResult;
+import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.controller.port.OperationResult;
+import io.rulemaker.rules.PolicySet;
+import io.rulemaker.scheduler.transition.GraphAction;
+import io.rulemaker.scheduler.transition.TransitionRun;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Processes the results that executors and fencers report (L-14, L-15, L-18). */
+final class ResultProcessor {
+  private final Controller controller;
+  private final FailCountAttributes failures;
+  private final Map<String, Integer> failedFencings = new HashMap<>();
+
+  ResultProcessor(Controller controller, PolicySet policies) {
+    this.controller = controller;
+    this.failures = new FailCountAttributes(policies);
+  }
+
+  /** Returns the number of consecutive failed fencing attempts, by node. */
+  Map<String, Integer> failedFencings() {
+    return Map.copyOf(failedFencings);
+  }
+
+  void restore(Map<String, Integer> fencings) {
+    failedFencings.putAll(fencings);
+  }
+
+  /** Processes the result of an operation. */
+  void operation(OperationFinished event, Step step) {
+    GraphAction action =
+        controller.isCurrent(event.key())
+            ? controller.transition().underWay(event.key().action())
+            : null;
+    if (action != null && action.isResourceOperation()) {
+      ended(action, event, step);
+    } else {
+      handleUnsolicitedResult(event, step);
+    }
+  }
+
+  private void ended(GraphAction action, OperationFinished event, Step step) {
+    OperationRequest request = event.request();
+    OperationResult result = event.result();
+    if (wasRejected(result)) {
+      // Either there is a newer leader or the node is leaving; the next event will report which.
+      // Retrying now would only be rejected again, in an endless loop.
+      OperationHistoryWriter.refused(controller.working(), event, step.nowSeconds());
+      controller.transition().fail(action.id());
+      return;
+    }
+    controller.records().ended(action, event, step.nowSeconds());
+    boolean harmless = action.is(Task.NOTIFY) || action.is(Task.CANCEL);
+    if (harmless || OperationHistoryWriter.isExpectedResult(action.expectedExitCode(), result)) {
+      controller.transition().confirm(action.id());
+      return;
+    }
+    countFailure(request, step);
+    controller.transition().fail(action.id());
+    controller.requestDecision(DecisionCauses.of(request, result));
+  }
+
+  /**
+   * Returns whether an operation was rejected. It was then never attempted, so its result reveals
+   * nothing about the resource.
+   */
+  private static boolean wasRejected(OperationResult result) {
+    return result.status() == ExecutionStatus.INVALID;
+  }
+
+  private void countFailure(OperationRequest request, Step step) {
+    failures.count(
+        controller.working().nodeState(request.node()),
+        request,
+        controller.settings().startFailureIsFatal(),
+        step.nowSeconds());
+  }
+
+  /** Processes a changed result of a recurring operation, or a result that is no longer awaited. */
+  private void handleUnsolicitedResult(OperationFinished event, Step step) {
+    OperationRequest request = event.request();
+    boolean trace = !request.is(Task.CANCEL) && !request.is(Task.DELETE);
+    boolean wanted = event.result().status() == ExecutionStatus.CANCELLED;
+    // An action on a remote node stays pending even if the holder of its connection is lost.
+    boolean rejectedRemote = wasRejected(event.result()) && !request.node().equals(event.node());
+    if (!(controller.working().isMember(event.node()) || rejectedRemote) || !trace || wanted) {
+      return;
+    }
+    if (wasRejected(event.result())) {
+      OperationHistoryWriter.refused(controller.working(), event, step.nowSeconds());
+    } else {
+      OperationHistoryWriter.foreign(controller.working(), event, step.nowSeconds());
+      if (!OperationHistoryWriter.isExpectedResult(event.key().targetRc(), event.result())) {
+        countFailure(request, step);
+      }
+    }
+    controller.happened(DecisionCauses.of(request, event.result()));
+  }
+
+  /** Handles an action whose result did not arrive in time. */
+  void overdue(ControllerTimer timer, Step step) {
+    TransitionRun transition = controller.transition();
+    if (transition == null || controller.transitions() != timer.number()) {
+      return;
+    }
+    GraphAction action = transition.underWay(timer.action());
+    if (action == null) {
+      return; // the result has already arrived
+    }
+    if (action.isFencing()) {
+      FencingResult nothing =
+          new FencingResult(FencingResult.Outcome.FAILED, "the fencer did not respond", null);
+      fencingFailed(action, nothing, step);
+      return;
+    }
+    OperationResult lost =
+        OperationResult.failed(
+            ExitCode.ERROR, ExecutionStatus.TIMEOUT, "no response from " + action.executor());
+    TransitionKey key = controller.key(action.id(), action.expectedExitCode());
+    OperationRequest request = ActionRequestFactory.operation(action);
+    ended(action, new OperationFinished(key, action.executor(), request, lost), step);
+  }
+
+  /** Fails all in-flight actions that await a result from a node, because none will arrive. */
+  void abandon(String node) {
+    TransitionRun transition = controller.transition();
+    if (transition == null) {
+      return;
+    }
+    for (GraphAction action : transition.underWay()) {
+      boolean there =
+          action.isResourceOperation()
+              && (node.equals(action.node()) || node.equals(action.executor()));
+      if (there) {
+        transition.fail(action.id());
+      }
+    }
+  }
+
+  /** Processes the result of a fencing operation. */
+  void fencing(FencingFinished event, Step step) {
+    GraphAction action =
+        controller.isCurrent(event.key())
+            ? controller.transition().underWay(event.key().action())
+            : null;
+    if (action == null) {
+      handleExternalFencing(event, step);
+    } else if (event.result().succeeded()) {
+      failedFencings.remove(action.node());
+      fenced(action, step);
+      controller.transition().confirm(action.id());
+    } else {
+      fencingFailed(action, event.result(), step);
+    }
+  }
+
+  private void handleExternalFencing(FencingFinished event, Step step) {
+    if (event.confirmsTargetDown()) {
+      String target = event.request().target();
+      abandon(target);
+      controller.working().markNodeDown(controller.working().nodeState(target));
+      markRemoteFenced(target, step);
+      controller.happened(target + " was fenced");
+    }
+  }
+
+  private void fenced(GraphAction action, Step step) {
+    WorkingCib cib = controller.working();
+    if ("on".equals(action.meta().get("stonith_action"))) {
+      String node = action.node();
+      cib.setAttribute(node, "#node-unfenced", Long.toString(step.nowSeconds()));
+      cib.setAttribute(node, "#digests-all", action.meta().get("digests_all"));
+      cib.setAttribute(node, "#digests-secure", action.meta().get("digests_secure"));
+      return;
+    }
+    abandon(action.node());
+    cib.markNodeDown(cib.status().nodeState(action.node(), action.nodeId()));
+    for (String id : action.downed()) {
+      Element state = cib.stateWithId(id);
+      if (state != null) {
+        cib.markNodeDown(state);
+      }
+    }
+    markRemoteFenced(action.node(), step);
+  }
+
+  /** Marks a remote node as fenced, to distinguish it from one that was never seen. */
+  private void markRemoteFenced(String name, Step step) {
+    if (controller.decision() == null) {
+      return; // before the first decision, it is unknown which nodes are remote
+    }
+    var node = controller.decision().cluster().nodes.named(name);
+    if (node != null && node.isRemoteNode()) {
+      controller.working().nodeState(name).set("node_fenced", Long.toString(step.nowSeconds()));
+    }
+  }
+
+  private void fencingFailed(GraphAction action, FencingResult result, Step step) {
+    int attempts = failedFencings.merge(action.node(), 1, Integer::sum);
+    boolean deviceFound = result.outcome() == FencingResult.Outcome.FAILED;
+    controller.transition().fail(action.id());
+    String text = "fencing of " + action.node() + " failed: " + result.reason();
+    if (deviceFound && attempts < controller.settings().maxFencingAttempts()) {
+      controller.requestDecision(text);
+    } else {
+      step.wants(new Effect.Note(text + "; the cluster waits for the next event"));
+      failedFencings.remove(action.node());
+    }
+  }
+}

@@ -1,0 +1,73 @@
+package io.rulemaker.controller;
+
+import io.rulemaker.cib.value.Durations;
+import io.rulemaker.scheduler.config.FailureTimeout;
+import io.rulemaker.scheduler.config.WatchdogOptions;
+import io.rulemaker.scheduler.model.Options;
+import io.rulemaker.scheduler.transition.ConcurrencyLimits;
+
+/** The cluster options that the controller uses, as of the last decision. */
+final class Settings {
+  private static final long DEFAULT_RECHECK_INTERVAL_MS = 15 * 60_000L;
+  private static final int MAX_FENCING_ATTEMPTS = 10;
+
+  private final Options options;
+
+  Settings(Options options) {
+    this.options = options;
+  }
+
+  boolean startFailureIsFatal() {
+    return options.startFailureIsFatal;
+  }
+
+  /** Returns the allowance for message latency that is added to an action's timeout, in ms. */
+  long clusterDelayMs() {
+    return Durations.interval(options.clusterDelay).orElse(60_000);
+  }
+
+  long fencingTimeoutMs() {
+    return Durations.interval(options.fencingTimeout).orElse(60_000);
+  }
+
+  /** Returns how long to batch events before a decision, in ms. */
+  long transitionDelayMs() {
+    return Durations.interval(options.texts.get("transition-delay")).orElse(0);
+  }
+
+  /** Returns the interval at which an idle cluster is re-evaluated, in ms; 0 for never. */
+  long recheckMs() {
+    return Durations.interval(options.texts.get("cluster-recheck-interval"))
+        .orElse(DEFAULT_RECHECK_INTERVAL_MS);
+  }
+
+  /** Returns how long to wait for a node's watchdog, in ms; 0 if watchdog fencing is inactive. */
+  long watchdogWaitMs(WatchdogPromise promise) {
+    WatchdogOptions watchdog = watchdog();
+    // The node may have learned of a longer timeout from the previous leader.
+    long leaseMs = FailureTimeout.configured(options.texts::get).map(FailureTimeout::ms).orElse(0L);
+    long waitMs = Math.max(promise.extendedToLease(leaseMs).waitMs(), watchdog.minWaitMs());
+    return watchdog.isActive() ? waitMs : 0;
+  }
+
+  WatchdogOptions watchdog() {
+    return new WatchdogOptions(options.texts::get);
+  }
+
+  int maxFencingAttempts() {
+    return number("fencing-max-attempts", number("stonith-max-attempts", MAX_FENCING_ATTEMPTS));
+  }
+
+  ConcurrencyLimits limits() {
+    return new ConcurrencyLimits(
+        number("batch-limit", 0), number("node-action-limit", 0), options.migrationLimit);
+  }
+
+  private int number(String name, int absent) {
+    try {
+      return Integer.parseInt(options.texts.getOrDefault(name, "").trim());
+    } catch (NumberFormatException e) {
+      return absent;
+    }
+  }
+}

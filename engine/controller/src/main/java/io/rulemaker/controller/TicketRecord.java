@@ -1,0 +1,140 @@
+package io.rulemaker.controller;
+
+import io.rulemaker.cib.Element;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * The committed state of tickets. It is stored in attributes of the CIB root, so a quorum commits
+ * it like a configuration change, and it overrides the tickets in any copy of the status.
+ *
+ * <p>A grant must not survive a restart of the whole cluster: while this site was down, the ticket
+ * may have been granted to another site. The record therefore names the member processes that hold
+ * the grants. The grants expire when none of these processes takes part in an election.
+ *
+ * @param tickets the attributes of each {@code ticket_state}, by ticket name
+ * @param holders the instance that holds the grants on each member, by node name
+ */
+public record TicketRecord(Map<String, Map<String, String>> tickets, Map<String, String> holders) {
+  private static final String TICKETS = "committed-tickets";
+  private static final String HOLDERS = "ticket-holders";
+  private static final String GRANTED = "granted";
+  private static final String LAST_GRANTED = "last-granted";
+
+  public TicketRecord {
+    tickets = Map.copyOf(tickets);
+    holders =
+        tickets.values().stream().anyMatch(TicketRecord::isGranted)
+            ? Map.copyOf(holders)
+            : Map.of();
+  }
+
+  /** Reads the record from the root of a CIB; it is empty if no ticket was ever changed. */
+  public static TicketRecord of(Element cib) {
+    Map<String, Map<String, String>> tickets = new TreeMap<>();
+    decode(cib.get(TICKETS, "")).forEach((name, state) -> tickets.put(name, decode(state)));
+    return new TicketRecord(tickets, decode(cib.get(HOLDERS, "")));
+  }
+
+  /** Writes the record to the root of a CIB. */
+  public void writeTo(Element cib) {
+    Map<String, String> states = new TreeMap<>();
+    tickets.forEach((name, state) -> states.put(name, encode(state)));
+    cib.set(TICKETS, states.isEmpty() ? null : encode(states));
+    cib.set(HOLDERS, holders.isEmpty() ? null : encode(holders));
+  }
+
+  /** Overwrites the states of the recorded tickets in a {@code status} element. */
+  public void applyTo(Element status) {
+    new TreeMap<>(tickets)
+        .forEach(
+            (name, attributes) -> {
+              Element all = status.getOrCreateChild("tickets");
+              Element state =
+                  all.children("ticket_state").stream()
+                      .filter(each -> name.equals(each.id()))
+                      .findFirst()
+                      .orElseGet(() -> all.add(new Element("ticket_state").set("id", name)));
+              new TreeMap<>(attributes).forEach(state::set);
+            });
+  }
+
+  /** Returns the record after a change at a time, in seconds since 1970. */
+  public TicketRecord with(Event.TicketChanged change, long nowSeconds) {
+    Map<String, String> state = new TreeMap<>(tickets.getOrDefault(change.ticket(), Map.of()));
+    if (change.granted() != null) {
+      state.put(GRANTED, change.granted().toString());
+    }
+    if (Boolean.TRUE.equals(change.granted())) {
+      state.put(LAST_GRANTED, Long.toString(nowSeconds));
+    }
+    if (change.standby() != null) {
+      state.put("standby", change.standby().toString());
+    }
+    Map<String, Map<String, String>> changed = new TreeMap<>(tickets);
+    changed.put(change.ticket(), state);
+    return new TicketRecord(changed, holders);
+  }
+
+  /**
+   * Returns the record with more holders, and without those on nodes that are known to be down.
+   *
+   * @param instances the new holders, by node name
+   * @param mayBeUp the nodes that have neither been fenced nor shut down
+   */
+  public TicketRecord withHolders(Map<String, String> instances, Collection<String> mayBeUp) {
+    Map<String, String> all = new TreeMap<>(holders);
+    all.keySet().retainAll(mayBeUp);
+    all.putAll(instances);
+    return new TicketRecord(tickets, all);
+  }
+
+  /** Returns this record if one of the instances is a holder, otherwise one without grants. */
+  public TicketRecord expiredUnlessHeldBy(Collection<String> instances) {
+    if (!Collections.disjoint(holders.values(), instances)) {
+      return this;
+    }
+    Map<String, Map<String, String>> expired = new TreeMap<>();
+    tickets.forEach(
+        (name, state) -> {
+          Map<String, String> revoked = new TreeMap<>(state);
+          revoked.replace(GRANTED, "false");
+          expired.put(name, revoked);
+        });
+    return new TicketRecord(expired, Map.of());
+  }
+
+  private static boolean isGranted(Map<String, String> state) {
+    return "true".equals(state.get(GRANTED));
+  }
+
+  /** Encodes a map like the query of a URL, because names may contain any character. */
+  private static String encode(Map<String, String> values) {
+    return new TreeMap<>(values)
+        .entrySet().stream()
+            .map(each -> escape(each.getKey()) + "=" + escape(each.getValue()))
+            .collect(Collectors.joining("&"));
+  }
+
+  private static Map<String, String> decode(String text) {
+    Map<String, String> values = new TreeMap<>();
+    for (String pair : text.split("&")) {
+      String[] parts = pair.split("=", 2);
+      if (parts.length == 2) {
+        values.put(unescape(parts[0]), unescape(parts[1]));
+      }
+    }
+    return values;
+  }
+
+  private static String escape(String text) {
+    return text.replace("%", "%25").replace("&", "%26").replace("=", "%3D");
+  }
+
+  private static String unescape(String text) {
+    return text.replace("%3D", "=").replace("%26", "&").replace("%25", "%");
+  }
+}

@@ -1,0 +1,89 @@
+package io.rulemaker.controller;
+
+import io.rulemaker.cib.Element;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The members whose votes are expected (L-33). They are stored as attributes of the CIB root, so
+ * that they are replicated with the configuration and the newest copy takes precedence.
+ *
+ * <p>During a change, a partition needs a quorum of both the new and the previous voters. Otherwise
+ * the members that have seen the change and those that have not could both have quorum at the same
+ * time.
+ *
+ * @param members the voters
+ * @param before the previous voters, until a quorum has the change; null if no change is in
+ *     progress
+ */
+public record Voters(Set<String> members, Set<String> before) {
+  private static final String NOW = "expected-voters";
+  private static final String BEFORE = "expected-voters-before";
+  private static final String WITNESS = "witness:";
+
+  public Voters {
+    members = Set.copyOf(members);
+    before = before == null ? null : Set.copyOf(before);
+  }
+
+  /**
+   * Reads the voters from the CIB root.
+   *
+   * @param all the members, which are the voters if the CIB lists none
+   */
+  public static Voters of(Element cib, Set<String> all) {
+    String now = cib == null ? null : cib.get(NOW);
+    String before = cib == null ? null : cib.get(BEFORE);
+    return new Voters(
+        now == null ? all : known(now, all), before == null ? null : known(before, all));
+  }
+
+  /** Returns the listed voters that are witnesses or are still on the member list. */
+  private static Set<String> known(String names, Collection<String> all) {
+    Set<String> known = new TreeSet<>(List.of(names.split(" ")));
+    known.removeIf(name -> !all.contains(name) && !isWitness(name));
+    return known;
+  }
+
+  /** Returns the voter name of the witness with the given identity. */
+  public static String witness(String identity) {
+    return WITNESS + identity;
+  }
+
+  /** Returns whether a voter name denotes a witness, which has a vote but is not a member. */
+  public static boolean isWitness(String name) {
+    return name.startsWith(WITNESS);
+  }
+
+  /** Returns whether a witness has a vote, or had one before the change in progress. */
+  public boolean includesWitness() {
+    return members.stream().anyMatch(Voters::isWitness)
+        || (before != null && before.stream().anyMatch(Voters::isWitness));
+  }
+
+  /** Returns the members that have a vote, or had one before the change in progress. */
+  public Set<String> memberNames() {
+    Set<String> names = new TreeSet<>(members);
+    names.addAll(before == null ? Set.of() : before);
+    names.removeIf(Voters::isWitness);
+    return names;
+  }
+
+  /** Writes the voters to the CIB root. */
+  public void writeTo(Element cib) {
+    cib.set(NOW, String.join(" ", new TreeSet<>(members)));
+    cib.set(BEFORE, before == null ? null : String.join(" ", new TreeSet<>(before)));
+  }
+
+  /** Begins a change to the given voters. The change must be {@link #settled} later. */
+  public Voters beginChangeTo(Collection<String> others) {
+    return new Voters(Set.copyOf(others), members);
+  }
+
+  /** Completes a change by dropping the previous voters, once a quorum has the change. */
+  public Voters settled() {
+    return new Voters(members, null);
+  }
+}

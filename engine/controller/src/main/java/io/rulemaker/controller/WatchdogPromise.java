@@ -1,0 +1,80 @@
+package io.rulemaker.controller;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.scheduler.config.FailureTimeout;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * A member's promise to fence itself (L-32). The configuration alone proves nothing: a node is only
+ * assumed to be reset if it has reported an armed watchdog.
+ *
+ * @param deviceMs the timeout that the member's watchdog device confirmed
+ * @param leaseMs the longest failure timeout that the member may still be using; it exceeds the
+ *     configured one until the member has acknowledged a reduction
+ */
+public record WatchdogPromise(long deviceMs, long leaseMs) {
+  /** The private node attribute that holds the promise, as {@code deviceMs/leaseMs}. */
+  public static final String ATTRIBUTE = "watchdog-ms";
+
+  /** The attribute of the CIB root that holds the committed promises, as {@code node=promise}. */
+  private static final String COMMITTED = "watchdog-promises";
+
+  /** Reads the promises from the root of a stored CIB, by node name; ignores invalid entries. */
+  public static Map<String, WatchdogPromise> readAll(Element cib) {
+    Map<String, WatchdogPromise> promises = new TreeMap<>();
+    for (String entry : cib.get(COMMITTED, "").split(" ")) {
+      int equals = entry.lastIndexOf('=');
+      if (equals > 0) {
+        parse(entry.substring(equals + 1))
+            .ifPresent(promise -> promises.put(entry.substring(0, equals), promise));
+      }
+    }
+    return promises;
+  }
+
+  /** Replaces the promises in the root of a CIB that is about to be stored. */
+  public static void writeAll(Element cib, Map<String, WatchdogPromise> promises) {
+    String entries =
+        promises.entrySet().stream()
+            .map(entry -> entry.getKey() + "=" + entry.getValue().value())
+            .sorted()
+            .collect(Collectors.joining(" "));
+    cib.set(COMMITTED, entries.isEmpty() ? null : entries);
+  }
+
+  /** Reads the promise from a {@code node_state} element, which may be null. */
+  static Optional<WatchdogPromise> of(Element state) {
+    return parse(
+        state == null
+            ? null
+            : StatusDocument.transientAttribute(
+                state, StatusDocument.attributeBlockName(true), ATTRIBUTE));
+  }
+
+  private static Optional<WatchdogPromise> parse(String value) {
+    if (value == null || !value.matches("[0-9]{1,9}/[0-9]{1,9}")) {
+      return Optional.empty();
+    }
+    String[] parts = value.split("/");
+    return Optional.of(new WatchdogPromise(Long.parseLong(parts[0]), Long.parseLong(parts[1])));
+  }
+
+  /** Returns the promise of a member that may also be using another failure timeout, in ms. */
+  public WatchdogPromise extendedToLease(long otherLeaseMs) {
+    return new WatchdogPromise(deviceMs, Math.max(leaseMs, otherLeaseMs));
+  }
+
+  /** Returns how long after the start of a fencing the member has been reset, in ms. */
+  public long waitMs() {
+    return new FailureTimeout(leaseMs).watchdogWaitMs(deviceMs);
+  }
+
+  /** Returns the value of {@link #ATTRIBUTE}. */
+  public String value() {
+    return deviceMs + "/" + leaseMs;
+  }
+}

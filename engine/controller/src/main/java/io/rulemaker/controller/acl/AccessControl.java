@@ -1,0 +1,269 @@
+package io.rulemaker.controller.acl;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.acl.AclPermission.Kind;
+import io.rulemaker.scheduler.ClusterSnapshot;
+import io.rulemaker.scheduler.config.ClusterProperties;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Determines what one user may read and change (L-37). The permission on the nearest selected
+ * element applies, searching from the element itself upwards. If an element has several
+ * permissions, deny takes precedence over write, and write over read. An element without any
+ * permission is hidden. Not thread-safe.
+ */
+public final class AccessControl {
+  /** The users to whom ACLs do not apply. */
+  private static final Set<String> EXEMPT_USERS = Set.of("root", "hacluster");
+
+  private final List<AclPermission> permissions;
+  private Element document;
+  private int revision;
+  private Map<Element, Kind> grants;
+
+  private AccessControl(List<AclPermission> permissions) {
+    this.permissions = permissions;
+  }
+
+  /** Returns whether access control lists are enabled. */
+  public static boolean enabled(ClusterSnapshot snapshot) {
+    return ClusterProperties.of(snapshot.cib(), snapshot.now()).flag("enable-acl", false);
+  }
+
+  /** Returns whether a user is exempt from ACLs. */
+  public static boolean isExempt(String user) {
+    return EXEMPT_USERS.contains(user);
+  }
+
+  /**
+   * Reads the permissions of a user.
+   *
+   * @param cib the CIB that contains the ACLs, in the newest schema
+   * @param groups the groups of the user
+   */
+  public static AccessControl of(Element cib, String user, Collection<String> groups) {
+    List<AclPermission> permissions = new ArrayList<>();
+    Element configuration = cib.child("configuration");
+    Element section = configuration == null ? null : configuration.child("acls");
+    if (section != null) {
+      Set<String> roles = new HashSet<>();
+      for (Element list : section.children()) {
+        boolean suggestion =
+            list.is("acl_target")
+                ? user.equals(list.get("name", list.id()))
+                : list.is("acl_group") && groups.contains(list.get("name", list.id()));
+        if (suggestion) {
+          list.children("role").forEach(role -> roles.add(role.id()));
+        }
+      }
+      for (Element role : section.children("acl_role")) {
+        if (roles.contains(role.id())) {
+          role.children("acl_permission").forEach(p -> permissions.add(AclPermission.read(p)));
+        }
+      }
+    }
+    return new AccessControl(permissions);
+  }
+
+  /**
+   * Returns the permission of each element that an ACL selects. The result is cached until the CIB
+   * changes.
+   */
+  private Map<Element, Kind> granted(Element cib) {
+    if (cib != document || cib.revision() != revision) {
+      grants = granted(cib, cib);
+      document = cib;
+      revision = cib.revision();
+    }
+    return grants;
+  }
+
+  /**
+   * Returns the permission of each element that an ACL selects.
+   *
+   * @param before the CIB before a change; needed so that a user with write access to an ID cannot
+   *     create an element with that ID elsewhere
+   */
+  private Map<Element, Kind> granted(Element cib, Element before) {
+    AclDocument searched = new AclDocument(cib);
+    ElementMatcher siblings = new ElementMatcher();
+    Map<Element, Kind> granted = new IdentityHashMap<>();
+    for (AclPermission permission : permissions) {
+      boolean mayBeForged = permission.byId() && permission.kind().mayWrite() && cib != before;
+      for (Element element : permission.selection().in(searched)) {
+        if (mayBeForged && siblings.counterpart(element, before) == null) {
+          continue;
+        }
+        granted.merge(
+            element, permission.kind(), (one, other) -> one.compareTo(other) < 0 ? one : other);
+      }
+    }
+    return granted;
+  }
+
+  /**
+   * Returns the part of a CIB that the user may read, or empty if there is none. A hidden element
+   * with a visible descendant is reduced to its ID, and the root to its version.
+   */
+  public Optional<Element> readable(Element cib) {
+    return Optional.ofNullable(readable(cib, Kind.DENY, granted(cib)));
+  }
+
+  private static Element readable(Element element, Kind above, Map<Element, Kind> granted) {
+    Kind kind = granted.getOrDefault(element, above);
+    List<Element> children = new ArrayList<>();
+    for (Element child : element.children()) {
+      Element part = readable(child, kind, granted);
+      if (part != null) {
+        children.add(part);
+      }
+    }
+    if (!kind.mayRead() && children.isEmpty()) {
+      return null;
+    }
+    Element part =
+        kind.mayRead() || element.parent() == null
+            ? element.copyWithoutChildren()
+            : new Element(element.name());
+    if (element.id() != null) {
+      part.set("id", element.id());
+    }
+    children.forEach(part::add);
+    return part;
+  }
+
+  /**
+   * Restores the hidden parts in a CIB that was changed by a user who could not see all of it.
+   *
+   * @param before the complete CIB
+   * @param after the changed CIB, to which the hidden parts are added
+   * @return the path of the first hidden element that the user wrote; empty if there is none. It is
+   *     reported even if its content is unchanged, because the response would otherwise confirm a
+   *     guess.
+   */
+  public Optional<String> restore(Element before, Element after) {
+    return Optional.ofNullable(
+        restore(before, after, Kind.DENY, granted(before), new ElementMatcher()));
+  }
+
+  private static String restore(
+      Element before,
+      Element after,
+      Kind above,
+      Map<Element, Kind> granted,
+      ElementMatcher asAsked) {
+    Kind kind = granted.getOrDefault(before, above);
+    boolean bare = !kind.mayRead() && after.attributeCount() == (after.id() == null ? 0 : 1);
+    if (bare) {
+      before.forEachAttribute(after::set);
+    } else if (!kind.mayRead() && before.parent() != null) {
+      return AclChanges.path(before);
+    }
+    int index = 0;
+    for (Element child : before.children()) {
+      Element match = asAsked.match(child, after);
+      boolean hidden = readable(child, kind, granted) == null;
+      if (match != null) {
+        String unseen =
+            hidden && !isEmptyPlaceholder(child, match)
+                ? AclChanges.path(child)
+                : restore(child, match, kind, granted, asAsked);
+        if (unseen != null) {
+          return unseen;
+        }
+        index = place(match, after.children(), index) + 1;
+      } else if (hidden) {
+        after.insert(index++, child.copy());
+      }
+    }
+    if (bare) {
+      restoreSectionOrder(before, after);
+    }
+    return null;
+  }
+
+  /** Returns the index of an element, searching from the expected index first. */
+  private static int place(Element element, List<Element> among, int first) {
+    int at = Math.min(first, among.size() - 1);
+    while (among.get(at) != element) {
+      at = (at + 1) % among.size();
+    }
+    return at;
+  }
+
+  /**
+   * Returns whether an element is an empty placeholder. Hidden sections are shown as empty because
+   * tools expect them to exist.
+   */
+  private static boolean isEmptyPlaceholder(Element before, Element after) {
+    return before.id() == null && after.attributeCount() == 0 && after.children().isEmpty();
+  }
+
+  /**
+   * Restores the original order of sections, because hidden ones may be anywhere in the changed
+   * CIB.
+   */
+  private static void restoreSectionOrder(Element before, Element after) {
+    ElementMatcher siblings = new ElementMatcher();
+    List<Element> known = new ArrayList<>();
+    for (Element child : before.children()) {
+      Element match = siblings.match(child, after);
+      if (match != null) {
+        known.add(match);
+      }
+    }
+    known.forEach(Element::detach);
+    for (int i = 0; i < known.size(); i++) {
+      after.insert(i, known.get(i));
+    }
+  }
+
+  /**
+   * Checks whether the user may make a change.
+   *
+   * @return the path of the first element whose change is not permitted; empty if there is none
+   */
+  public Optional<String> refused(Element before, Element after) {
+    Map<Element, Kind> grantedAfter = granted(after, before);
+    AclChanges changes = new AclChanges(granted(before), grantedAfter);
+    String path = changes.refused(before, after, Kind.DENY, Kind.DENY);
+    if (path == null && !canWriteAcls(before)) {
+      path = new AclEscalationCheck(before, after, grantedAfter).findEscalation();
+    }
+    return Optional.ofNullable(path);
+  }
+
+  /** Returns whether the user may write the ACLs, and could therefore obtain any permission. */
+  public boolean canWriteAcls(Element cib) {
+    Element configuration = cib.child("configuration");
+    Element lists = configuration == null ? null : configuration.child("acls");
+    return lists != null && mayWrite(cib, lists);
+  }
+
+  /**
+   * Returns whether setting a node attribute is equivalent to a command that restricted users may
+   * not run.
+   */
+  public static boolean commands(String attribute) {
+    return AclEscalationCheck.COMMANDS.contains(attribute);
+  }
+
+  /** Returns whether the user may change an element of a CIB. */
+  public boolean mayWrite(Element cib, Element element) {
+    Map<Element, Kind> granted = granted(cib);
+    for (Element each = element; each != null; each = each.parent()) {
+      Kind kind = granted.get(each);
+      if (kind != null) {
+        return kind.mayWrite();
+      }
+    }
+    return false;
+  }
+}

@@ -1,0 +1,142 @@
+package io.rulemaker.controller.acl;
+
+import io.rulemaker.cib.Element;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Predicate;
+import javax.xml.XMLConstants;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.parsers.ParserConfigurationException;
+import javax.xml.xpath.XPathConstants;
+import javax.xml.xpath.XPathExpressionException;
+import javax.xml.xpath.XPathFactory;
+import javax.xml.xpath.XPathFactoryConfigurationException;
+import org.w3c.dom.Document;
+import org.w3c.dom.Node;
+import org.w3c.dom.NodeList;
+
+/** A CIB in which permissions select elements. It is converted to a DOM for XPath at most once. */
+final class AclDocument {
+  private static final String ORIGIN = "origin";
+
+  /** The maximum length of an XPath expression, in characters. */
+  private static final int LONGEST = 2_000;
+
+  /** The maximum number of descendant steps ({@code //}) in an XPath expression. */
+  private static final int MAX_DESCENDANT_STEPS = 4;
+
+  private final Element cib;
+  private Document translated;
+
+  AclDocument(Element cib) {
+    this.cib = cib;
+  }
+
+  Element root() {
+    return cib;
+  }
+
+  Collection<Element> named(String id) {
+    return all(element -> id.equals(element.id()));
+  }
+
+  /**
+   * Returns the elements with a tag.
+   *
+   * @param attribute an attribute that they must have; null for none
+   */
+  Collection<Element> ofType(String tag, String attribute) {
+    return all(element -> element.is(tag) && (attribute == null || element.has(attribute)));
+  }
+
+  private Collection<Element> all(Predicate<Element> condition) {
+    List<Element> found = new ArrayList<>();
+    cib.walk(
+        element -> {
+          if (condition.test(element)) {
+            found.add(element);
+          }
+        });
+    return found;
+  }
+
+  /**
+   * Returns the elements that match an XPath expression.
+   *
+   * @param otherwise the result if the expression is invalid or potentially slow
+   */
+  Collection<Element> at(String path, Collection<Element> otherwise) {
+    if (!hasLinearCost(path)) {
+      return otherwise;
+    }
+    try {
+      XPathFactory factory = XPathFactory.newInstance();
+      factory.setFeature(XMLConstants.FEATURE_SECURE_PROCESSING, true);
+      NodeList nodes =
+          (NodeList) factory.newXPath().evaluate(path, translated(), XPathConstants.NODESET);
+      List<Element> found = new ArrayList<>();
+      for (int i = 0; i < nodes.getLength(); i++) {
+        if (nodes.item(i).getUserData(ORIGIN) instanceof Element element) {
+          found.add(element);
+        }
+      }
+      return found;
+    } catch (XPathExpressionException e) {
+      return otherwise;
+    } catch (XPathFactoryConfigurationException | ParserConfigurationException e) {
+      throw new IllegalStateException(e); // every JDK supports both
+    }
+  }
+
+  /**
+   * Returns whether an expression's evaluation time is at most linear in the document size. This
+   * matters because evaluation blocks the leader. Only predicates, parent steps and explicit axes
+   * can rescan the whole document for each element.
+   */
+  static boolean hasLinearCost(String path) {
+    int open = 0;
+    boolean quoted = false;
+    char quote = 0;
+    int deep = 0;
+    for (int i = 0; i < path.length(); i++) {
+      char c = path.charAt(i);
+      if (quoted) {
+        quoted = c != quote;
+      } else if (c == '"' || c == '\'') {
+        quoted = true;
+        quote = c;
+      } else if (c == '[') {
+        open++;
+      } else if (c == ']') {
+        open--;
+      } else if (path.startsWith("//", i)) {
+        deep++;
+        if (open > 0 || deep > MAX_DESCENDANT_STEPS) {
+          return false;
+        }
+      } else if (path.startsWith("::", i)
+          || path.startsWith("..", i) && !path.startsWith("../@", i)
+          || open > 0 && c == '/' && (i == 0 || "[( ,=|".indexOf(path.charAt(i - 1)) >= 0)) {
+        return false;
+      }
+    }
+    return path.length() <= LONGEST;
+  }
+
+  private Document translated() throws ParserConfigurationException {
+    if (translated == null) {
+      translated = DocumentBuilderFactory.newInstance().newDocumentBuilder().newDocument();
+      translate(cib, translated);
+    }
+    return translated;
+  }
+
+  private void translate(Element element, Node parent) {
+    org.w3c.dom.Element node = translated.createElement(element.name());
+    element.forEachAttribute(node::setAttribute);
+    node.setUserData(ORIGIN, element, null);
+    parent.appendChild(node);
+    element.children().forEach(child -> translate(child, node));
+  }
+}

@@ -1,0 +1,175 @@
+package io.rulemaker.controller.acl;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.acl.AclPermission.Kind;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Finds changes to writable elements whose effect exceeds the user's permissions: changing,
+ * enabling or disabling the ACLs, requesting fencing, and referring to hidden elements, whose
+ * content the effects would reveal.
+ */
+final class AclEscalationCheck {
+  /** Options and attributes that are equivalent to commands that restricted users may not run. */
+  static final Set<String> COMMANDS = Set.of("enable-acl", "terminate", "shutdown");
+
+  private final Element before;
+  private final Element after;
+  private final Map<Element, Kind> granted;
+  private final ElementMatcher siblings = new ElementMatcher();
+
+  /**
+   * For each reference target and setting name, whether the user can read all matching elements.
+   */
+  private Map<String, Boolean> seen;
+
+  /**
+   * Creates a check of the change between two versions of the CIB.
+   *
+   * @param granted the permissions of the elements in the changed CIB
+   */
+  AclEscalationCheck(Element before, Element after, Map<Element, Kind> granted) {
+    this.before = before;
+    this.after = after;
+    this.granted = granted;
+  }
+
+  /**
+   * Returns the path of the first element whose effect exceeds the user's permissions, or null if
+   * there is none.
+   */
+  String findEscalation() {
+    if (!same(lists(before), lists(after))) {
+      return "/cib/configuration/acls";
+    }
+    List<Element> commands = commands(after);
+    if (!same(commands(before), commands)) {
+      return commands.isEmpty()
+          ? "/cib/configuration/crm_config"
+          : AclChanges.path(commands.get(commands.size() - 1));
+    }
+    String[] found = new String[1];
+    after.walk(
+        element -> {
+          if (found[0] == null
+              && uses(element)
+              && !existedUnchanged(element)
+              && !canReadReferences(element)) {
+            found[0] = AclChanges.path(element);
+          }
+        });
+    return found[0];
+  }
+
+  private static List<Element> lists(Element cib) {
+    Element configuration = cib.child("configuration");
+    return configuration == null ? List.of() : configuration.children("acls");
+  }
+
+  /**
+   * Returns all settings named in {@code COMMANDS}, each within a copy of its set that retains the
+   * score and rules.
+   */
+  private static List<Element> commands(Element cib) {
+    List<Element> found = new ArrayList<>();
+    Element configuration = cib.child("configuration");
+    if (configuration != null) {
+      configuration.walk(
+          element -> {
+            if (element.children("nvpair").stream().anyMatch(AclEscalationCheck::isCommand)) {
+              Element set = element.copy();
+              set.removeChildren(child -> child.is("nvpair") && !isCommand(child));
+              found.add(set);
+            }
+          });
+    }
+    return found;
+  }
+
+  private static boolean isCommand(Element pair) {
+    return COMMANDS.contains(pair.get("name", ""));
+  }
+
+  private static boolean same(List<Element> some, List<Element> others) {
+    boolean same = some.size() == others.size();
+    for (int i = 0; same && i < some.size(); i++) {
+      same = some.get(i).contentEquals(others.get(i));
+    }
+    return same;
+  }
+
+  /**
+   * Returns whether an element references another element or compares against a setting's value.
+   */
+  private static boolean uses(Element element) {
+    return element.has("id-ref") || comparesWithSetting(element);
+  }
+
+  private static boolean comparesWithSetting(Element element) {
+    return element.has("value-source") && !"literal".equals(element.get("value-source"));
+  }
+
+  /**
+   * Returns whether the element existed unchanged before. For a comparison, its ancestors must be
+   * unchanged too.
+   */
+  private boolean existedUnchanged(Element element) {
+    Element is = element;
+    Element was = siblings.counterpart(element, before);
+    while (was != null && is.copyWithoutChildren().contentEquals(was.copyWithoutChildren())) {
+      if (is.parent() == null || !comparesWithSetting(element)) {
+        return true;
+      }
+      is = is.parent();
+      was = was.parent();
+    }
+    return false;
+  }
+
+  /**
+   * Returns whether the user can read everything that an element refers to. Missing elements count
+   * as hidden, so that the response does not reveal which case applies.
+   */
+  private boolean canReadReferences(Element element) {
+    if (seen == null) {
+      seen = new HashMap<>();
+      look(after, Kind.DENY);
+    }
+    String source =
+        comparesWithSetting(element)
+            ? setting(element.get("value"))
+            : reference(element, element.get("id-ref"));
+    return seen.getOrDefault(source, false);
+  }
+
+  private static String setting(String name) {
+    return "setting " + name;
+  }
+
+  private static String reference(Element element, String id) {
+    return element.name() + " " + id;
+  }
+
+  /**
+   * Indexes the visibility of a subtree by ID and setting name, and returns whether all of it is
+   * visible.
+   */
+  private boolean look(Element element, Kind above) {
+    Kind kind = granted.getOrDefault(element, above);
+    boolean all = kind.mayRead();
+    for (Element child : element.children()) {
+      all &= look(child, kind);
+    }
+    if (element.id() != null) {
+      seen.merge(reference(element, element.id()), all, Boolean::logicalAnd);
+    }
+    if (element.is("nvpair")) {
+      seen.merge(setting(element.get("name")), all, Boolean::logicalAnd);
+    }
+    return all;
+  }
+}

@@ -1,0 +1,78 @@
+package io.rulemaker.controller.acl;
+
+import io.rulemaker.cib.Element;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Grants or denies access to a set of CIB elements (L-37).
+ *
+ * @param kind the access level
+ * @param selection finds the elements, by {@code xpath}, {@code reference} or {@code object-type}
+ * @param byId whether the element is selected by ID alone, which any user with write access could
+ *     assign to another element
+ */
+record AclPermission(Kind kind, Selection selection, boolean byId) {
+  /**
+   * Matches an XPath that selects by ID regardless of element type, such as {@code //*[@id='web']}.
+   */
+  private static final Pattern ANYTHING_BY_ID =
+      Pattern.compile(".*\\*\\[[^\\[\\]]*@id[^\\[\\]]*\\]");
+
+  private AclPermission(Kind kind, Selection selection) {
+    this(kind, selection, false);
+  }
+
+  /** The access levels, in order of precedence when several apply to one element. */
+  enum Kind {
+    DENY,
+    WRITE,
+    READ;
+
+    boolean mayRead() {
+      return this != DENY;
+    }
+
+    boolean mayWrite() {
+      return this == WRITE;
+    }
+
+    static Optional<Kind> of(String text) {
+      return List.of(values()).stream()
+          .filter(kind -> kind.name().toLowerCase(Locale.ROOT).equals(text))
+          .findFirst();
+    }
+  }
+
+  /** Finds the selected elements. */
+  @FunctionalInterface
+  interface Selection {
+    Collection<Element> in(AclDocument document);
+  }
+
+  /** Reads an {@code acl_permission} element. One with an invalid kind denies everything. */
+  static AclPermission read(Element permission) {
+    Optional<Kind> kind = Kind.of(permission.get("kind"));
+    if (kind.isEmpty()) {
+      return new AclPermission(Kind.DENY, document -> List.of(document.root()));
+    }
+    String type = permission.get("object-type");
+    String attribute = permission.get("attribute");
+    if (permission.has("xpath")) {
+      boolean denies = kind.get() == Kind.DENY; // an invalid expression must not widen access
+      return new AclPermission(
+          kind.get(),
+          document ->
+              document.at(permission.get("xpath"), denies ? List.of(document.root()) : List.of()),
+          ANYTHING_BY_ID.matcher(permission.get("xpath")).matches());
+    }
+    if (permission.has("reference")) {
+      return new AclPermission(
+          kind.get(), document -> document.named(permission.get("reference")), true);
+    }
+    return new AclPermission(kind.get(), document -> document.ofType(type, attribute));
+  }
+}

@@ -1,0 +1,16 @@
+package io.rulemaker.controller.port;
+
+/** A real or virtual clock. Use a monotonic one for durations, and a wall clock for dates. */
+@FunctionalInterface
+public interface Clock {
+
+  /** Returns the current time in milliseconds since the epoch. */
+  long nowMs();
+
+  /**
+   * Returns the current time in whole seconds since the epoch, as recorded in the status section.
+   */
+  default long nowSeconds() {
+    return Math.floorDiv(nowMs(), 1000L);
+  }
+}

@@ -1,0 +1,92 @@
+package io.rulemaker.controller.port;
+
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The authenticated, encrypted transport to the other nodes. It delivers membership views and
+ * messages. Messages from one sender arrive in order but may be lost, and nodes may see different
+ * views.
+ */
+public interface ClusterLink extends AutoCloseable {
+
+  /** Receives views and messages, in order and on a single thread. */
+  interface Listener {
+    /** Called with each new view. The first view arrives shortly after {@link #open}. */
+    void viewed(ClusterView view);
+
+    /** Called for each received message, including this member's own broadcasts. */
+    void received(String sender, Message message);
+
+    /**
+     * Called when the bus rejects this leader's messages because another member is the leader, or
+     * there is no leader.
+     */
+    default void outranked(String why) {}
+
+    /**
+     * Called with the state of the links to connected members, if members have several addresses
+     * each.
+     */
+    default void linked(List<PeerLink> links) {}
+  }
+
+  /**
+   * Connects to the other nodes.
+   *
+   * @throws LinkException on a permanent failure, such as an address in use or an unreadable key
+   */
+  void open(Listener listener) throws LinkException;
+
+  /**
+   * Sends a message to one node, which may be this one. The message is dropped if the node is not
+   * connected. Never blocks for long.
+   */
+  void send(String member, Message message);
+
+  /** Sends a message to all nodes in the view, including this one. */
+  void broadcast(Message message);
+
+  /**
+   * Sets the members to connect to and accept messages from. Does not block.
+   *
+   * @param members the addresses by member name, one {@code host:port} per link
+   */
+  default void know(Map<String, List<String>> members) {}
+
+  /**
+   * Sets how long a node may be unresponsive before it is removed from the view, in ms. Does not
+   * block.
+   */
+  default void setFailureTimeout(int ms) {}
+
+  /**
+   * Sets whether this member is the leader. From then on, some buses reject messages from earlier
+   * leaders.
+   */
+  default void lead(boolean leads) {}
+
+  /**
+   * Runs one of this leader's actions on the local node once the bus confirms that this member is
+   * still the leader; otherwise the action never runs. A bus that cannot confirm leadership runs it
+   * immediately.
+   *
+   * @param act may be called on any thread, in submission order; must not block
+   */
+  default void confirm(Runnable act) {
+    act.run();
+  }
+
+  /** Disconnects gracefully, so that the other nodes immediately get a view without this node. */
+  @Override
+  void close();
+
+  /** A transport failure. The message is a single line for the operator. */
+  final class LinkException extends Exception {
+    private static final long serialVersionUID = 1L;
+
+    public LinkException(String message, Throwable cause) {
+      super(message, cause);
+    }
+  }
+}

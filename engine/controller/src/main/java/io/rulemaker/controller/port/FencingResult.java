@@ -1,0 +1,57 @@
+package io.rulemaker.controller.port;
+
+import io.rulemaker.cib.value.Require;
+import java.util.List;
+
+/**
+ * The result of a fencing operation.
+ *
+ * @param outcome what is now known about the target
+ * @param reason a one-line, human-readable explanation; empty if there is none
+ * @param device the device that succeeded or was tried last; null if there was none
+ * @param remaining after a failure, the devices that another node has to run. For {@code off} and
+ *     {@code reboot}, these are devices whose action runs only on the target
+ */
+public record FencingResult(Outcome outcome, String reason, String device, List<String> remaining) {
+  /** The name of the pseudo-device for the target's own watchdog (L-32). */
+  public static final String WATCHDOG = "watchdog";
+
+  public FencingResult {
+    Require.present(outcome, "outcome");
+    reason = reason == null ? "" : reason;
+    remaining = remaining == null ? List.of() : List.copyOf(remaining);
+  }
+
+  /** Creates a result with no remaining devices for other nodes to run. */
+  public FencingResult(Outcome outcome, String reason, String device) {
+    this(outcome, reason, device, List.of());
+  }
+
+  /** The outcome of fencing, which determines what is known about the target. */
+  public enum Outcome {
+    /** The action succeeded. After {@code off} or {@code reboot}, the target runs no resources. */
+    DONE,
+    /** A device failed. The target's state is unknown. */
+    FAILED,
+    /** No device can fence the target. Its state is unknown, and retrying will not help. */
+    NO_DEVICE,
+    /**
+     * Fencing was not attempted because it would not help. The target's state is unknown, and the
+     * operator must intervene.
+     */
+    HELD
+  }
+
+  /**
+   * Returns whether this result relies on the target's watchdog, which is safe only if no leader
+   * still relies on the target.
+   */
+  public boolean byWatchdog() {
+    return WATCHDOG.equals(device);
+  }
+
+  /** Returns whether the action succeeded. */
+  public boolean succeeded() {
+    return outcome == Outcome.DONE;
+  }
+}

@@ -1,0 +1,98 @@
+package io.rulemaker.controller.port;
+
+import io.rulemaker.cib.value.AgentId;
+import io.rulemaker.cib.value.Require;
+import io.rulemaker.cib.value.Task;
+import java.util.Map;
+
+/**
+ * A request to execute one agent operation.
+ *
+ * @param resource the instance id, with {@code :n} for an instance of a unique clone
+ * @param agent the agent to call
+ * @param task {@code start}, {@code stop}, {@code monitor} …
+ * @param intervalMs the repeat interval in ms; 0 for a non-recurring operation
+ * @param node the node on which the operation runs
+ * @param parameters the agent's parameters and those of the operation, such as {@code
+ *     OCF_CHECK_LEVEL}
+ * @param meta the operation's meta-attributes, named as in a transition graph but without the
+ *     {@code CRM_meta_} prefix: {@code timeout}, {@code interval}, {@code on_node}, {@code
+ *     notify_*}
+ * @param timeoutMs the time after which the agent is killed, in ms
+ * @param startDelayMs the delay before the agent is called, in ms
+ */
+public record OperationRequest(
+    String resource,
+    AgentId agent,
+    String task,
+    long intervalMs,
+    String node,
+    Map<String, String> parameters,
+    Map<String, String> meta,
+    long timeoutMs,
+    long startDelayMs) {
+
+  /** The default operation timeout in ms (L-24). */
+  public static final long DEFAULT_TIMEOUT_MS = 20_000;
+
+  /** Returns whether the exit code differs from the one expected for this operation. */
+  public boolean isUnexpectedExitCode(int exitCode) {
+    String expected = meta.getOrDefault("op_target_rc", "0"); // an operator may configure any text
+    return exitCode != (expected.matches("\\d{1,9}") ? Integer.parseInt(expected) : 0);
+  }
+
+  public OperationRequest {
+    Require.name(resource, "resource");
+    Require.present(agent, "agent");
+    Require.name(task, "task");
+    Require.nonNegative(intervalMs, "intervalMs");
+    Require.name(node, "node");
+    parameters = Require.all(parameters, "parameters");
+    meta = Require.all(meta, "meta");
+  }
+
+  /**
+   * Returns {@code RSC_TASK_INTERVALMS}, the operation's key in the history and the transition
+   * graph.
+   */
+  public String key() {
+    return resource + "_" + task + "_" + intervalMs;
+  }
+
+  /** Returns a copy with the given agent, parameters and meta-attributes. */
+  public OperationRequest with(
+      AgentId other, Map<String, String> parameters, Map<String, String> meta) {
+    return new OperationRequest(
+        resource, other, task, intervalMs, node, parameters, meta, timeoutMs, startDelayMs);
+  }
+
+  /** Returns a non-recurring request for another task with the same parameters. */
+  public OperationRequest withTask(String other) {
+    return new OperationRequest(resource, agent, other, 0, node, parameters, meta, timeoutMs, 0);
+  }
+
+  /** Returns whether the other request has the same agent and parameters. */
+  public boolean isFor(OperationRequest other) {
+    return agent.equals(other.agent) && parameters.equals(other.parameters);
+  }
+
+  /** Returns the task type, or {@link Task#OTHER} for an agent-specific task. */
+  public Task type() {
+    return Task.of(task);
+  }
+
+  /** Returns whether this request is for the given task. */
+  public boolean is(Task wanted) {
+    return type() == wanted;
+  }
+
+  /** Returns whether this is a probe, that is, a non-recurring monitor. */
+  public boolean probes() {
+    return is(Task.MONITOR) && !recurring();
+  }
+
+  /** Returns whether this is a recurring operation. */
+  public boolean recurring() {
+    return intervalMs > 0;
+  }
+}

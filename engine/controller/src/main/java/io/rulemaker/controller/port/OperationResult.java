@@ -1,0 +1,67 @@
+package io.rulemaker.controller.port;
+
+import io.rulemaker.cib.value.ExecutionStatus;
+import io.rulemaker.cib.value.ExitCode;
+import io.rulemaker.cib.value.Require;
+
+/**
+ * The raw result of an operation, not yet classified as success or failure.
+ *
+ * @param exitCode the agent's exit code as an OCF code ({@link ExitCode})
+ * @param status the execution status
+ * @param exitReason the agent's own one-line explanation; empty if there is none
+ * @param output the agent's output, limited in size; used for display and for {@code meta-data}
+ * @param execTimeMs the execution time in ms
+ * @param traits the parameter properties from the agent's metadata; null if unknown
+ */
+public record OperationResult(
+    int exitCode,
+    ExecutionStatus status,
+    String exitReason,
+    String output,
+    long execTimeMs,
+    AgentParameterTraits traits) {
+  public OperationResult {
+    Require.present(status, "status");
+    exitReason = exitReason == null ? "" : exitReason;
+    output = output == null ? "" : output;
+  }
+
+  /** Creates a result without the agent's metadata. */
+  public OperationResult(
+      int exitCode, ExecutionStatus status, String exitReason, String output, long execTimeMs) {
+    this(exitCode, status, exitReason, output, execTimeMs, null);
+  }
+
+  /** Creates the result of an agent that ran to completion. */
+  public static OperationResult done(int exitCode) {
+    return new OperationResult(exitCode, ExecutionStatus.DONE, "", "", 0);
+  }
+
+  /** Creates the result of an agent that never ran, or was killed. */
+  public static OperationResult failed(int exitCode, ExecutionStatus status, String exitReason) {
+    return new OperationResult(exitCode, status, exitReason, "", 0);
+  }
+
+  /**
+   * Creates the result of an action that was never delivered to a node and therefore had no effect.
+   */
+  public static OperationResult untold(String why) {
+    return failed(ExitCode.UNKNOWN, ExecutionStatus.INVALID, why);
+  }
+
+  /** Returns whether the action was never delivered to a node. */
+  public boolean wasUndelivered() {
+    return status == ExecutionStatus.INVALID && exitCode == ExitCode.UNKNOWN;
+  }
+
+  /** Returns a copy with the given execution time. */
+  public OperationResult after(long ms) {
+    return new OperationResult(exitCode, status, exitReason, output, ms, traits);
+  }
+
+  /** Returns a copy with the given agent traits. */
+  public OperationResult withTraits(AgentParameterTraits known) {
+    return new OperationResult(exitCode, status, exitReason, output, execTimeMs, known);
+  }
+}

@@ -1,0 +1,114 @@
+package io.rulemaker.controller.report;
+
+import io.rulemaker.cib.value.Require;
+import io.rulemaker.controller.report.Timeline.TimelineEvent;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * A failure and its consequences, or an operator change that unintentionally took services down. An
+ * incident lasts until the affected services run again.
+ *
+ * @param id its start time, such as {@code 2026-12-24T02:15:07Z}
+ * @param toMs its end time; the current time if a service is still down
+ * @param subject the node or resource that failed first; empty if nothing failed
+ * @param summary a one-line description of the first failure or of the change
+ * @param failures all failures, in chronological order
+ * @param outages the service outages during the incident
+ * @param decisions the cluster's decisions, each with its causes
+ * @param longestStep the longest step of the recovery; empty if there is none
+ * @param blocker why services are still down, such as {@code no quorum}; empty if the incident is
+ *     over or the reason is unknown
+ * @param remedy a command that would reduce the impact next time; null if none is known
+ */
+public record Incident(
+    String id,
+    long fromMs,
+    long toMs,
+    String subject,
+    String summary,
+    List<String> failures,
+    List<Outage> outages,
+    List<TimelineEvent> decisions,
+    String longestStep,
+    String blocker,
+    String remedy) {
+
+  /** Events at most this many milliseconds apart belong to the same incident. */
+  public static final long QUIET_MS = 10_000;
+
+  /** Marks an outage that ended because the service was stopped on request before it recovered. */
+  public static final String ON_REQUEST = "stopped on request";
+
+  public Incident {
+    Require.present(id, "id");
+    failures = Require.all(failures, "failures");
+    outages = Require.all(outages, "outages");
+    decisions = Require.all(decisions, "decisions");
+    blocker = blocker == null ? "" : blocker; // absent in incidents saved by older builds
+  }
+
+  /**
+   * A period during which a service was not running on any node.
+   *
+   * @param from the node where it last ran
+   * @param to the node where it recovered; empty if it is still down; {@link #ON_REQUEST} if it is
+   *     no longer supposed to run
+   * @param durationMs the duration in milliseconds
+   */
+  public record Outage(String service, String from, String to, long durationMs) {}
+
+  /** Returns a copy of this incident with the given remedy. */
+  public Incident withRemedy(String command) {
+    return new Incident(
+        id,
+        fromMs,
+        toMs,
+        subject,
+        summary,
+        failures,
+        outages,
+        decisions,
+        longestStep,
+        blocker,
+        command);
+  }
+
+  /** Returns whether a service that should be running is still down. */
+  public boolean lasts() {
+    return outages.stream().anyMatch(outage -> outage.to().isEmpty());
+  }
+
+  /** Returns a one-line summary of the cause and the resulting outages. */
+  public String account() {
+    if (lasts()) {
+      return summary + ": " + away();
+    }
+    long longestMs = outages.stream().mapToLong(Outage::durationMs).max().orElse(0);
+    return summary
+        + (longestMs == 0
+            ? ": no downtime"
+            : ": "
+                + outages.size()
+                + (outages.size() == 1 ? " service was" : " services were")
+                + " down for up to "
+                + seconds(longestMs));
+  }
+
+  /** Describes which services are still down, since when (UTC) and, if known, why. */
+  public String away() {
+    List<Outage> ongoing = outages.stream().filter(outage -> outage.to().isEmpty()).toList();
+    long longestMs = ongoing.stream().mapToLong(Outage::durationMs).max().orElse(0);
+    return "ONGOING: "
+        + ongoing.stream().map(Outage::service).sorted().collect(Collectors.joining(", "))
+        + " down since "
+        + Instant.ofEpochSecond((toMs - longestMs) / 1000).toString().substring(11)
+        + (blocker.isEmpty() ? "" : " (" + blocker + ")");
+  }
+
+  /** Formats a duration for operators, such as {@code 2.3 s}. */
+  public static String seconds(long ms) {
+    return ms / 1000 + "." + ms % 1000 / 100 + " s";
+  }
+}

@@ -1,0 +1,38 @@
+package io.rulemaker.controller.report;
+
+import io.rulemaker.cib.value.Require;
+import java.util.List;
+
+/**
+ * A summary of the failures that a cluster survives.
+ *
+ * @param version the version of the analyzed configuration, as {@code A.E}
+ * @param runtimeFacts the runtime facts about the cluster
+ * @param simulatedFailures the number of simulated single failures
+ * @param unsurvivedFailures how many of them stop a service or may leave it multiple active
+ * @param idle the services that were not running and were excluded
+ * @param forecasts the consequences of the most severe failures, worst first
+ */
+public record ResilienceSummary(
+    String version,
+    RuntimeFacts runtimeFacts,
+    int simulatedFailures,
+    int unsurvivedFailures,
+    List<String> idle,
+    List<FailureForecast> forecasts) {
+
+  public ResilienceSummary {
+    Require.present(version, "version");
+    // null if sent by a leader running an older version
+    runtimeFacts = runtimeFacts == null ? RuntimeFacts.UNKNOWN : runtimeFacts;
+    idle = Require.all(idle, "idle");
+    forecasts = Require.all(forecasts, "forecasts");
+  }
+
+  /** Returns a short verdict, such as {@code no, 2 exceptions}. */
+  public String answer() {
+    return unsurvivedFailures == 0
+        ? "yes"
+        : "no, " + unsurvivedFailures + (unsurvivedFailures == 1 ? " exception" : " exceptions");
+  }
+}

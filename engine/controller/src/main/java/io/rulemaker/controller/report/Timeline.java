@@ -1,0 +1,98 @@
+package io.rulemaker.controller.report;
+
+import io.rulemaker.cib.value.Require;
+import java.util.List;
+
+/**
+ * The history of a cluster. All times are milliseconds since the Unix epoch.
+ *
+ * @param events the events, in chronological order
+ * @param actions the actions executed on nodes, in order of completion
+ * @param runPeriods the periods during which services ran on each node
+ */
+public record Timeline(
+    long fromMs,
+    long toMs,
+    List<TimelineEvent> events,
+    List<ExecutedAction> actions,
+    List<RunPeriod> runPeriods) {
+
+  /** The end time of a {@code RunPeriod} that is still ongoing. */
+  public static final long ONGOING = Long.MAX_VALUE;
+
+  public Timeline {
+    events = Require.all(events, "events");
+    actions = Require.all(actions, "actions");
+    runPeriods = Require.all(runPeriods, "runPeriods");
+  }
+
+  /** Returns the part of the timeline within a period. */
+  public Timeline within(long beginMs, long endMs) {
+    return new Timeline(
+        beginMs,
+        endMs,
+        events.stream().filter(each -> each.atMs() >= beginMs && each.atMs() <= endMs).toList(),
+        actions.stream().filter(each -> each.toMs() >= beginMs && each.fromMs() <= endMs).toList(),
+        runPeriods.stream()
+            .filter(each -> each.toMs() >= beginMs && each.fromMs() <= endMs)
+            .toList());
+  }
+
+  /** Returns a copy extended to a later end time, with no additional events. */
+  public Timeline until(long nowMs) {
+    return new Timeline(fromMs, Math.max(toMs, nowMs), events, actions, runPeriods);
+  }
+
+  /** The kinds of events. */
+  public enum Kind {
+    /** A node was lost, a resource failed, or a fencing failed. */
+    FAILURE,
+    /** A node joined or left gracefully, a member became leader, or a notice was issued. */
+    NEWS,
+    /** The cluster made a decision. */
+    DECISION
+  }
+
+  /**
+   * An event in the timeline.
+   *
+   * @param subject the node or resource concerned; empty if there is none
+   * @param text a one-line description
+   * @param details for a decision, its effects as shown in the transition summary
+   */
+  public record TimelineEvent(
+      long atMs, Kind kind, String subject, String text, List<String> details) {
+    public TimelineEvent {
+      details = Require.copyOrEmpty(details, "details");
+    }
+  }
+
+  /**
+   * An executed action.
+   *
+   * @param node the node it ran on, or the target of a fencing
+   * @param resource the resource; empty for a fencing
+   * @param task the task, such as {@code start} or {@code fence}
+   * @param failure why it failed; empty if it succeeded
+   */
+  public record ExecutedAction(
+      long fromMs, long toMs, String node, String resource, String task, String failure) {}
+
+  /**
+   * A period during which a service ran on a node.
+   *
+   * @param service the service name, or {@code NAME (promoted)} for its promoted role
+   * @param toMs the end time; {@link #ONGOING} if it is still running
+   * @param neededMs until when it was supposed to run on any node; {@link #ONGOING} unless it was
+   *     stopped on request, deleted or made unmanaged
+   */
+  public record RunPeriod(String service, String node, long fromMs, long toMs, long neededMs) {
+    public RunPeriod until(long endMs) {
+      return new RunPeriod(service, node, fromMs, Math.max(fromMs, endMs), neededMs);
+    }
+
+    public RunPeriod neededUntil(long endMs) {
+      return new RunPeriod(service, node, fromMs, toMs, Math.min(neededMs, endMs));
+    }
+  }
+}

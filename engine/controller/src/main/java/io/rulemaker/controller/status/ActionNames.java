@@ -1,0 +1,52 @@
+package io.rulemaker.controller.status;
+
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.transition.GraphAction;
+import java.util.HashSet;
+import java.util.Set;
+
+/** Formats resource names and action descriptions during a transition (SO-31). */
+public final class ActionNames {
+  private final Set<String> known = new HashSet<>();
+
+  /** Collects the resource names known to the scheduler: ids and history ids. */
+  public ActionNames(Cluster cluster) {
+    for (Resource resource : cluster.resourcesById.values()) {
+      known.add(resource.id);
+      known.add(resource.historyId());
+    }
+  }
+
+  /** Returns the name of an action's resource: its id if that is known, otherwise its long id. */
+  public String resource(GraphAction action) {
+    GraphAction.Instance primitive = action.primitive();
+    return known.contains(primitive.id()) || primitive.longId() == null
+        ? primitive.id()
+        : primitive.longId();
+  }
+
+  /** Returns a one-line description of an action. */
+  public String line(GraphAction action) {
+    if (action.isPseudo()) {
+      return "Pseudo action:   " + action;
+    }
+    if (action.isResourceOperation()) {
+      return resourceLine(action);
+    }
+    if (action.isFencing()) {
+      return "Fencing " + action.node() + " (" + action.meta().get("stonith_action") + ")";
+    }
+    String resource = action.primitive() == null ? "" : " for " + action.primitive().id();
+    return "Cluster action:  " + action.task() + resource + " on " + action.node();
+  }
+
+  private String resourceLine(GraphAction action) {
+    boolean showInterval = action.intervalMs() > 0 && !action.isOmittedFromHistory();
+    return String.format("Resource action: %-15s ", resource(action))
+        + action.task()
+        + (showInterval ? "=" + action.intervalMs() : "")
+        + " on "
+        + action.node();
+  }
+}

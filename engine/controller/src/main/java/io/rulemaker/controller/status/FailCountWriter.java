@@ -1,0 +1,71 @@
+package io.rulemaker.controller.status;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Score;
+import io.rulemaker.cib.value.Task;
+import java.util.function.Consumer;
+
+/** Writes fail counts as transient attributes (SO-36). */
+public final class FailCountWriter {
+  private static final int NOT_RUNNING = 7;
+
+  private final boolean startFailureIsFatal;
+  private final Consumer<String> items;
+
+  /**
+   * Creates a writer.
+   *
+   * @param startFailureIsFatal whether a failed start sets the fail count to INFINITY
+   * @param items receives a line for each attribute written
+   */
+  public FailCountWriter(boolean startFailureIsFatal, Consumer<String> items) {
+    this.startFailureIsFatal = startFailureIsFatal;
+    this.items = items;
+  }
+
+  /**
+   * Updates the fail count and last-failure time, unless the exit code does not indicate a failure.
+   */
+  public void count(
+      Element nodeState,
+      String resource,
+      String task,
+      long intervalMs,
+      int exitCode,
+      long atSeconds) {
+    if (exitCode == 0 || (exitCode == NOT_RUNNING && intervalMs == 0)) {
+      return;
+    }
+    String suffix = resource + "#" + task + "_" + intervalMs;
+    String name = "fail-count-" + suffix;
+    boolean fatal =
+        Task.of(task) == Task.STOP || (Task.of(task) == Task.START && startFailureIsFatal);
+    String count =
+        fatal
+            ? Score.text(Score.INFINITY)
+            : incrementCount(StatusDocument.transientAttribute(nodeState, name));
+    set(nodeState, name, count);
+    set(nodeState, "last-failure-" + suffix, Long.toString(atSeconds));
+  }
+
+  /** Returns the fail count incremented by one. Null means no previous failures. */
+  public static String incrementCount(String old) {
+    if (old == null) {
+      return "1";
+    }
+    if (old.equals(Score.text(Score.INFINITY))) {
+      return old;
+    }
+    try {
+      return Score.text(Score.add(Integer.parseInt(old.trim()), 1));
+    } catch (NumberFormatException e) {
+      return "1"; // an invalid count is treated as 0
+    }
+  }
+
+  private void set(Element nodeState, String name, String value) {
+    items.accept(
+        "Injecting attribute " + name + "=" + value + " into /node_state '" + nodeState.id() + "'");
+    StatusDocument.setTransientAttribute(nodeState, name, value);
+  }
+}

@@ -1,0 +1,120 @@
+package io.rulemaker.controller.status;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.scheduler.transition.GraphAction;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * Applies actions to the status section of a working CIB (SO-32 to SO-34). Fencing marks the target
+ * as down, each resource operation adds a history entry, and other actions have no effect.
+ */
+public final class HistoryEffects {
+  private final StatusDocument document;
+  private final HistoryWriter histories;
+  private final ActionNames names;
+  private final Consumer<String> errors;
+
+  /**
+   * Creates an instance for one CIB.
+   *
+   * @param errors receives a message for each action that cannot be recorded in the history
+   */
+  public HistoryEffects(StatusDocument document, ActionNames names, Consumer<String> errors) {
+    this.document = document;
+    this.histories = new HistoryWriter(document);
+    this.names = names;
+    this.errors = errors;
+  }
+
+  /** Applies a successful action and returns whether it could be recorded. */
+  public boolean apply(GraphAction action, long atSeconds) {
+    return apply(action, action.expectedExitCode(), "", atSeconds);
+  }
+
+  /**
+   * Applies the result of an action.
+   *
+   * @param exitCode the agent's exit code
+   * @param exitReason a human-readable reason; empty if there is none
+   * @param atSeconds the time of the result in epoch seconds
+   * @return whether it could be recorded; false for a resource without a valid agent
+   */
+  public boolean apply(GraphAction action, int exitCode, String exitReason, long atSeconds) {
+    if (action.isFencing()) {
+      fence(action);
+      return true;
+    }
+    if (!action.isResourceOperation() || action.isOmittedFromHistory()) {
+      return true;
+    }
+    return record(
+        action,
+        action.expectedExitCode(),
+        OperationRecord.Ending.simulated(exitCode, exitReason, atSeconds));
+  }
+
+  /**
+   * Records a resource operation.
+   *
+   * @param expectedExitCode the exit code for success; any other counts as a failure
+   * @return whether it could be recorded
+   */
+  public boolean record(GraphAction action, int expectedExitCode, OperationRecord.Ending ending) {
+    OperationRecord operation = recordOf(action, expectedExitCode, ending);
+    if (histories.record(nodeState(action), names.resource(action), operation)) {
+      return true;
+    }
+    errors.accept(
+        "Cannot record "
+            + action.key()
+            + ": the resource's agent ["
+            + operation.agent().agentClass()
+            + ":"
+            + operation.agent().type()
+            + "] is not a valid agent");
+    return false;
+  }
+
+  private void fence(GraphAction action) {
+    if ("on".equals(action.meta().get("stonith_action"))) {
+      return;
+    }
+    Element state = document.nodeState(action.node(), action.nodeId());
+    markNodeDown(document, state);
+  }
+
+  /** Marks a node as down and clears its history. */
+  public static void markNodeDown(StatusDocument document, Element state) {
+    state.set("in_ccm", "false").set("crmd", "offline").set("join", "down").set("expected", "down");
+    document.forget(state);
+  }
+
+  /** Returns the {@code node_state} element of the node on which an action runs. */
+  public Element nodeState(GraphAction action) {
+    String id = action.head().router() != null ? action.node() : action.nodeId();
+    return document.nodeState(action.node(), id);
+  }
+
+  private static OperationRecord recordOf(
+      GraphAction action, int expectedExitCode, OperationRecord.Ending ending) {
+    GraphAction.Instance primitive = action.primitive();
+    Map<String, String> meta = action.meta();
+    boolean migration = action.is(Task.MIGRATE_TO) || action.is(Task.MIGRATE_FROM);
+    return new OperationRecord(
+        new OperationRecord.Agent(
+            primitive.id(), primitive.agentClass(), primitive.provider(), primitive.type()),
+        action.task(),
+        action.intervalMs(),
+        expectedExitCode,
+        action.node(),
+        ParameterDigest.of(
+            action.parameters(), action.intervalMs() > 0, meta.get("timeout"), ending.traits()),
+        migration ? meta.get("migrate_source") : null,
+        migration ? meta.get("migrate_target") : null,
+        meta.get("notify_type"),
+        meta.get("notify_operation"),
+        ending);
+  }
+}

@@ -1,0 +1,154 @@
+package io.rulemaker.controller.status;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.scheduler.status.ConfigurationChanges;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Writes operations to the operation history of resources (SO-33 steps 2 to 7). */
+public final class HistoryWriter {
+  private static final String TRANSITION_ID = "xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx";
+
+  private final StatusDocument document;
+
+  public HistoryWriter(StatusDocument document) {
+    this.document = document;
+  }
+
+  /**
+   * Records an operation.
+   *
+   * @param nodeState the {@code node_state} element of the node where it ran
+   * @param shownName an alternative to the resource id under which the history may be stored
+   * @return whether it could be recorded; false for an agent of an unknown class
+   */
+  public boolean record(Element nodeState, String shownName, OperationRecord operation) {
+    Element history = existing(nodeState, shownName, operation.agent().resource());
+    long callId = operation.pending() ? -1 : 1;
+    if (history != null) {
+      callId = operation.pending() ? -1 : 1 + lastCallId(history);
+    } else {
+      if (!operation.agent().isValid()) {
+        return false;
+      }
+      history = findOrCreateHistory(nodeState, operation.agent());
+    }
+    for (String id : entryIds(operation)) {
+      fill(entry(history, id), operation, callId);
+    }
+    return true;
+  }
+
+  /**
+   * Returns the unique history with the display name or, failing that, with the id. Returns null if
+   * neither has exactly one.
+   */
+  private Element existing(Element nodeState, String shownName, String id) {
+    List<Element> found = document.histories(nodeState, shownName);
+    if (found.size() != 1) {
+      found = document.histories(nodeState, id);
+    }
+    return found.size() == 1 ? found.get(0) : null;
+  }
+
+  /** Returns the first history with the resource's id, creating one if there is none. */
+  private Element findOrCreateHistory(Element nodeState, OperationRecord.Agent agent) {
+    List<Element> same = document.histories(nodeState, agent.resource());
+    if (!same.isEmpty()) {
+      return same.get(0);
+    }
+    Element history =
+        new Element("lrm_resource")
+            .set("id", agent.resource())
+            .set("class", agent.agentClass())
+            .set("provider", agent.provider())
+            .set("type", agent.type());
+    return document.addHistory(nodeState, history);
+  }
+
+  private static long lastCallId(Element history) {
+    long last = 0;
+    for (Element entry : history.children("lrm_rsc_op")) {
+      last = Math.max(last, callId(entry));
+    }
+    return last;
+  }
+
+  /** Returns the call id of a history entry, or 0 if it is missing or invalid. */
+  public static long callId(Element entry) {
+    try {
+      return Long.parseLong(entry.get("call-id", "0").trim());
+    } catch (NumberFormatException e) {
+      return 0; // the status reader also treats an invalid call id as missing
+    }
+  }
+
+  private static List<String> entryIds(OperationRecord operation) {
+    String prefix = operation.agent().resource() + "_";
+    List<String> ids = new ArrayList<>(2);
+    String task = operation.recordedTask();
+    Task type = Task.of(task);
+    if (type == Task.NOTIFY) {
+      ids.add(prefix + operation.notifyType() + "_notify_" + operation.notifyTask() + "_0");
+    } else if (type == Task.MIGRATE_TO || type == Task.MIGRATE_FROM) {
+      ids.add(prefix + task + "_0");
+    } else if (operation.failed()) {
+      ids.add(prefix + "last_failure_0");
+      if (operation.intervalMs() == 0) {
+        ids.add(prefix + "last_0");
+      }
+    } else if (operation.intervalMs() > 0) {
+      ids.add(prefix + task + "_" + operation.intervalMs());
+    } else {
+      ids.add(prefix + "last_0");
+    }
+    return ids;
+  }
+
+  private static Element entry(Element history, String id) {
+    for (Element entry : history.children("lrm_rsc_op")) {
+      if (id.equals(entry.id())) {
+        return entry;
+      }
+    }
+    return history.add(new Element("lrm_rsc_op").set("id", id));
+  }
+
+  private static void fill(Element entry, OperationRecord operation, long callId) {
+    String task = operation.recordedTask();
+    String interval = Long.toString(operation.intervalMs());
+    OperationRecord.Ending ending = operation.ending();
+    String key = ending.transitionKey();
+    if (key == null) {
+      key = callId + ":-1:" + operation.expectedExitCode() + ":" + TRANSITION_ID;
+    }
+    String exitCode = Integer.toString(ending.exitCode());
+    String status = Integer.toString(ending.status());
+    String at = Long.toString(ending.atSeconds());
+    entry
+        .set("operation_key", operation.agent().resource() + "_" + task + "_" + interval)
+        .set("operation", task)
+        .set("transition-key", key)
+        .set("transition-magic", status + ":" + exitCode + ";" + key)
+        .set("exit-reason", ending.exitReason())
+        .set("on_node", operation.node())
+        .set("call-id", Long.toString(callId))
+        .set("rc-code", exitCode)
+        .set("op-status", status)
+        .set("interval", interval)
+        .set("last-rc-change", at)
+        .set("exec-time", Long.toString(ending.execTimeMs()))
+        .set("queue-time", "0")
+        .set(ConfigurationChanges.STARTED_WITH_OLD_DEFINITION, null);
+    if (operation.migrationSource() != null) {
+      entry.set("migrate_source", operation.migrationSource());
+    }
+    if (operation.migrationTarget() != null) {
+      entry.set("migrate_target", operation.migrationTarget());
+    }
+    if (operation.digest() != null) {
+      operation.digest().writeTo(entry);
+    }
+  }
+}

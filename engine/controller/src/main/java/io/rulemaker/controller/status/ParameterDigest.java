@@ -1,0 +1,86 @@
+package io.rulemaker.controller.status;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.DigestText;
+import io.rulemaker.controller.port.AgentParameterTraits;
+import io.rulemaker.scheduler.config.DigestedParameters;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The parameter digests of an operation, as recorded in the history (SO-33 step 6, AC-26, L-25).
+ *
+ * @param all the digest of all parameters
+ * @param restarting the names of the parameters whose change requires a restart; null if every
+ *     change does
+ * @param ofRestarting the digest of the {@code restarting} parameters; null if every change
+ *     requires a restart
+ * @param secret the names of the parameters that must not be displayed; null if there are none
+ * @param ofOpen the digest without the secret parameters; null if there are no secret parameters
+ */
+public record ParameterDigest(
+    String all, String restarting, String ofRestarting, String secret, String ofOpen) {
+  /** Returns digests for an operation for which only the digest of all parameters is known. */
+  public static ParameterDigest known(String all) {
+    return new ParameterDigest(all, null, null, null, null);
+  }
+
+  /**
+   * Computes the digests for an operation in the same way as the executor.
+   *
+   * @param given the parameters of the agent and the operation
+   * @param recurring whether the operation is recurring, in which case its timeout is included
+   * @param timeout the configured timeout; null if there is none
+   * @param traits the parameter properties that the agent declares; null if unknown
+   */
+  public static ParameterDigest of(
+      Map<String, String> given, boolean recurring, String timeout, AgentParameterTraits traits) {
+    SortedMap<String, String> parameters = new TreeMap<>(given);
+    parameters.keySet().removeIf(DigestedParameters::isExcludedFromDigest);
+    if (recurring && timeout != null) {
+      parameters.put("CRM_meta_timeout", timeout);
+    }
+    String all = DigestText.digest(parameters);
+    if (traits == null) {
+      return known(all);
+    }
+    List<String> restarting = traits.restarting();
+    List<String> secret = traits.secret();
+    return new ParameterDigest(
+        all,
+        restarting == null ? null : list(restarting),
+        restarting == null ? null : DigestText.digest(only(parameters, restarting)),
+        secret.isEmpty() ? null : list(secret),
+        secret.isEmpty() ? null : DigestText.digest(without(parameters, secret)));
+  }
+
+  private static SortedMap<String, String> only(Map<String, String> all, List<String> names) {
+    SortedMap<String, String> some = new TreeMap<>(all);
+    some.keySet().retainAll(names);
+    return some;
+  }
+
+  private static SortedMap<String, String> without(Map<String, String> all, List<String> names) {
+    SortedMap<String, String> some = new TreeMap<>(all);
+    some.keySet().removeAll(names);
+    return some;
+  }
+
+  /** Joins the names with a space on both sides of each, so that readers can match whole names. */
+  private static String list(List<String> names) {
+    return " " + String.join("  ", names) + " ";
+  }
+
+  /** Writes the digests to a history entry. */
+  void writeTo(Element entry) {
+    entry.set("op-digest", all);
+    if (ofRestarting != null) {
+      entry.set("op-force-restart", restarting).set("op-restart-digest", ofRestarting);
+    }
+    if (ofOpen != null) {
+      entry.set("op-secure-params", secret).set("op-secure-digest", ofOpen);
+    }
+  }
+}

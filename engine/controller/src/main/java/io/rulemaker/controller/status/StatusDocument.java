@@ -1,0 +1,294 @@
+package io.rulemaker.controller.status;
+
+import io.rulemaker.cib.Element;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Write access to the status section of a working CIB. Finds or creates node states, resource
+ * histories, transient attributes and tickets. Lookups are indexed, because executing a transition
+ * accesses the status once per action.
+ */
+public final class StatusDocument {
+  private final Element cib;
+  private final Element status;
+  private final Map<String, Element> stateByName = new HashMap<>();
+  private final Map<Element, Map<String, List<Element>>> histories = new HashMap<>();
+  private final Map<String, String> nodeIdByName = new HashMap<>();
+  private final Set<Element> touched = new LinkedHashSet<>();
+  private final Set<String> gone = new LinkedHashSet<>();
+
+  /** Opens the status section of a CIB, which is modified in place. */
+  public StatusDocument(Element cib) {
+    this.cib = cib;
+    this.status = cib.getOrCreateChild("status");
+    for (Element state : status.children("node_state")) {
+      if (state.has("uname")) {
+        stateByName.putIfAbsent(state.get("uname"), state);
+      }
+    }
+    configurationReplaced();
+  }
+
+  /** Reloads the node ids after the configuration has been replaced. */
+  public void configurationReplaced() {
+    nodeIdByName.clear();
+    Element nodes = cib.getOrCreateChild("configuration").getOrCreateChild("nodes");
+    for (Element node : nodes.children("node")) {
+      if (node.has("uname") && node.id() != null) {
+        nodeIdByName.putIfAbsent(node.get("uname"), node.id());
+      }
+    }
+  }
+
+  /** Returns the node states that were accessed, and so possibly modified, since the last call. */
+  public Set<Element> drainAccessedStates() {
+    Set<Element> taken = new LinkedHashSet<>(touched);
+    touched.clear();
+    return taken;
+  }
+
+  /**
+   * Returns a node's state (SO-33 step 1). Looks it up by name, then by id, in which case the name
+   * is updated; otherwise creates it.
+   */
+  public Element nodeState(String name, String id) {
+    Element state = findOrCreateState(name, id);
+    touched.add(state);
+    return state;
+  }
+
+  private Element findOrCreateState(String name, String id) {
+    Element state = stateByName.get(name);
+    if (state != null) {
+      return state;
+    }
+    for (Element candidate : status.children("node_state")) {
+      if (id.equals(candidate.id()) && !belongsToOtherNode(candidate)) {
+        if (stateByName.remove(candidate.get("uname"), candidate)) {
+          gone.add(candidate.get("uname"));
+        }
+        candidate.set("uname", name);
+        stateByName.put(name, candidate);
+        return candidate;
+      }
+    }
+    state = status.add(new Element("node_state").set("id", id).set("uname", name));
+    stateByName.put(name, state);
+    return state;
+  }
+
+  /** Returns whether a state belongs to another configured node. */
+  private boolean belongsToOtherNode(Element state) {
+    return state.has("uname") && nodeIdByName.containsKey(state.get("uname"));
+  }
+
+  /** Returns the names of the nodes whose state has been removed or renamed since the last call. */
+  public List<String> drainRemovedNodes() {
+    List<String> taken = gone.stream().filter(name -> !stateByName.containsKey(name)).toList();
+    gone.clear();
+    return taken;
+  }
+
+  /**
+   * Returns a node's state by name, creating it if necessary. Does not modify the configuration.
+   */
+  public Element nodeState(String name) {
+    return nodeState(name, idOf(name));
+  }
+
+  /** Returns a node's state, or null if there is none. */
+  public Element find(String name) {
+    return stateByName.get(name);
+  }
+
+  /** Returns the configured id of a node, or null if the node is not configured. */
+  public String configuredId(String name) {
+    return nodeIdByName.get(name);
+  }
+
+  private String idOf(String name) {
+    String configured = nodeIdByName.get(name);
+    Element state = stateByName.get(name);
+    return configured != null ? configured : state != null ? state.id() : name;
+  }
+
+  /**
+   * Returns the state of a node specified by a user. An unknown node is added to the nodes section.
+   */
+  public Element resolveNodeState(String name) {
+    String id = idOf(name);
+    if (!nodeIdByName.containsKey(name)) {
+      cib.getOrCreateChild("configuration")
+          .getOrCreateChild("nodes")
+          .add(new Element("node").set("id", id).set("uname", name));
+      nodeIdByName.put(name, id);
+    }
+    return nodeState(name, id);
+  }
+
+  /** Returns all histories with the given resource id on a node. */
+  public List<Element> histories(Element nodeState, String resource) {
+    return histories
+        .computeIfAbsent(nodeState, StatusDocument::indexHistories)
+        .getOrDefault(resource, List.of());
+  }
+
+  private static Map<String, List<Element>> indexHistories(Element nodeState) {
+    Map<String, List<Element>> index = new HashMap<>();
+    for (Element lrm : nodeState.children("lrm")) {
+      for (Element resources : lrm.children("lrm_resources")) {
+        for (Element resource : resources.children("lrm_resource")) {
+          index.computeIfAbsent(resource.id(), r -> new ArrayList<>(1)).add(resource);
+        }
+      }
+    }
+    return index;
+  }
+
+  /** Appends a history to a node's state. */
+  Element addHistory(Element nodeState, Element history) {
+    Map<String, List<Element>> index =
+        histories.computeIfAbsent(nodeState, StatusDocument::indexHistories);
+    Element lrm = nodeState.child("lrm");
+    if (lrm == null) {
+      lrm = nodeState.add(new Element("lrm").set("id", nodeState.id()));
+    }
+    lrm.getOrCreateChild("lrm_resources").add(history);
+    index.computeIfAbsent(history.id(), r -> new ArrayList<>(1)).add(history);
+    return history;
+  }
+
+  /** Removes the histories of a resource from a node. */
+  public void removeResourceHistory(Element nodeState, String resource) {
+    histories(nodeState, resource).forEach(Element::detach);
+    histories.get(nodeState).remove(resource);
+  }
+
+  /**
+   * Removes a resource's operations on a node but keeps its empty history, so that a probe
+   * determines whether it is running.
+   */
+  public void clearOperationHistory(Element nodeState, String resource) {
+    for (Element history : histories(nodeState, resource)) {
+      List.copyOf(history.children()).forEach(Element::detach);
+      history.set("shutdown-lock", null);
+    }
+  }
+
+  /** Returns all node states in CIB order. */
+  public List<Element> nodeStates() {
+    List<Element> states = status.children("node_state");
+    touched.addAll(states);
+    return states;
+  }
+
+  /** Removes a node's history and transient attributes, which do not survive a reboot. */
+  public void forget(Element nodeState) {
+    for (String tag : List.of("lrm", "transient_attributes")) {
+      nodeState.children(tag).forEach(Element::detach);
+    }
+    histories.remove(nodeState);
+  }
+
+  /** Removes the whole state of a node, as if it had never been seen. */
+  public void drop(String node) {
+    Element state = stateByName.remove(node);
+    if (state != null) {
+      state.detach();
+      histories.remove(state);
+      touched.remove(state);
+      gone.add(node);
+    }
+  }
+
+  /** Copies history and transient attributes from another copy of a node's state. */
+  public void remember(Element nodeState, Element other) {
+    for (String tag : List.of("transient_attributes", "lrm")) {
+      other.children(tag).forEach(part -> nodeState.add(part.copy()));
+    }
+    histories.remove(nodeState);
+  }
+
+  /** Returns the value of a transient attribute, or null if it is unset. */
+  public static String transientAttribute(Element nodeState, String name) {
+    return transientAttribute(nodeState, attributeBlockName(false), name);
+  }
+
+  /**
+   * Returns the value of a transient attribute, or null if it is unset.
+   *
+   * @param block the element name returned by {@link #attributeBlockName}
+   */
+  public static String transientAttribute(Element nodeState, String block, String name) {
+    Element found = findAttribute(nodeState, block, name);
+    return found == null ? null : found.get("value");
+  }
+
+  /** Sets a transient attribute; a null value removes it. */
+  public static void setTransientAttribute(Element nodeState, String name, String value) {
+    setTransientAttribute(nodeState, attributeBlockName(false), name, value);
+  }
+
+  /**
+   * Returns the name of the element that holds transient attributes.
+   *
+   * @param forAgents true for the attributes that are private to agents, which the scheduler does
+   *     not read
+   */
+  public static String attributeBlockName(boolean forAgents) {
+    return forAgents ? "private_attributes" : "instance_attributes";
+  }
+
+  /**
+   * Sets a transient attribute; a null value removes it.
+   *
+   * @param block the element name returned by {@link #attributeBlockName}
+   */
+  public static void setTransientAttribute(
+      Element nodeState, String block, String name, String value) {
+    Element found = findAttribute(nodeState, block, name);
+    if (value == null) {
+      if (found != null) {
+        found.detach();
+      }
+      return;
+    }
+    if (found == null) {
+      Element attributes = nodeState.child("transient_attributes");
+      if (attributes == null) {
+        attributes = nodeState.add(new Element("transient_attributes").set("id", nodeState.id()));
+      }
+      Element set = attributes.child(block);
+      if (set == null) {
+        String prefix = block.equals(attributeBlockName(false)) ? "status-" : "private-";
+        set = attributes.add(new Element(block).set("id", prefix + nodeState.id()));
+      }
+      found = set.add(new Element("nvpair").set("id", set.id() + "-" + name).set("name", name));
+    }
+    found.set("value", value);
+  }
+
+  private static Element findAttribute(Element nodeState, String block, String name) {
+    Element attributes = nodeState.child("transient_attributes");
+    if (attributes == null) {
+      return null;
+    }
+    return attributes.pair(block, name);
+  }
+
+  /** Returns a ticket's state, creating it if necessary. */
+  public Element ticketState(String ticket) {
+    Element tickets = status.getOrCreateChild("tickets");
+    for (Element state : tickets.children("ticket_state")) {
+      if (ticket.equals(state.id())) {
+        return state;
+      }
+    }
+    return tickets.add(new Element("ticket_state").set("id", ticket));
+  }
+}

@@ -1,0 +1,204 @@
+package io.rulemaker.controller;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.ExitCode;
+import io.rulemaker.cib.value.TransitionKey;
+import io.rulemaker.controller.Effect.PerformOperation;
+import io.rulemaker.controller.port.OperationResult;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Tests how the controller handles deleted resources, cleanups and rejected actions. */
+class CleanUpTest extends ControllerSteps {
+
+  @Test
+  void promotesNoInstanceUntilThePreviouslyPromotedOneIsProbed() {
+    cluster(false);
+    Element configuration = controller.cib().child("configuration").copy();
+    Element db = configuration.child("resources").child("primitive");
+    db.detach();
+    Element clone = configuration.child("resources").add(new Element("clone").set("id", "dbs"));
+    clone
+        .add(new Element("meta_attributes").set("id", "c"))
+        .add(new Element("nvpair").set("id", "c1").set("name", "promotable").set("value", "true"));
+    clone.add(db);
+    step(new Event.ConfigurationChanged(configuration, "db is promotable", "test"));
+    step(new Event.AttributeChanged("n1", "master-db", "5", false));
+    step(new Event.AttributeChanged("n2", "master-db", "10", false));
+    run();
+
+    List<Event> events =
+        List.of(new Event.HistoryCleared("db", "n2", false), new Event.ShutdownRequested("n2"));
+    open.addAll(controller.step(events, nowMs).actions());
+    PerformOperation probe =
+        open.stream().filter(action -> action.request().probes()).findFirst().orElseThrow();
+    open.remove(probe);
+    List<String> started = new ArrayList<>();
+    while (!open.isEmpty()) {
+      started.add(open.get(0).request().task());
+      answer(open.get(0), expected(open.get(0)));
+    }
+
+    assertFalse(started.contains("promote"), started.toString());
+    answer(probe, OperationResult.done(ExitCode.PROMOTED));
+    assertEquals("n2", open("demote", "db").node());
+  }
+
+  @Test
+  void keepsPendingStopWhenTheStartOfAnEarlierLeaderFinishes() {
+    cluster(false);
+    answer(open.get(0), expected(open.get(0)));
+    answer(open.get(0), expected(open.get(0)));
+    PerformOperation start = open("start", "db");
+    run();
+    step(new Event.ShutdownRequested(start.node()));
+    PerformOperation stop = open("stop", "db");
+
+    TransitionKey earlier = new TransitionKey(4, 1, 0, "an-earlier-leader");
+    step(
+        new Event.OperationFinished(
+            earlier, start.node(), start.request(), OperationResult.done(0)));
+
+    assertTrue(status().contains("-1:193;" + stop.key()), status());
+  }
+
+  @Test
+  void cleanupClearsFailuresAndReprobes() {
+    cluster(false);
+    answer(open.get(0), expected(open.get(0)));
+    answer(open.get(0), expected(open.get(0)));
+    answer(open("start", "db"), OperationResult.done(1));
+    run();
+    step(new Event.HistoryCleared("db", null, true));
+    assertFalse(status().contains("fail-count"));
+    assertEquals("monitor", open.get(0).request().task());
+    run();
+    assertTrue(controller.idle());
+  }
+
+  /**
+   * Regression test from {@code try faults}: the deleted resource would never have been probed
+   * again.
+   */
+  @Test
+  void stopsDeletedResourceDespiteConcurrentRefresh() {
+    cluster(false);
+    answer(open.get(0), expected(open.get(0)));
+    answer(open.get(0), expected(open.get(0)));
+    PerformOperation start = open("start", "db");
+    Element configuration = controller.cib().child("configuration").copy();
+    configuration.child("resources").children("primitive").forEach(Element::detach);
+    step(new Event.ConfigurationChanged(configuration, "db was deleted", "test"));
+    Event started =
+        new Event.OperationFinished(
+            start.key(), start.node(), start.request(), OperationResult.done(0));
+    Event refreshed = new Event.HistoryCleared(null, null, false);
+    List<PerformOperation> orders = controller.step(List.of(started, refreshed), nowMs).actions();
+    assertEquals("stop", orders.get(0).request().task());
+  }
+
+  /**
+   * Regression test from {@code try faults}: no decision could be made between the refresh and the
+   * deletion.
+   */
+  @Test
+  void stopsResourceDeletedBeforeItWasProbed() {
+    cluster(false);
+    run();
+    Element configuration = controller.cib().child("configuration").copy();
+    configuration.child("resources").children("primitive").forEach(Element::detach);
+    List<Event> events =
+        List.of(
+            new Event.HistoryCleared(null, null, false),
+            new Event.ConfigurationChanged(configuration, "db was deleted", "test"));
+    List<PerformOperation> orders = controller.step(events, nowMs).actions();
+    assertEquals(
+        List.of("stop db on n1", "stop db on n2"),
+        orders.stream()
+            .map(
+                each ->
+                    each.request().task() + " " + each.request().resource() + " on " + each.node())
+            .sorted()
+            .toList());
+  }
+
+  /**
+   * Regression test from {@code try faults}: only a cleanup that named the resource retried the
+   * stop.
+   */
+  @Test
+  void fullCleanupRetriesStopOfDeletedResource() {
+    cluster(false);
+    run();
+    delete("db");
+    answer(open("stop", "db"), OperationResult.done(1));
+    run();
+    assertTrue(controller.idle(), "a failed stop is not tried again by itself");
+    step(new Event.HistoryCleared(null, null, true));
+    answer(open("stop", "db"), OperationResult.done(0));
+    run();
+    assertFalse(status().contains("lrm_resource id=\"db\""), status());
+  }
+
+  /**
+   * Regression test from {@code try faults}: a rejected stop was permanently recorded as failed.
+   */
+  @Test
+  void doesNotRecordRejectedActionAsFailure() {
+    cluster(true);
+    run();
+    step(new Event.AttributeChanged("n1", "standby", "on"));
+    PerformOperation stop = open("stop", "db");
+    open.clear();
+    Effects own =
+        step(new Event.OperationFinished(stop.key(), stop.node(), stop.request(), refused()));
+    assertEquals(List.of(), own.fencings());
+    assertEquals(List.of(), own.actions(), "it would refuse again, without end");
+    TransitionKey older = new TransitionKey(1, 1, 0, "a leader before");
+    Effects foreign =
+        step(new Event.OperationFinished(older, stop.node(), stop.request(), refused()));
+    assertEquals(List.of(), foreign.fencings());
+    assertFalse(status().contains("last_failure"), status());
+    assertFalse(status().contains("fail-count"), status());
+    assertTrue(
+        foreign.actions().stream().anyMatch(order -> order.request().key().equals("db_monitor_0")),
+        "what became of it is found out: " + foreign.actions());
+  }
+
+  /**
+   * Regression test from {@code try faults}: a deleted resource is never probed, so it kept running
+   * forever.
+   */
+  @Test
+  void stopsDeletedResourceAfterFirstStopIsRejected() {
+    cluster(true);
+    run();
+    delete("db");
+    PerformOperation stop = open("stop", "db");
+    open.clear();
+    step(new Event.OperationFinished(stop.key(), stop.node(), stop.request(), refused()));
+    step(new Event.AttributeChanged("n1", "anything", "else"));
+    assertEquals(stop.request().parameters(), open("stop", "db").request().parameters());
+  }
+
+  /**
+   * Regression test from {@code try faults}: the failure reappeared and was cleared again in an
+   * endless loop.
+   */
+  @Test
+  void undeliveredStopDoesNotRestoreClearedFailure() {
+    cluster(false);
+    answer(open.get(0), OperationResult.done(1));
+    parameter("state", "/run/other");
+    answer(open.get(0), expected(open.get(0)));
+    answer(open("stop", "db"), OperationResult.untold("something else happened"));
+    Effects again = answer(open("stop", "db"), OperationResult.untold("the same"));
+    assertEquals(List.of(), again.decisions());
+    assertFalse(status().contains("last_failure"), status());
+  }
+}

@@ -1,0 +1,463 @@
+package io.rulemaker.controller;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.cib.CibVersion;
+import io.rulemaker.cib.CibWriter;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.AgentId;
+import io.rulemaker.cib.value.ExecutionStatus;
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.cib.value.TransitionKey;
+import io.rulemaker.controller.Effect.PerformOperation;
+import io.rulemaker.controller.port.AgentParameterTraits;
+import io.rulemaker.controller.port.FencingResult;
+import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.controller.port.OperationResult;
+import io.rulemaker.rules.PolicySet;
+import io.rulemaker.scheduler.Decision;
+import io.rulemaker.scheduler.Scheduler;
+import io.rulemaker.scheduler.transition.ActionHead;
+import io.rulemaker.scheduler.transition.TransitionGraph;
+import io.rulemaker.scheduler.transition.TransitionGraph.Synapse;
+import io.rulemaker.scheduler.transition.TransitionRun.Outcome;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Tests the controller on a cluster with two nodes and one resource. */
+class ControllerTest extends ControllerSteps {
+
+  @Test
+  void probesStartsMonitorsAndBecomesIdle() {
+    cluster(false);
+    assertEquals(2, open.size());
+    assertTrue(open.stream().allMatch(order -> order.request().task().equals("monitor")));
+    assertTrue(open.stream().allMatch(order -> order.term() == 7));
+    run();
+    assertTrue(controller.idle());
+    assertTrue(status().contains("id=\"db_last_0\" operation_key=\"db_start_0\""), status());
+    assertTrue(status().contains("id=\"db_monitor_10000\""));
+  }
+
+  /**
+   * The transition graph stores such a parameter separately, because an XML attribute name cannot
+   * start with a digit.
+   */
+  @Test
+  void passesParameterStartingWithDigitWithoutRestart() {
+    cluster(false);
+    run();
+    Element configuration = controller.cib().child("configuration").copy();
+    configuration
+        .child("resources")
+        .child("primitive")
+        .add(new Element("instance_attributes").set("id", "i"))
+        .add(new Element("nvpair").set("id", "i1").set("name", "2nd").set("value", "yes"));
+    step(new Event.ConfigurationChanged(configuration, "db was changed", null));
+    run();
+    step(new Event.ConfigurationChanged(configuration.copy(), "nothing", null));
+    assertEquals(List.of(), open);
+    step(lost("n1"));
+    assertEquals("yes", open("start", "db").request().parameters().get("2nd"));
+  }
+
+  @Test
+  void recordsOperationAsPendingUntilItCompletes() {
+    cluster(false);
+    assertTrue(status().contains("op-status=\"-1\""));
+    assertTrue(status().contains("rc-code=\"193\""));
+    run();
+    assertFalse(status().contains("op-status=\"-1\""));
+  }
+
+  @Test
+  void replansWhenProbeFindsRunningResource() {
+    cluster(false);
+    PerformOperation probe =
+        open.stream().filter(order -> order.node().equals("n2")).findFirst().orElseThrow();
+    answer(probe, OperationResult.done(0));
+    Effects effects = answer(open.get(0), expected(open.get(0)));
+    assertEquals(List.of("db: probe on n2 returned 'OK'"), effects.decisions().get(0).causes());
+    run();
+    assertFalse(status().contains("db_start_0"), "it runs already");
+    assertFalse(status().contains("fail-count"), "a probe that finds the truth did not fail");
+  }
+
+  @Test
+  void failedStartSetsInfiniteFailCountAndFailsOver() {
+    cluster(false);
+    answer(open.get(0), expected(open.get(0)));
+    answer(open.get(0), expected(open.get(0)));
+    PerformOperation start = open("start", "db");
+    answer(start, OperationResult.done(1));
+    assertTrue(status().contains("name=\"fail-count-db#start_0\" value=\"INFINITY\""));
+    run();
+    assertTrue(controller.idle());
+    assertTrue(status().contains("id=\"db_last_failure_0\""));
+    String other = start.node().equals("n1") ? "n2" : "n1";
+    assertEquals(List.of(other), nodesWithMonitor());
+  }
+
+  private List<String> nodesWithMonitor() {
+    List<String> nodes = new ArrayList<>();
+    for (Element state : controller.cib().child("status").children("node_state")) {
+      if (CibWriter.write(state).contains("db_monitor_10000")) {
+        nodes.add(state.get("uname"));
+      }
+    }
+    return nodes;
+  }
+
+  @Test
+  void recoversResourceAfterRecurringMonitorFails() {
+    cluster(false);
+    answer(open.get(0), expected(open.get(0)));
+    answer(open.get(0), expected(open.get(0)));
+    answer(open("start", "db"), OperationResult.done(0));
+    PerformOperation monitor = open("monitor", "db");
+    run();
+    Effects effects = answer(monitor, OperationResult.done(7));
+    assertEquals(
+        List.of("db: monitor on n1 returned 'Not running'"), effects.decisions().get(0).causes());
+    assertTrue(status().contains("name=\"fail-count-db#monitor_10000\" value=\"1\""));
+    assertEquals("stop", open.get(0).request().task());
+    run();
+    assertTrue(controller.idle());
+  }
+
+  /**
+   * Regression test from {@code try faults}: executors report only changed results, so an expired
+   * failure was never reported again.
+   */
+  @Test
+  void reschedulesMonitorIfFailureExpiresBeforeRecovery() {
+    cluster(false);
+    run();
+    String node = nodesWithMonitor().get(0);
+    String other = node.equals("n1") ? "n2" : "n1";
+    step(new Event.HistoryCleared("db", other, false));
+    PerformOperation probe = open("monitor", "db");
+    PerformOperation series =
+        new PerformOperation(new TransitionKey(1, 1, 0, "another"), 7, node, monitorRequest(node));
+    answer(series, OperationResult.done(7)); // the probe is still pending
+    nowMs += 61_000;
+    answer(probe, expected(probe));
+    PerformOperation anew = open("monitor", "db");
+    assertEquals(node, anew.node());
+    assertTrue(anew.request().recurring());
+    answer(anew, OperationResult.done(7));
+    assertEquals("stop", open.get(0).request().task());
+    run();
+    assertTrue(controller.idle());
+    assertEquals(1, nodesWithMonitor().size());
+  }
+
+  @Test
+  void cancelledMonitorTriggersNoDecision() {
+    cluster(false);
+    run();
+    PerformOperation old =
+        new PerformOperation(new TransitionKey(1, 1, 0, "another"), 7, "n1", monitorRequest("n1"));
+    OperationResult cancelled = OperationResult.failed(193, ExecutionStatus.CANCELLED, "");
+    assertEquals(List.of(), answer(old, cancelled).decisions());
+  }
+
+  private static OperationRequest monitorRequest(String node) {
+    return new OperationRequest(
+        "db",
+        AgentId.parse("ocf:heartbeat:Dummy"),
+        "monitor",
+        10_000,
+        node,
+        Map.of(),
+        Map.of(),
+        20_000,
+        0);
+  }
+
+  @Test
+  void delaysFailoverUntilLostNodeIsFenced() {
+    cluster(true);
+    run();
+    String node = nodesWithMonitor().get(0);
+    String other = node.equals("n1") ? "n2" : "n1";
+    Effects effects =
+        step(new Event.MembershipChanged(other, List.of(), List.of(node), List.of(), true));
+    assertEquals(node, effects.fencings().get(0).request().target());
+    run();
+    assertFalse(nodesWithMonitor().contains(other));
+    step(
+        new Event.FencingFinished(
+            effects.fencings().get(0).key(),
+            effects.fencings().get(0).request(),
+            new FencingResult(FencingResult.Outcome.DONE, "", "power")));
+    run();
+    assertEquals(List.of(other), nodesWithMonitor());
+    assertTrue(controller.idle());
+  }
+
+  @Test
+  void doesNotRetryFencingWithoutDeviceUntilNextEvent() {
+    cluster(true);
+    run();
+    Effects effects = step(lost("n2"));
+    run();
+    Effects failed =
+        step(
+            new Event.FencingFinished(
+                effects.fencings().get(0).key(),
+                effects.fencings().get(0).request(),
+                new FencingResult(FencingResult.Outcome.NO_DEVICE, "none", null)));
+    assertEquals(List.of(), failed.decisions());
+    assertTrue(controller.idle());
+    assertEquals(1, step(new Event.AttributeChanged("n1", "x", "1")).fencings().size());
+  }
+
+  @Test
+  void doesNotWaitForActionsOnLostNode() {
+    cluster(false);
+    assertFalse(controller.idle());
+    step(lost("n2"));
+    open.removeIf(order -> order.node().equals("n2"));
+    run();
+    assertTrue(controller.idle());
+    assertEquals(List.of("n1"), nodesWithMonitor());
+  }
+
+  @Test
+  void recordsUnansweredActionAsTimedOut() {
+    cluster(false);
+    answer(open.get(0), expected(open.get(0)));
+    answer(open.get(0), expected(open.get(0)));
+    PerformOperation start = open("start", "db");
+    open.remove(start);
+    step(
+        new Event.TimerFired(
+            new ControllerTimer(
+                ControllerTimer.Kind.ACTION, 6, start.key().transition(), start.key().action())));
+    assertFalse(status().contains("db_last_failure_0"), "a timer of an older leader");
+    step(
+        new Event.TimerFired(
+            new ControllerTimer(
+                ControllerTimer.Kind.ACTION, 7, start.key().transition(), start.key().action())));
+    assertTrue(status().contains("op-status=\"2\""), "recorded as a time-out");
+    assertTrue(status().contains("no response from n1"));
+  }
+
+  @Test
+  void configurationChangeIsWrittenAndAbortsTransition() {
+    cluster(false);
+    CibVersion before = CibVersion.of(controller.cib());
+    Element configuration = controller.cib().child("configuration").copy();
+    Effects effects = step(new Event.ConfigurationChanged(configuration, "something new", "root"));
+    assertEquals(1, effects.writes().size());
+    assertTrue(effects.writes().get(0).version().compareTo(before) > 0);
+    assertEquals(List.of(), effects.decisions(), "what is under way is awaited");
+    answer(open.get(0), expected(open.get(0)));
+    Effects last = answer(open.get(0), expected(open.get(0)));
+    assertEquals(Outcome.ABORTED, last.endings().get(0).outcome());
+    assertEquals(List.of("something new"), last.decisions().get(0).causes());
+  }
+
+  @Test
+  void leavingNodeHandsOverItsResources() {
+    cluster(false);
+    run();
+    String node = nodesWithMonitor().get(0);
+    List<Effect.LetLeave> leaves =
+        new ArrayList<>(step(new Event.ShutdownRequested(node)).leaves());
+    while (!open.isEmpty()) {
+      leaves.addAll(answer(open.get(0), expected(open.get(0))).leaves());
+    }
+    assertEquals(1, leaves.size());
+    assertEquals(node, leaves.get(0).node());
+    assertFalse(
+        step(new Event.AttributeChanged(node, "x", "1")).decisions().size() > 0,
+        "what a leaving node says changes nothing");
+  }
+
+  @Test
+  void storesPrivateAttributeWithoutTriggeringDecision() {
+    cluster(false);
+    run();
+    Effects quiet = step(new Event.AttributeChanged("n1", "lsn", "7", true));
+    assertEquals(List.of(), quiet.decisions());
+    assertTrue(controller.idle());
+    assertEquals(1, step(new Event.AttributeChanged("n1", "x", "1")).decisions().size());
+    assertEquals("1", controller.decision().cluster().nodes.get(0).attribute("x"));
+    assertNull(controller.decision().cluster().nodes.get(0).attribute("lsn"));
+    assertTrue(CibWriter.write(controller.cib()).contains("name=\"lsn\" value=\"7\""));
+  }
+
+  /** About one in forty random clusters produces a transition with such a cycle. */
+  @Test
+  void replansOnceAfterTransitionWithCycle() {
+    assertEquals(2, decisions(1));
+    assertTrue(status().contains("db_monitor_10000"), status());
+  }
+
+  @Test
+  void stopsReplanningIfCycleRecurs() {
+    assertEquals(2, decisions(9));
+    assertFalse(status().contains("db_start_0"), status());
+  }
+
+  /**
+   * Returns the number of decisions made when the first {@code circular} decisions contain starts
+   * that wait for themselves.
+   */
+  private int decisions(int circular) {
+    List<Decision> made = new ArrayList<>();
+    Scheduler scheduler = new Scheduler(PolicySet.builtIn());
+    cluster(
+        false,
+        snapshot -> {
+          Decision next = scheduler.schedule(snapshot);
+          made.add(made.size() < circular ? startsWaitForThemselves(next) : next);
+          return made.get(made.size() - 1);
+        });
+    run();
+    return made.size();
+  }
+
+  private static Decision startsWaitForThemselves(Decision decision) {
+    List<Synapse> synapses = new ArrayList<>();
+    for (Synapse each : decision.graph().synapses()) {
+      List<ActionHead> inputs = new ArrayList<>(each.inputs());
+      if (each.action().is(Task.START)) {
+        inputs.add(each.action().head());
+      }
+      synapses.add(new Synapse(each.priority(), each.action(), inputs));
+    }
+    TransitionGraph graph = new TransitionGraph(decision.graph().options(), synapses);
+    return new Decision(decision.cluster(), graph, decision.summary());
+  }
+
+  @Test
+  void sameEventsProduceSameCib() {
+    cluster(false);
+    run();
+    String first = CibWriter.write(controller.cib());
+    nowMs = 1_767_225_600_000L;
+    cluster(false);
+    run();
+    assertEquals(first, CibWriter.write(controller.cib()));
+  }
+
+  /**
+   * Completes all actions as an agent with one non-reloadable and one private parameter, and
+   * returns their tasks.
+   */
+  private List<String> runReloadable() {
+    AgentParameterTraits traits = new AgentParameterTraits(List.of("state"), List.of("passwd"));
+    List<String> done = new ArrayList<>();
+    while (!open.isEmpty()) {
+      PerformOperation order = open.get(0);
+      done.add(order.request().task());
+      answer(order, expected(order).withTraits(traits));
+    }
+    return done;
+  }
+
+  @Test
+  void reloadsInsteadOfRestartingForReloadableParameter() {
+    cluster(false);
+    runReloadable();
+    assertTrue(status().contains("op-force-restart=\" state \""), status());
+    assertTrue(status().contains("op-secure-params=\" passwd \""), status());
+    parameter("fake", "x");
+    List<String> reload = runReloadable();
+    assertTrue(reload.contains("reload-agent"), reload.toString());
+    assertFalse(reload.contains("stop"), reload.toString());
+    parameter("state", "/run/other");
+    List<String> restart = runReloadable();
+    assertTrue(restart.containsAll(List.of("stop", "start")), restart.toString());
+    assertTrue(controller.idle());
+  }
+
+  /** Regression test from {@code try faults}: each instance deleted the history on every node. */
+  @Test
+  void keepsHistoryOfInstanceStartedWithNewAgent() {
+    cluster(false);
+    run();
+    Element configuration = controller.cib().child("configuration").copy();
+    Element db = configuration.child("resources").children("primitive").get(0);
+    db.detach();
+    configuration.child("resources").add(new Element("clone").set("id", "dbs")).add(db);
+    configuration
+        .child("crm_config")
+        .child("cluster_property_set")
+        .add(new Element("nvpair").set("id", "o3").set("name", "batch-limit").set("value", "1"));
+    step(new Event.ConfigurationChanged(configuration, "db is cloned", "the test"));
+    run();
+    assertEquals(List.of("n1", "n2"), nodesWithMonitor());
+    Element changed = controller.cib().child("configuration").copy();
+    changed.child("resources").child("clone").child("primitive").set("provider", "other");
+    step(new Event.ConfigurationChanged(changed, "db has another agent", "the test"));
+    run();
+    assertEquals(List.of("n1", "n2"), nodesWithMonitor());
+  }
+
+  /** Regression test found with the PostgreSQL agent, which changes attributes during a demote. */
+  @Test
+  void completesRestartWhenAttributeChangesDuringDemote() {
+    cluster(false);
+    run();
+    Element configuration = controller.cib().child("configuration").copy();
+    Element db = configuration.child("resources").children("primitive").get(0);
+    Element clone = db.parent().add(new Element("clone").set("id", "dbs"));
+    clone
+        .add(new Element("meta_attributes").set("id", "dm"))
+        .add(new Element("nvpair").set("id", "dm1").set("name", "promotable").set("value", "true"));
+    db.detach();
+    clone.add(db);
+    step(new Event.ConfigurationChanged(configuration, "db is promotable", "the test"));
+    step(new Event.AttributeChanged("n1", "master-db", "10"));
+    run();
+    assertTrue(status().contains("operation=\"promote\""), status());
+
+    Element changed = controller.cib().child("configuration").copy();
+    changed
+        .child("resources")
+        .child("clone")
+        .child("primitive")
+        .insert(0, new Element("instance_attributes").set("id", "ia"))
+        .add(new Element("nvpair").set("id", "ia1").set("name", "state").set("value", "/run/x"));
+    step(new Event.ConfigurationChanged(changed, "state was set", "the test"));
+    while (open.stream().noneMatch(order -> order.request().task().equals("demote"))) {
+      answer(open.get(0), expected(open.get(0)));
+    }
+    PerformOperation demote = open("demote", "db");
+    open.remove(demote);
+    step(new Event.AttributeChanged("n1", "master-db", "5"));
+    OperationRequest asked = demote.request();
+    OperationRequest asStarted =
+        new OperationRequest(
+            asked.resource(),
+            asked.agent(),
+            asked.task(),
+            asked.intervalMs(),
+            asked.node(),
+            Map.of(),
+            asked.meta(),
+            asked.timeoutMs(),
+            asked.startDelayMs());
+    step(
+        new Event.OperationFinished(
+            demote.key(), demote.node(), asStarted, OperationResult.done(0)));
+    List<String> tasks = new ArrayList<>();
+    while (!open.isEmpty()) {
+      if (open.get(0).node().equals("n1")) {
+        tasks.add(open.get(0).request().task());
+      }
+      answer(open.get(0), expected(open.get(0)));
+    }
+    assertTrue(tasks.containsAll(List.of("stop", "start")), tasks::toString);
+    assertFalse(status().contains("started-otherwise"), status());
+  }
+}

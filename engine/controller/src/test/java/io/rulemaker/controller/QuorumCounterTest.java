@@ -1,0 +1,57 @@
+package io.rulemaker.controller;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.controller.QuorumCounter.Settings;
+import io.rulemaker.rules.PolicySet;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Tests quorum calculation (L-33). */
+class QuorumCounterTest {
+  private static final Set<String> FOUR = Set.of("a", "b", "c", "d");
+
+  private static QuorumCounter counter(Settings settings) {
+    return new QuorumCounter(PolicySet.builtIn(), settings);
+  }
+
+  @Test
+  void requiresMajority() {
+    QuorumCounter votes = counter(new Settings(FOUR, false, false, false, null));
+    assertTrue(votes.quorate(List.of("a", "b", "c")));
+    assertFalse(votes.quorate(List.of("a", "b")));
+    assertFalse(votes.quorate(List.of("a", "b", "stranger")));
+  }
+
+  @Test
+  void oneOfTwoSufficesOnceBothWereSeen() {
+    QuorumCounter votes = counter(new Settings(Set.of("a", "b"), true, false, false, null));
+    assertFalse(votes.quorate(List.of("a")), "a cold start alone");
+    assertTrue(votes.quorate(List.of("a", "b")));
+    assertTrue(votes.quorate(List.of("b")));
+  }
+
+  @Test
+  void newMemberBecomesVoterOnlyAfterItHasCaughtUp() {
+    QuorumCounter votes = counter(new Settings(FOUR, false, false, false, null));
+    votes.expect(votes.members(), new Voters(Set.of("a", "b", "c"), null));
+    votes.setRecovering("c", true);
+    votes.setRecovering("d", true);
+    assertEquals(Set.of("a", "b", "c"), votes.wanted(FOUR, List.of(), 0));
+
+    votes.setRecovering("d", false);
+    assertEquals(FOUR, votes.wanted(FOUR, List.of(), 0));
+  }
+
+  @Test
+  void halfSufficesWithTieBreaker() {
+    QuorumCounter votes = counter(new Settings(FOUR, false, false, true, null));
+    assertTrue(votes.quorate(List.of("a", "d")));
+    assertFalse(votes.quorate(List.of("c", "d")));
+    QuorumCounter named = counter(new Settings(FOUR, false, false, true, "c"));
+    assertTrue(named.quorate(List.of("c", "d")));
+  }
+}

@@ -1,0 +1,292 @@
+package io.rulemaker.membership;
+
+import io.rulemaker.cib.CibVersion;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Require;
+import io.rulemaker.controller.Event;
+import io.rulemaker.controller.port.Message;
+import java.util.List;
+import java.util.Set;
+
+/** A client request to a member. The member forwards commands that only the leader can execute. */
+public sealed interface Command extends Message {
+
+  /** Returns whether this command requests a graceful shutdown of the given node. */
+  default boolean requestsShutdownOf(String node) {
+    return this instanceof Happen happen
+        && happen.event() instanceof Event.ShutdownRequested request
+        && request.node().equals(node);
+  }
+
+  /**
+   * A command from a user who may be restricted by access control lists (L-37). The service that
+   * receives the command identifies the user; the leader checks the ACLs when it executes the
+   * command.
+   *
+   * @param groups the user's groups on the receiving service's machine
+   */
+  record OnBehalfOf(String user, List<String> groups, Command command) implements Command {
+    public OnBehalfOf {
+      Require.name(user, "user");
+      groups = Require.all(groups, "groups");
+      if (Require.present(command, "command") instanceof OnBehalfOf) {
+        throw new Require.InvalidFieldException("a command cannot be sent on behalf of two users");
+      }
+    }
+  }
+
+  /** Requests the cluster state; the response is {@link Reply.State}. */
+  record Query() implements Command {}
+
+  /**
+   * Replaces the configuration. The response is sent once a quorum has persisted it.
+   *
+   * @param expected the version that the change is based on, {@code A.E} ({@code admin_epoch} and
+   *     {@code epoch}); the change is rejected if the current version differs. Null to replace any
+   *     version.
+   * @param configuration the new {@code configuration} element
+   * @param what a human-readable description, such as {@code resource web was moved to s2}
+   * @param origin the program and its user, such as {@code rulemaker resource move on s1 by root}
+   * @param undoAfterMs the time in ms after which the change is reverted unless {@link
+   *     ConfirmChange} arrives first; 0 for a permanent change; {@link #REVERTS_UNCONFIRMED} to
+   *     revert the unconfirmed change
+   * @param written when the expected version was written, as recorded in its root element; null if
+   *     unknown. Needed because an isolated member may have written a different version with the
+   *     same number.
+   */
+  record ChangeConfiguration(
+      String expected,
+      Element configuration,
+      String what,
+      String origin,
+      long undoAfterMs,
+      String written)
+      implements Command {
+    /** Special value of {@code undoAfterMs}: this change reverts the unconfirmed change. */
+    public static final long REVERTS_UNCONFIRMED = -1;
+
+    /** The maximum number of characters kept from a client-supplied origin. */
+    private static final int MAX_ORIGIN_LENGTH = 200;
+
+    public ChangeConfiguration {
+      if (!Require.present(configuration, "configuration").is("configuration")) {
+        throw new Require.InvalidFieldException(
+            "configuration is an element [" + configuration.name() + "]; send <configuration>");
+      }
+      what = what == null ? "the configuration was changed" : line(what, "what");
+      origin = origin == null ? "unknown" : line(origin, "origin");
+      if (undoAfterMs != REVERTS_UNCONFIRMED) {
+        Require.nonNegative(undoAfterMs, "undoAfterMs");
+      }
+    }
+
+    /** Creates a permanent change. */
+    public ChangeConfiguration(String expected, Element configuration, String what, String origin) {
+      this(expected, configuration, what, origin, 0, null);
+    }
+
+    /**
+     * Creates a change based on the CIB that a client read.
+     *
+     * @param cib the CIB that the change is based on
+     */
+    public static ChangeConfiguration of(
+        Element cib, Element configuration, String what, String origin, long undoAfterMs) {
+      return new ChangeConfiguration(
+          CibVersion.of(cib).configuration(),
+          configuration,
+          what,
+          origin,
+          undoAfterMs,
+          cib.get(CibVersion.WRITTEN));
+    }
+
+    /**
+     * Adds the user identified by the service to the origin, unless the origin already names that
+     * user.
+     *
+     * @param who the user, such as {@code ann over https}
+     */
+    public ChangeConfiguration withOriginUser(String who) {
+      if (origin.endsWith(" by " + who)) {
+        return this;
+      }
+      String claimed = origin.substring(0, Math.min(origin.length(), MAX_ORIGIN_LENGTH));
+      return new ChangeConfiguration(
+          expected, configuration, what, who + " (" + claimed + ")", undoAfterMs, written);
+    }
+
+    private static String line(String text, String field) {
+      return Require.textOrNull(text, field).replaceAll("\\p{Cntrl}", " ");
+    }
+  }
+
+  /** Confirms a change that would otherwise be reverted. */
+  record ConfirmChange() implements Command {}
+
+  /**
+   * Injects an event: {@code AttributeChanged} (transient), {@code TicketChanged}, {@code
+   * HistoryCleared} or {@code ShutdownRequested}. Clients cannot submit other events.
+   */
+  record Happen(Event event) implements Command {
+    public Happen {
+      Require.present(event, "event");
+      boolean allowed =
+          event instanceof Event.AttributeChanged
+              || event instanceof Event.TicketChanged
+              || event instanceof Event.HistoryCleared
+              || event instanceof Event.ShutdownRequested;
+      if (!allowed) {
+        throw new Require.InvalidFieldException(
+            "event [" + event.getClass().getSimpleName() + "] cannot be submitted by a client");
+      }
+    }
+  }
+
+  /**
+   * Changes a transient attribute after a delay during which no other change to it was requested on
+   * any node (L-26). The response is sent once the change has taken effect.
+   *
+   * @param delayMs the dampening delay, in ms
+   */
+  record Dampen(Event.AttributeChanged change, long delayMs) implements Command {
+    /** The maximum delay, in ms; longer delays are rejected. */
+    private static final long MAX_DELAY_MS = 24 * 3_600_000L;
+
+    public Dampen {
+      Require.present(change, "change");
+      if (delayMs < 0 || delayMs > MAX_DELAY_MS) {
+        throw new Require.InvalidFieldException(
+            "delayMs [" + delayMs + "] is not between [0] and [" + MAX_DELAY_MS + "], a day");
+      }
+    }
+  }
+
+  /**
+   * Fences a node immediately, regardless of policies.
+   *
+   * @param action {@code off}, {@code reboot} or {@code on}
+   */
+  record FenceNow(String node, String action) implements Command {
+    private static final Set<String> ACTIONS = Set.of("off", "reboot", "on");
+
+    public FenceNow {
+      Require.name(node, "node");
+      if (!ACTIONS.contains(Require.name(action, "action"))) {
+        throw new Require.InvalidFieldException(
+            "action [" + action + "] is invalid; expected off, reboot or on");
+      }
+    }
+  }
+
+  /**
+   * Adds members or changes their addresses. A new member gets a vote once it follows the leader.
+   */
+  record AddMembers(List<MemberAddress> members) implements Command {
+    public AddMembers {
+      members = Require.all(members, "members");
+    }
+  }
+
+  /**
+   * The addresses of a member.
+   *
+   * @param addresses {@code host:port} for each link; empty if the bus does not need addresses
+   */
+  record MemberAddress(String node, List<String> addresses) {
+    public MemberAddress {
+      if (!Require.name(node, "node").matches("[A-Za-z0-9._-]+")) {
+        throw new Require.InvalidFieldException(
+            "node [" + node + "] is not a valid name; use letters, digits, '.', '_', '-'");
+      }
+      addresses = Require.copyOrEmpty(addresses, "addresses");
+      for (String address : addresses) {
+        if (!address.matches("[^\\s,#]+:\\d{1,5}")) {
+          throw new Require.InvalidFieldException(
+              "address [" + address + "] is invalid; expected host:port");
+        }
+      }
+    }
+  }
+
+  /**
+   * Removes a member: it loses its vote, shuts down gracefully if it is connected, and is then
+   * removed from the member list. The response is sent once the removal has started.
+   */
+  record RemoveMember(String node) implements Command {
+    public RemoveMember {
+      Require.name(node, "node");
+    }
+  }
+
+  /**
+   * Declares the configuration of the receiving member authoritative and restores the votes of all
+   * connected members that are recovering. Changes that only other members have stored are lost.
+   * This command is not forwarded, and it is rejected in a partition with quorum.
+   */
+  record Recover() implements Command {}
+
+  /** Confirms that a node is down, on the operator's responsibility (L-32). */
+  record ConfirmDown(String node) implements Command {
+    public ConfirmDown {
+      Require.name(node, "node");
+    }
+  }
+
+  /**
+   * Requests earlier versions of the configuration. The receiving service responds with {@link
+   * Reply.Versions} from its own disk.
+   *
+   * @param version the version to return, {@code A.E} ({@code admin_epoch} and {@code epoch}); null
+   *     to list all
+   */
+  record GetVersions(String version) implements Command {
+    public GetVersions {
+      Require.textOrNull(version, "version");
+    }
+  }
+
+  /**
+   * Requests the human-readable history of the cluster. The receiving service responds with {@link
+   * Reply.Incidents}.
+   *
+   * @param incident the incident to return, with its timeline; null for the last day
+   */
+  record GetIncidents(String incident) implements Command {
+    public GetIncidents {
+      Require.textOrNull(incident, "incident");
+    }
+  }
+
+  /**
+   * Requests a chunk of a node's records for a time range, for use in a report. The receiving
+   * service forwards the command to that node; the response is {@link Reply.Chunk}.
+   *
+   * @param node the node that has the records
+   * @param fromMs the start of the range, in ms since the Unix epoch
+   * @param toMs the end of the range, in ms since the Unix epoch
+   * @param offset the number of bytes that the client has already received
+   */
+  record GetDiagnostics(String node, long fromMs, long toMs, long offset) implements Command {
+    public GetDiagnostics {
+      Require.name(node, "node");
+      Require.nonNegative(fromMs, "fromMs");
+      Require.nonNegative(toMs, "toMs");
+      Require.nonNegative(offset, "offset");
+    }
+  }
+
+  /**
+   * Requests the steps of the leader's controller; the response is {@link Reply.Recorded}. To
+   * record, a client polls repeatedly, passing the position from the previous response.
+   *
+   * @param epoch the epoch from the previous response; initially 0
+   * @param after the number of the last line in the previous response; initially 0
+   */
+  record Record(long epoch, long after) implements Command {
+    public Record {
+      Require.nonNegative(epoch, "epoch");
+      Require.nonNegative(after, "after");
+    }
+  }
+}

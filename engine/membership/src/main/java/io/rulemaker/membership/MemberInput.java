@@ -1,0 +1,106 @@
+package io.rulemaker.membership;
+
+import io.rulemaker.controller.Event;
+import io.rulemaker.controller.port.ClusterView;
+import io.rulemaker.controller.port.Message;
+import io.rulemaker.controller.report.ResilienceSummary;
+import io.rulemaker.scheduler.Decision;
+import java.util.List;
+
+/** The inputs of a member. */
+public sealed interface MemberInput {
+
+  /** The cluster view changed. */
+  record ViewChanged(ClusterView view) implements MemberInput {}
+
+  /** The bus rejects this leader's messages because its term has been superseded. */
+  record Outranked(String reason) implements MemberInput {}
+
+  /** A message was received from a member, possibly this one. */
+  record MessageReceived(String sender, Message message) implements MemberInput {}
+
+  /** The witness responded to {@link MemberOutput.SendToWitness}. */
+  record WitnessResponded(WitnessMessage.WitnessVoteResponse response) implements MemberInput {}
+
+  /** The CIB of a {@link MemberOutput.Store} was persisted. */
+  record Stored(long writeId) implements MemberInput {}
+
+  /** The CIB of a {@link MemberOutput.Store} could not be persisted. */
+  record StoreFailed(long writeId, String reason) implements MemberInput {}
+
+  /** The decision requested by {@link MemberOutput.Decide}. */
+  record Decided(long requestId, Decision decision) implements MemberInput {}
+
+  /**
+   * No decision could be made for {@link MemberOutput.Decide}; its snapshot is no longer in use.
+   *
+   * @param reason a one-line message for the operator: the problem and [value], its location, and
+   *     the remedy
+   */
+  record DecisionFailed(long requestId, String reason) implements MemberInput {}
+
+  /**
+   * The user policies loaded on this node.
+   *
+   * @param sets the content-derived names of the policy sets, newest first; older sets are
+   *     fallbacks if a newer one fails. An empty name means no policies.
+   * @param rules the number of rules in the newest set
+   * @param problem why this node cannot use the configured policies, which are then not the newest
+   *     set; null if it can
+   */
+  record PoliciesLoaded(List<String> sets, int rules, String problem) implements MemberInput {
+    public PoliciesLoaded {
+      sets = List.copyOf(sets);
+    }
+  }
+
+  /**
+   * The response to {@link MemberOutput.CheckPolicies}.
+   *
+   * @param problem why this node cannot use the policies, in one line; null if it can
+   */
+  record PoliciesChecked(long requestId, String problem) implements MemberInput {}
+
+  /**
+   * Policies in shadow mode were evaluated on the input of a {@link MemberOutput.SaveInput}.
+   *
+   * @param policies the content-derived name of the policy set
+   * @param decision the decision number
+   * @param difference how the result would have differed, in the format of {@link
+   *     Reply.ShadowDifference}; null if no decision was made
+   */
+  record ShadowDecided(String policies, long decision, List<String> difference)
+      implements MemberInput {}
+
+  /**
+   * The predicted impact of each failure, computed from the input of a {@link
+   * MemberOutput.SaveInput}.
+   */
+  record SurvivalFound(ResilienceSummary survival) implements MemberInput {}
+
+  /** The executor or the fencer of this node reports an event. */
+  record LocalEvent(Event event) implements MemberInput {}
+
+  /**
+   * A client command. The response is a {@link MemberOutput.ClientResponse} with the same request
+   * number.
+   */
+  record ClientRequest(long request, Command command) implements MemberInput {}
+
+  /**
+   * The wall clock was stepped.
+   *
+   * @param offsetMs the new difference between wall-clock time and monotonic time
+   */
+  record ClockStepped(long offsetMs) implements MemberInput {}
+
+  /**
+   * This machine's watchdog is armed, so the member can promise to self-fence.
+   *
+   * @param timeoutMs the timeout confirmed by the device; 0 withdraws the promise
+   */
+  record WatchdogArmed(long timeoutMs) implements MemberInput {}
+
+  /** A timer expired. */
+  record TimerFired(String timer) implements MemberInput {}
+}

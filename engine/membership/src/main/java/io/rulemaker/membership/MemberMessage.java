@@ -1,0 +1,500 @@
+package io.rulemaker.membership;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Require;
+import io.rulemaker.controller.Event;
+import io.rulemaker.controller.port.Message;
+import io.rulemaker.scheduler.config.FailureTimeout;
+import java.util.List;
+
+/**
+ * The messages exchanged between members. Requests to executors and fencers ({@code
+ * PerformOperation}, {@code FenceNode}, {@code LetLeave}) are sent unwrapped. Sender and receiver
+ * share the elements in a message, so neither may modify them or attach them to a document.
+ */
+public sealed interface MemberMessage extends Message {
+
+  /**
+   * Returns whether members accept this message from an executor, which does not hold a member key.
+   */
+  static boolean isAllowedFromExecutor(Message message) {
+    return message instanceof Report
+        || message instanceof RegisterExecutor
+        || message instanceof ForwardRequest;
+  }
+
+  /**
+   * Announces the instance running on the sender. Broadcast when the view changes or the leader is
+   * silent.
+   *
+   * @param instance distinguishes this run of the service from earlier ones
+   * @param votedTerm the highest term that the sender has promised
+   * @param version the version of the newest configuration it has seen; null if sent by an older
+   *     release
+   * @param members the member list of that configuration, as written by {@link
+   *     io.rulemaker.controller.Members}; null if it has none
+   */
+  record Hello(String instance, long votedTerm, ConfigurationVersion version, String members)
+      implements MemberMessage {
+    public Hello {
+      Require.epoch(votedTerm, "votedTerm");
+      Require.name(instance, "instance");
+    }
+  }
+
+  /**
+   * A vote request from a candidate for a term.
+   *
+   * @param version the version of the candidate's configuration; a member with a newer one returns
+   *     it
+   * @param statusTerm the term of the candidate's copy of the status
+   * @param statusNumber the number of the last update in that copy
+   */
+  record VoteRequest(long term, ConfigurationVersion version, long statusTerm, long statusNumber)
+      implements MemberMessage {
+    public VoteRequest {
+      Require.epoch(term, "term");
+      Require.present(version, "version");
+    }
+  }
+
+  /**
+   * Grants a vote. The sender has already persisted its promise for the term.
+   *
+   * @param instance the sender's instance
+   * @param allMembersSeen whether it, or a leader it followed, has seen all members connected at
+   *     once
+   * @param leaving whether it was asked to shut down
+   * @param version the version of its configuration
+   * @param newerCib its CIB if that is newer than the candidate's; null otherwise
+   * @param cibTerm the term in which that CIB was written
+   * @param statusTerm the term of its copy of the status; 0 if it has just started and has none
+   * @param status its copy of the status if the candidate may lack it; null otherwise
+   * @param acknowledged the number of its last report known to be acknowledged by a leader
+   * @param reports the unacknowledged reports of its executor and fencer, oldest first
+   * @param pendingActions the keys of the actions pending on its executor; null if sent by an older
+   *     release
+   * @param recovering whether it is a non-voting follower because it has not caught up yet
+   */
+  record VoteResponse(
+      long term,
+      String instance,
+      boolean allMembersSeen,
+      boolean leaving,
+      ConfigurationVersion version,
+      Element newerCib,
+      long cibTerm,
+      long statusTerm,
+      StatusSnapshot status,
+      long acknowledged,
+      List<Report> reports,
+      List<String> pendingActions,
+      boolean recovering)
+      implements MemberMessage {
+    public VoteResponse {
+      Require.name(instance, "instance");
+      Require.present(version, "version");
+      newerCib = newerCib == null ? null : Require.document(newerCib, "newerCib");
+      reports = Require.all(reports, "reports");
+      pendingActions =
+          pendingActions == null ? null : Require.all(pendingActions, "pendingActions");
+    }
+  }
+
+  /** Asks a candidate to wait: the sender grants its vote as soon as it has persisted it. */
+  record VotePending(long term) implements MemberMessage {
+    public VotePending {
+      Require.epoch(term, "term");
+    }
+  }
+
+  /**
+   * Rejects a vote request.
+   *
+   * @param votedTerm the highest term that the sender has promised or campaigned for
+   * @param leader the leader that the sender follows; null if none
+   */
+  record VoteRejection(long term, long votedTerm, String leader, String reason)
+      implements MemberMessage {
+    public VoteRejection {
+      Require.epoch(votedTerm, "votedTerm");
+    }
+  }
+
+  /**
+   * The leader's heartbeat.
+   *
+   * @param sentMs the send time on the leader's clock; echoed in {@link HeartbeatResponse}
+   * @param followers the names of all followers, including the leader
+   * @param quorate whether they have quorum
+   * @param allMembersSeen whether all members have been seen connected at once
+   * @param version the version of the active configuration
+   * @param statusNumber the number of the last {@link StatusUpdate} in this term; 0 if none has
+   *     been sent
+   * @param fencingTargets the nodes being fenced, which must stop feeding their watchdogs
+   * @param leaseMs the cluster-wide failure timeout, which the receivers adopt
+   * @param watchdogsReleased whether a committed configuration disables watchdog fencing
+   */
+  record Heartbeat(
+      long term,
+      long sentMs,
+      List<String> followers,
+      boolean quorate,
+      boolean allMembersSeen,
+      ConfigurationVersion version,
+      long statusNumber,
+      List<String> fencingTargets,
+      long leaseMs,
+      boolean watchdogsReleased)
+      implements MemberMessage {
+    public Heartbeat {
+      if (!FailureTimeout.isValid(leaseMs)) {
+        throw new Require.InvalidFieldException(
+            "leaseMs [" + leaseMs + "] is not a valid failure timeout");
+      }
+      Require.epoch(term, "term");
+      followers = Require.all(followers, "followers");
+      fencingTargets = Require.copyOrEmpty(fencingTargets, "fencingTargets");
+      Require.present(version, "version");
+    }
+  }
+
+  /**
+   * A follower's response to a {@link Heartbeat}.
+   *
+   * @param watchdogMs the timeout of its armed watchdog, in ms; 0 if it does not promise to
+   *     self-fence
+   * @param policyProblem why it cannot use the policies in its configuration; null if it can
+   * @param recovering whether it is a non-voting follower because it has not caught up yet
+   */
+  record HeartbeatResponse(
+      long term,
+      long sentMs,
+      String instance,
+      long watchdogMs,
+      String policyProblem,
+      boolean recovering)
+      implements MemberMessage {
+    public HeartbeatResponse {
+      Require.name(instance, "instance");
+    }
+  }
+
+  /**
+   * Announces that the sender has no vote, because its disk was empty or restored from a backup.
+   *
+   * @param version the version of the configuration on its disk
+   */
+  record Recovering(String instance, ConfigurationVersion version) implements MemberMessage {
+    public Recovering {
+      Require.name(instance, "instance");
+      Require.present(version, "version");
+    }
+  }
+
+  /**
+   * Restores the vote of a recovering member.
+   *
+   * @param term the sender's term
+   * @param instance the receiver's instance; a later instance may have lost its disk again
+   * @param version the minimum configuration version that the receiver must have persisted
+   */
+  record Readmit(long term, String instance, ConfigurationVersion version)
+      implements MemberMessage {
+    public Readmit {
+      Require.epoch(term, "term");
+      Require.name(instance, "instance");
+      Require.present(version, "version");
+    }
+  }
+
+  /** Announces that the leader has stepped down, so that its followers elect a new one. */
+  record Resign(long term, String reason) implements MemberMessage {}
+
+  /**
+   * Has a follower store a configuration.
+   *
+   * @param number increases with each configuration that the leader sends in this term
+   * @param cibTerm the term in which it was written
+   * @param cib without status
+   */
+  record Replicate(long term, long number, long cibTerm, Element cib) implements MemberMessage {
+    public Replicate {
+      Require.document(cib, "cib");
+    }
+  }
+
+  /**
+   * Reports whether the sender persisted a replicated configuration.
+   *
+   * @param problem why it failed; null on success
+   */
+  record ReplicateResponse(long term, long number, String problem) implements MemberMessage {}
+
+  /**
+   * Checks whether the receiver, which may run a different version, can use new policies.
+   *
+   * @param number the request number, echoed in {@link CheckPoliciesResponse}
+   * @param policies the policies element from the configuration
+   */
+  record CheckPolicies(long term, long number, Element policies) implements MemberMessage {
+    public CheckPolicies {
+      Require.present(policies, "policies");
+    }
+  }
+
+  /**
+   * The response to {@link CheckPolicies}.
+   *
+   * @param problem why the sender cannot use the policies; null if it can
+   */
+  record CheckPoliciesResponse(long term, long number, String problem) implements MemberMessage {}
+
+  /** A full status snapshot, for a follower whose copy is missing or stale. */
+  record FullStatus(StatusSnapshot status) implements MemberMessage {
+    public FullStatus {
+      Require.present(status, "status");
+    }
+  }
+
+  /**
+   * An incremental status update.
+   *
+   * @param number the sequence number, consecutive within the term
+   * @param root the attributes of the CIB root element
+   * @param nodes the changes by node
+   * @param removedNodes the names of the nodes whose status was removed
+   * @param tickets the tickets if they changed; null otherwise
+   * @param acknowledgements the reports that the leader has acknowledged
+   * @param notes new notes
+   * @param fencings the most recent fencings if they changed; null otherwise
+   * @param settled whether the leader has no pending actions or decisions
+   * @param findings the results of background analysis if they changed; null otherwise
+   */
+  record StatusUpdate(
+      long term,
+      long number,
+      Element root,
+      List<NodeChange> nodes,
+      List<String> removedNodes,
+      Element tickets,
+      List<ReportAck> acknowledgements,
+      List<String> notes,
+      List<Reply.Fencing> fencings,
+      boolean settled,
+      Reply.Findings findings)
+      implements MemberMessage {
+    public StatusUpdate {
+      Require.present(root, "root");
+      nodes = Require.all(nodes, "nodes");
+      removedNodes = Require.copyOrEmpty(removedNodes, "removedNodes"); // not sent by older leaders
+      acknowledgements = Require.all(acknowledgements, "acknowledgements");
+      notes = Require.all(notes, "notes");
+      fencings = fencings == null ? null : Require.all(fencings, "fencings");
+    }
+  }
+
+  /** Requests a full status snapshot after the sender missed an update. */
+  record Resync(long term) implements MemberMessage {}
+
+  /** Forwards a client's command to the leader. */
+  record ForwardRequest(long id, Command command) implements MemberMessage {
+    public ForwardRequest {
+      Require.present(command, "command");
+    }
+  }
+
+  /** The reply to a {@link ForwardRequest}. */
+  record ForwardResponse(long id, Reply reply) implements MemberMessage {
+    public ForwardResponse {
+      Require.present(reply, "reply");
+    }
+  }
+
+  /**
+   * Reports an event on the sender's node.
+   *
+   * @param instance the sender's instance
+   * @param number the sequence number, which the leader acknowledges with {@link ReportAck}
+   * @param event the event
+   * @param targetInstance for a fencing, the instance that ran on the target when it began; null if
+   *     unknown
+   */
+  record Report(String instance, long number, Event event, String targetInstance)
+      implements MemberMessage {
+    public Report {
+      Require.name(instance, "instance");
+      Require.present(event, "event");
+    }
+
+    /**
+     * Returns whether the report concerns only the given node, so that the executor on that node is
+     * allowed to send it.
+     */
+    public boolean isAbout(String node) {
+      return event instanceof Event.OperationFinished end && end.request().node().equals(node)
+          || event instanceof Event.AttributeChanged change && change.node().equals(node)
+          || event instanceof Event.RemoteJoined joined && joined.node().equals(node);
+    }
+  }
+
+  /**
+   * Announces that an instance was fenced. If it is still running, it must exit, because its
+   * resources are being started elsewhere.
+   */
+  record FencedInstance(long term, String node, String instance) implements MemberMessage {
+    public FencedInstance {
+      Require.name(node, "node");
+      Require.name(instance, "instance");
+    }
+  }
+
+  /**
+   * Announces that a follower, permitted to leave by {@code LetLeave}, runs no resources and
+   * accepts no further actions. From then on, its absence is not treated as a failure.
+   */
+  record LeaveRequest(long term, String instance) implements MemberMessage {
+    public LeaveRequest {
+      Require.name(instance, "instance");
+    }
+  }
+
+  /** Acknowledges a {@link LeaveRequest}; the follower may now exit. */
+  record LeaveResponse(long term, String instance) implements MemberMessage {
+    public LeaveResponse {
+      Require.name(instance, "instance");
+    }
+  }
+
+  /**
+   * Registers an executor with a leader. The executor has already persisted that it accepts this
+   * leader.
+   *
+   * @param instance distinguishes this run of its service from earlier ones
+   * @param acknowledged the number of its last report known to be acknowledged by a leader; it
+   *     retains only later reports
+   * @param lastReport the number of its last report; it will send those after {@code
+   *     acknowledgements}
+   * @param busyResources the resources that have pending actions on it
+   */
+  record RegisterExecutor(
+      long term, String instance, long acknowledged, long lastReport, List<String> busyResources)
+      implements MemberMessage {
+    public RegisterExecutor {
+      Require.epoch(term, "term");
+      Require.name(instance, "instance");
+      busyResources = Require.copyOrEmpty(busyResources, "busyResources");
+    }
+  }
+
+  /**
+   * Says that the leader counts on an executor, and took its reports.
+   *
+   * @param acknowledged the number of the last report that was taken
+   * @param noQuorumPolicy the policy that the executor follows if it hears no leader for long
+   * @param reportsLost whether its earlier reports are lost, so that it has to look for what it
+   *     started
+   * @param storageFencing whether the cluster unfences nodes; null if the leader does not know yet
+   */
+  record RegisterExecutorResponse(
+      long term,
+      String instance,
+      long acknowledged,
+      String noQuorumPolicy,
+      boolean reportsLost,
+      Boolean storageFencing)
+      implements MemberMessage {
+    public RegisterExecutorResponse {
+      Require.name(instance, "instance");
+    }
+  }
+
+  /**
+   * Notifies an executor that, since its instance started, it has been probed for every resource
+   * that may run there. From then on, it can derive what is running from the actions it has
+   * executed.
+   */
+  record ExecutorProbed(long term, String instance) implements MemberMessage {
+    public ExecutorProbed {
+      Require.name(instance, "instance");
+    }
+  }
+
+  /** Acknowledges the reports of an instance up to the given number. */
+  record ReportAck(String node, String instance, long number) {
+    public ReportAck {
+      Require.name(node, "node");
+      Require.name(instance, "instance");
+    }
+  }
+
+  /**
+   * The leader's view of a node's state.
+   *
+   * @param head the {@code node_state} element, without children
+   * @param attributes the {@code transient_attributes} element; null if there is none
+   * @param histories all {@code lrm_resource} elements
+   * @param confirmedTerm the last term in which the node was known for certain to be up or down
+   * @param confirmedNumber the number of that update
+   */
+  record NodeSnapshot(
+      Element head,
+      Element attributes,
+      List<Element> histories,
+      long confirmedTerm,
+      long confirmedNumber) {
+    public NodeSnapshot {
+      Require.name(Require.present(head, "head").get("uname"), "uname");
+      histories = Require.all(histories, "histories");
+    }
+
+    public String name() {
+      return head.get("uname");
+    }
+  }
+
+  /**
+   * The changes to a node's state.
+   *
+   * @param head as in {@link NodeSnapshot}
+   * @param attributes the {@code transient_attributes} element, even if unchanged; null if there is
+   *     none
+   * @param histories the changed {@code lrm_resource} elements
+   * @param removedHistories the ids of the removed histories
+   */
+  record NodeChange(
+      Element head,
+      Element attributes,
+      List<Element> histories,
+      List<String> removedHistories,
+      long confirmedTerm,
+      long confirmedNumber) {
+    public NodeChange {
+      Require.name(Require.present(head, "head").get("uname"), "uname");
+      histories = Require.all(histories, "histories");
+      removedHistories = Require.all(removedHistories, "removedHistories");
+    }
+  }
+
+  /** A full snapshot of the cluster status. See {@link StatusUpdate} for the shared fields. */
+  record StatusSnapshot(
+      long term,
+      long number,
+      Element root,
+      List<NodeSnapshot> nodes,
+      Element tickets,
+      List<ReportAck> acknowledgements,
+      List<String> notes,
+      List<Reply.Fencing> fencings,
+      boolean settled,
+      Reply.Findings findings) {
+    public StatusSnapshot {
+      Require.present(root, "root");
+      nodes = Require.all(nodes, "nodes");
+      acknowledgements = Require.all(acknowledgements, "acknowledgements");
+      notes = Require.all(notes, "notes");
+      fencings = Require.all(fencings, "fencings");
+      findings = findings == null ? Reply.Findings.NONE : findings;
+    }
+  }
+}

@@ -1,0 +1,177 @@
+package io.rulemaker.membership;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.ExecutionStatus;
+import io.rulemaker.cib.value.ExitCode;
+import io.rulemaker.controller.Effect;
+import io.rulemaker.controller.Event;
+import io.rulemaker.controller.Members;
+import io.rulemaker.controller.alert.AlertEvent;
+import io.rulemaker.controller.port.FencingResult;
+import io.rulemaker.controller.port.MemberDocument;
+import io.rulemaker.controller.port.Message;
+import io.rulemaker.controller.port.OperationResult;
+import io.rulemaker.scheduler.ClusterSnapshot;
+import io.rulemaker.scheduler.config.FailureTimeout;
+
+/** The outputs of a member, which must be executed in order. */
+public sealed interface MemberOutput {
+
+  /**
+   * Returns the input to pass to the member if execution of this output cannot be started.
+   *
+   * @param reason a one-line reason
+   * @return the input; null if the member does not expect one
+   */
+  default MemberInput failureInput(String reason) {
+    return null;
+  }
+
+  /** Sends a message to one member, possibly this one. */
+  record Send(String to, Message message) implements MemberOutput {}
+
+  /** Sends a message to all nodes of the view, this one included. */
+  record Broadcast(Message message) implements MemberOutput {}
+
+  /**
+   * Sends a vote request to the witness at an address; {@link MemberInput.WitnessResponded} may
+   * follow.
+   */
+  record SendToWitness(String address, WitnessMessage.WitnessVoteRequest request)
+      implements MemberOutput {}
+
+  /** Persists the CIB; the response is a {@link MemberInput.Stored} with the same ticket. */
+  record Store(long writeId, MemberDocument document) implements MemberOutput {
+    @Override
+    public MemberInput failureInput(String reason) {
+      return new MemberInput.StoreFailed(writeId, reason);
+    }
+  }
+
+  /**
+   * Requests a decision for a snapshot. The response is a {@link MemberInput.Decided} or {@link
+   * MemberInput.DecisionFailed} with the same number, within a deadline set by the service. The
+   * member does not modify the snapshot until then. A later request supersedes an earlier one.
+   *
+   * @param policies the user policy set to use, as named in {@link MemberInput.PoliciesLoaded};
+   *     null to use only the built-in policies
+   */
+  record Decide(long requestId, ClusterSnapshot snapshot, String policies) implements MemberOutput {
+    @Override
+    public MemberInput failureInput(String reason) {
+      return new MemberInput.DecisionFailed(requestId, reason);
+    }
+  }
+
+  /**
+   * Checks whether this node can use the given policies; the response is a {@link
+   * MemberInput.PoliciesChecked} with the same number.
+   *
+   * @param policies the policies element from a configuration
+   */
+  record CheckPolicies(long requestId, Element policies) implements MemberOutput {
+    @Override
+    public MemberInput failureInput(String reason) {
+      return new MemberInput.PoliciesChecked(requestId, reason);
+    }
+  }
+
+  /** Makes the local executor reject actions from terms before this newly promised one. */
+  record AdvanceTerm(long term) implements MemberOutput {}
+
+  /** Dispatches an action to the local executor, which also checks the term. */
+  record Perform(Effect.PerformOperation action) implements MemberOutput {
+    @Override
+    public MemberInput failureInput(String reason) {
+      OperationResult failed =
+          OperationResult.failed(ExitCode.ERROR, ExecutionStatus.ERROR, reason);
+      return new MemberInput.LocalEvent(
+          new Event.OperationFinished(action.key(), action.node(), action.request(), failed));
+    }
+  }
+
+  /**
+   * Dispatches a fencing action to the local fencer; the response is a {@code FencingFinished}
+   * event.
+   *
+   * @param proposed the CIB whose devices to use; null for the stored one
+   */
+  record Fence(Effect.FenceNode action, Element proposed) implements MemberOutput {
+    @Override
+    public MemberInput failureInput(String reason) {
+      FencingResult failed = new FencingResult(FencingResult.Outcome.FAILED, reason, null);
+      return new MemberInput.LocalEvent(
+          new Event.FencingFinished(action.key(), action.request(), failed));
+    }
+  }
+
+  /** Stops waiting for the watchdog of a node that has rejoined, so that its fencing fails now. */
+  record EndWatchdogWait(String node) implements MemberOutput {}
+
+  /** Sends a response to a client. */
+  record ClientResponse(long request, Reply reply) implements MemberOutput {}
+
+  /**
+   * Sets a timer, replacing any with the same name. {@link MemberInput.TimerFired} follows on
+   * expiry.
+   */
+  record SetTimer(String timer, long delayMs) implements MemberOutput {}
+
+  /** Cancels a timer. */
+  record CancelTimer(String timer) implements MemberOutput {}
+
+  /**
+   * Shuts down this node: the executor rejects all actions, the link is closed, and the service
+   * exits.
+   *
+   * @param clean whether its resources have stopped; if not, the service must exit immediately
+   */
+  record Leave(boolean clean, String reason) implements MemberOutput {
+    /** The exit reason of a fenced node. Its service must not be restarted automatically. */
+    public static final String FENCED =
+        "this node was fenced or confirmed to be down, and must stop; reboot it";
+
+    /** Returns whether the node leaves because it was fenced. */
+    public boolean fenced() {
+      return reason.equals(FENCED);
+    }
+  }
+
+  /**
+   * Logs an internal error. The member keeps running.
+   *
+   * @param id an error id that also appears in replies
+   * @param during the kind of input being processed when the error occurred
+   */
+  record Failed(String id, String during, Throwable cause) implements MemberOutput {}
+
+  /** Runs the local alert agents that are configured for this kind of event (L-36). */
+  record Alert(AlertEvent event) implements MemberOutput {}
+
+  /** Publishes a decision, its completion or a note to the log and to {@code --watch}. */
+  record Publish(Effect effect) implements MemberOutput {}
+
+  /**
+   * Stores the input of a decision as a file (L-12).
+   *
+   * @param decision the decision number
+   * @param series {@code pe-input}, {@code pe-warn} or {@code pe-error}
+   * @param limit the number of files to keep in the series; 0 for none, -1 for all
+   * @param cib the input CIB, with the time of the decision as {@code execution-date}
+   */
+  record SaveInput(long decision, String series, int limit, Element cib) implements MemberOutput {}
+
+  /**
+   * Probes the resources that were started on this node and not stopped, and reports those that are
+   * running. Used when the cluster has lost track of them.
+   *
+   * @param instance this node's service instance, used in the keys of the reports
+   */
+  record ProbeStarted(String instance) implements MemberOutput {}
+
+  /** Publishes a change of the members or their addresses, so that messages can reach them. */
+  record UpdateMembers(Members members) implements MemberOutput {}
+
+  /** Applies a new cluster-wide failure timeout to the failure detector of the bus. */
+  record SetFailureTimeout(FailureTimeout timeout) implements MemberOutput {}
+}

@@ -1,0 +1,41 @@
+package io.rulemaker.membership;
+
+import io.rulemaker.controller.Members;
+import io.rulemaker.controller.QuorumCounter;
+import io.rulemaker.scheduler.config.FailureTimeout;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The settings of a member, which do not change while it runs.
+ *
+ * @param node the node name
+ * @param cluster the cluster name
+ * @param quorum how votes are counted, and the initial members until a configuration defines them
+ * @param addresses the addresses of these members, by name; empty if the bus needs none
+ * @param leaseMs the failure timeout from this node's own file, in ms; see {@link FailureTimeout}.
+ *     It applies only while the configuration sets none.
+ * @param minLeaseMs the shortest failure timeout that the bus supports, in ms
+ * @param instance distinguishes this run of the service from earlier ones; a UUID in a live cluster
+ */
+public record MemberSettings(
+    String node,
+    String cluster,
+    QuorumCounter.Settings quorum,
+    Map<String, List<String>> addresses,
+    long leaseMs,
+    long minLeaseMs,
+    String instance) {
+
+  /** Creates settings for members without addresses. */
+  public MemberSettings(
+      String node, String cluster, QuorumCounter.Settings quorum, long leaseMs, String instance) {
+
+    this(node, cluster, quorum, Map.of(), leaseMs, FailureTimeout.MIN_MS, instance);
+  }
+
+  /** Returns the initial members, as listed in the node's own file. */
+  public Members members() {
+    return Members.first(quorum.members(), addresses, quorum.twoNode());
+  }
+}

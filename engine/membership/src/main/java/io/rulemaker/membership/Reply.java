@@ -1,0 +1,425 @@
+package io.rulemaker.membership;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Require;
+import io.rulemaker.controller.Recording;
+import io.rulemaker.controller.port.Message;
+import io.rulemaker.controller.port.PeerLink;
+import io.rulemaker.controller.report.Incident;
+import io.rulemaker.controller.report.ResilienceSummary;
+import io.rulemaker.controller.report.RuntimeFacts;
+import io.rulemaker.controller.report.Timeline;
+import io.rulemaker.rules.PolicySource;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The replies to clients. */
+public sealed interface Reply extends Message {
+
+  /** Returns whether this is a rejection for the given reason. */
+  default boolean isRefused(Kind kind) {
+    return this instanceof Refused refused && refused.kind() == kind;
+  }
+
+  /**
+   * The command succeeded.
+   *
+   * @param text a human-readable message; may be empty
+   * @param warnings consequences that the operator should be aware of, one line each
+   */
+  record Done(String text, List<String> warnings) implements Reply {
+    public Done {
+      warnings = Require.copyOrEmpty(warnings, "warnings"); // not sent by older services
+    }
+
+    /** Creates a reply without warnings. */
+    public Done(String text) {
+      this(text, List.of());
+    }
+  }
+
+  /**
+   * The command was rejected.
+   *
+   * @param kind the machine-readable reason
+   * @param text a one-line message: the problem and [value], its location, and the remedy
+   */
+  record Refused(Kind kind, String text) implements Reply {}
+
+  /** The reason a command was rejected. */
+  enum Kind {
+    /** The configuration was changed concurrently; read it again and retry. */
+    CONFLICT,
+    /** The connected members do not have quorum. */
+    NO_QUORUM,
+    /**
+     * There is no leader yet, or the leader was lost; the command may or may not have been
+     * executed.
+     */
+    NO_LEADER,
+    /** The request is invalid, or failed with an internal error. */
+    INVALID,
+    /** The user lacks permission (L-37). */
+    DENIED
+  }
+
+  /**
+   * The cluster state as seen by a member.
+   *
+   * @param node this member
+   * @param leader the leader; null if unknown
+   * @param epoch the leader's epoch
+   * @param quorate whether the connected members have quorum
+   * @param members the connected members, in order of seniority
+   * @param settled whether the leader has no pending actions or decisions
+   * @param cib the whole CIB, including status
+   * @param notes the leader's most recent notes, oldest first
+   * @param fencings the most recent fencings, oldest first
+   * @param links the links from this member to the others, if members have several addresses each
+   * @param policies the user policies that are active on this member
+   * @param findings the results of background analysis
+   * @param voting the votes that this member cannot count on
+   */
+  record State(
+      String node,
+      String leader,
+      long epoch,
+      boolean quorate,
+      List<String> members,
+      boolean settled,
+      Element cib,
+      List<String> notes,
+      List<Fencing> fencings,
+      List<PeerLink> links,
+      List<PolicySource> policies,
+      Findings findings,
+      Voting voting)
+      implements Reply {
+    public State {
+      members = Require.all(members, "members");
+      notes = Require.all(notes, "notes");
+      fencings = Require.all(fencings, "fencings");
+      links = Require.copyOrEmpty(links, "links"); // not sent by older services
+      policies = Require.copyOrEmpty(policies, "policies");
+      findings = findings == null ? Findings.NONE : findings;
+      voting = voting == null ? Voting.NONE : voting;
+    }
+
+    /** Creates a state without links, policies, findings or voting details. */
+    public State(
+        String node,
+        String leader,
+        long epoch,
+        boolean quorate,
+        List<String> members,
+        boolean settled,
+        Element cib,
+        List<String> notes,
+        List<Fencing> fencings) {
+      this(
+          node,
+          leader,
+          epoch,
+          quorate,
+          members,
+          settled,
+          cib,
+          notes,
+          fencings,
+          List.of(),
+          List.of(),
+          Findings.NONE,
+          Voting.NONE);
+    }
+
+    /** Returns the runtime facts about the cluster that are not in the CIB. */
+    public RuntimeFacts surroundings() {
+      return findings.surroundings().with(Fencing.averageMs(fencings));
+    }
+
+    /** Returns a copy attributed to another node. */
+    public State on(String other) {
+      return new State(
+          other, leader, epoch, quorate, members, settled, cib, notes, fencings, links, policies,
+          findings, voting);
+    }
+
+    /** Returns a copy with a different CIB and notes. */
+    public State with(Element other, List<String> others) {
+      return new State(
+          node, leader, epoch, quorate, members, settled, other, others, fencings, links, policies,
+          findings, voting);
+    }
+
+    /** Returns a copy without fence device output and without findings. */
+    public State withoutDetails() {
+      List<Fencing> bare = fencings.stream().map(Fencing::withoutDetail).toList();
+      return new State(
+          node,
+          leader,
+          epoch,
+          quorate,
+          members,
+          settled,
+          cib,
+          notes,
+          bare,
+          links,
+          policies,
+          Findings.NONE,
+          voting);
+    }
+
+    /** Returns a copy with the given findings. */
+    public State with(Findings known) {
+      return new State(
+          node, leader, epoch, quorate, members, settled, cib, notes, fencings, links, policies,
+          known, voting);
+    }
+
+    /** Returns a copy with the given voting state. */
+    public State with(Voting votes) {
+      return new State(
+          node, leader, epoch, quorate, members, settled, cib, notes, fencings, links, policies,
+          findings, votes);
+    }
+
+    /** Returns a copy with the given links and user policies. */
+    public State with(List<PeerLink> known, List<PolicySource> inForce) {
+      return new State(
+          node, leader, epoch, quorate, members, settled, cib, notes, fencings, known, inForce,
+          findings, voting);
+    }
+  }
+
+  /**
+   * The results of background analysis, which the leader runs in spare processor time.
+   *
+   * @param shadow what policies in shadow mode would have done; null if unknown
+   * @param survival the predicted impact of each failure; null if unknown
+   */
+  record Findings(Shadow shadow, ResilienceSummary survival) {
+    public static final Findings NONE = new Findings(null, null);
+
+    /** Returns the leader's runtime facts about the cluster that are not in the CIB. */
+    public RuntimeFacts surroundings() {
+      return survival == null ? RuntimeFacts.UNKNOWN : survival.runtimeFacts();
+    }
+
+    public Findings with(Shadow news) {
+      return new Findings(news, survival);
+    }
+
+    public Findings with(ResilienceSummary news) {
+      return new Findings(shadow, news);
+    }
+  }
+
+  /**
+   * The steps of the leader's controller since the client's previous request.
+   *
+   * @param leader the leader
+   * @param epoch the leader's epoch; 0 if recording cannot start yet because actions are in
+   *     progress
+   * @param last the number of the last line
+   * @param lines the lines in order; the first of an epoch is {@code SegmentBegun}
+   * @param settled whether no lines remain and the leader has no actions in progress
+   */
+  record Recorded(String leader, long epoch, long last, List<Recording> lines, boolean settled)
+      implements Reply {
+    public Recorded {
+      lines = Require.all(lines, "lines");
+    }
+  }
+
+  /**
+   * The human-readable history of the cluster.
+   *
+   * @param incidents the incidents, ongoing ones first, then newest first
+   * @param sinceMs when the member began following the cluster, in ms; events shortly before that
+   *     may be missing. 0 if not relevant.
+   */
+  record Incidents(Timeline timeline, List<Incident> incidents, long sinceMs) implements Reply {
+    public Incidents {
+      Require.present(timeline, "timeline");
+      incidents = Require.all(incidents, "incidents");
+    }
+
+    /** Creates a history that is known to be complete. */
+    public Incidents(Timeline timeline, List<Incident> incidents) {
+      this(timeline, incidents, 0);
+    }
+  }
+
+  /**
+   * A chunk of an archive.
+   *
+   * @param base64 the bytes of this chunk
+   * @param last whether this is the last chunk
+   */
+  record Chunk(String base64, boolean last) implements Reply {
+    public Chunk {
+      Require.present(base64, "base64");
+    }
+  }
+
+  /** Versions of the configuration, the newest first. */
+  record Versions(List<StoredVersion> versions) implements Reply {
+    public Versions {
+      versions = Require.all(versions, "versions");
+    }
+  }
+
+  /**
+   * A version of the configuration.
+   *
+   * @param version {@code A.E} ({@code admin_epoch} and {@code epoch})
+   * @param written when, as the document says
+   * @param origin the program and the user that made it
+   * @param what how it differs from the one before, for people
+   * @param policies the operator's policies in this version
+   * @param configuration the element {@code configuration}; null in a list
+   */
+  record StoredVersion(
+      String version,
+      String written,
+      String origin,
+      String what,
+      List<PolicySource> policies,
+      Element configuration) {
+    public StoredVersion {
+      Require.present(version, "version");
+      policies = Require.copyOrEmpty(policies, "policies");
+    }
+  }
+
+  /**
+   * A completed or pending fencing operation.
+   *
+   * @param atMs when it completed, or when it started if still pending; in ms since the Unix epoch
+   * @param outcome {@code pending}, {@code done}, {@code failed} or {@code confirmed}
+   * @param tookMs its duration in ms; 0 if pending or unknown
+   * @param deviceDigest a digest of the configuration of the devices that fenced the node; null if
+   *     none did
+   * @param instance the service instance that the devices fenced; null if unknown or none
+   */
+  record Fencing(
+      String target,
+      String action,
+      String origin,
+      long atMs,
+      String outcome,
+      String detail,
+      long tookMs,
+      String deviceDigest,
+      String instance) {
+    /** Creates an entry for a fencing that was not completed by a device. */
+    public Fencing(
+        String target,
+        String action,
+        String origin,
+        long atMs,
+        String outcome,
+        String detail,
+        long tookMs) {
+      this(target, action, origin, atMs, outcome, detail, tookMs, null, null);
+    }
+
+    public Fencing {
+      Require.name(target, "target");
+      Require.present(outcome, "outcome");
+    }
+
+    Fencing withoutDetail() {
+      return new Fencing(target, action, origin, atMs, outcome, "", tookMs, deviceDigest, instance);
+    }
+
+    /**
+     * Returns the average duration of successful fencings, excluding unfencing, in ms; 0 if
+     * unknown.
+     */
+    public static long averageMs(List<Fencing> fencings) {
+      return (long)
+          fencings.stream()
+              .filter(each -> each.outcome.equals("done") && !"on".equals(each.action))
+              .mapToLong(Fencing::tookMs)
+              .filter(ms -> ms > 0)
+              .average()
+              .orElse(0);
+    }
+  }
+
+  /**
+   * Statistics on what policies in shadow mode would have done.
+   *
+   * @param policies the content-derived name of the policy set
+   * @param sinceMs the time of its first decision, in ms since the Unix epoch
+   * @param decisions the number of decisions it made alongside the active policies
+   * @param different the number of those that differed
+   * @param missed the number of decisions skipped because they came too quickly or there was no
+   *     time
+   * @param last the most recent differences, oldest first
+   */
+  record Shadow(
+      String policies,
+      long sinceMs,
+      int decisions,
+      int different,
+      int missed,
+      List<ShadowDifference> last) {
+    private static final int MOST = 20;
+
+    public Shadow {
+      Require.present(policies, "policies");
+      last = Require.all(last, "last");
+    }
+
+    /**
+     * Returns the statistics updated with one more decision.
+     *
+     * @param before the previous statistics; null if there are none
+     */
+    public static Shadow after(Shadow before, MemberInput.ShadowDecided news, long nowMs) {
+      Shadow known =
+          before != null && before.policies.equals(news.policies())
+              ? before
+              : new Shadow(news.policies(), nowMs, 0, 0, 0, List.of());
+      if (news.difference() == null) {
+        return new Shadow(
+            known.policies,
+            known.sinceMs,
+            known.decisions,
+            known.different,
+            known.missed + 1,
+            known.last);
+      }
+      boolean differs = !news.difference().isEmpty();
+      List<ShadowDifference> last = new ArrayList<>(known.last);
+      if (differs) {
+        last.add(new ShadowDifference(nowMs, news.decision(), news.difference()));
+      }
+      return new Shadow(
+          known.policies,
+          known.sinceMs,
+          known.decisions + 1,
+          known.different + (differs ? 1 : 0),
+          known.missed,
+          last.subList(Math.max(0, last.size() - MOST), last.size()));
+    }
+  }
+
+  /**
+   * A decision that would have been different under the shadow policies.
+   *
+   * @param atMs when the difference was found, in ms since the Unix epoch
+   * @param decision the decision number
+   * @param lines the effects of only the active policies, prefixed with {@code "- "}, and of only
+   *     the shadow policies, prefixed with {@code "+ "}; or why the shadow policies would have been
+   *     disabled
+   */
+  record ShadowDifference(long atMs, long decision, List<String> lines) {
+    public ShadowDifference {
+      lines = Require.all(lines, "lines");
+    }
+  }
+}

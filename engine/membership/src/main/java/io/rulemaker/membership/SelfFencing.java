@@ -1,0 +1,41 @@
+package io.rulemaker.membership;
+
+import io.rulemaker.scheduler.config.FailureTimeout;
+
+/**
+ * A node's current view of what the cluster expects of its watchdog (L-32).
+ *
+ * @param mode whether other nodes may rely on a watchdog reset
+ * @param standing whether this node may keep its resources
+ * @param timeout the failure timeout that this node uses
+ */
+public record SelfFencing(Mode mode, Standing standing, FailureTimeout timeout) {
+  /** The value for a node that never promises to self-fence. */
+  public static final SelfFencing NEVER =
+      new SelfFencing(Mode.OFF, Standing.ALONE, FailureTimeout.DEFAULT);
+
+  /** Whether other nodes may rely on a watchdog reset of this node. */
+  public enum Mode {
+    /** The configuration requires self-fencing. */
+    REQUIRED,
+    /**
+     * Self-fencing has been disabled, but a quorum may not have the change yet, so the earlier
+     * promise still applies.
+     */
+    ENDING,
+    /** No other node relies on a reset. */
+    OFF
+  }
+
+  /** The status of a node relative to the leader. */
+  public enum Standing {
+    /** A leader with quorum considers the node active. */
+    COUNTED_ON,
+    /**
+     * No leader with quorum considers the node active, so its resources may be started elsewhere.
+     */
+    ALONE,
+    /** The node is being fenced. */
+    FENCED
+  }
+}

@@ -1,0 +1,67 @@
+package io.rulemaker.membership;
+
+import io.rulemaker.controller.port.Message;
+
+/**
+ * Sends a leader's heartbeats during a long-running step. A decision for a large cluster may take
+ * longer than a lease, and a new leader would be no faster. After the step, the responses show
+ * whether the members still follow this leader. Heartbeats stop if the step hangs.
+ *
+ * <p>The caller that runs a {@code Member} passes all outputs to this class, polls it for
+ * heartbeats during a step, and broadcasts them. Thread-safe, because steps run on another thread.
+ */
+public final class StepHeartbeats {
+  /** The maximum duration of a step before it is considered hung, in ms. */
+  static final long MAX_STEP_DURATION_MS = 20_000;
+
+  private MemberMessage.Heartbeat last;
+  private long startedMs;
+  private boolean busy;
+
+  public synchronized void recordStepStart(long nowMs) {
+    startedMs = nowMs;
+    busy = true;
+  }
+
+  /** Observes a member output to track whether the member is the leader. */
+  public synchronized void saw(MemberOutput output) {
+    if (output instanceof MemberOutput.Broadcast cast
+        && cast.message() instanceof MemberMessage.Heartbeat heartbeat) {
+      last = heartbeat;
+    } else if (output instanceof MemberOutput.Send send
+        && send.message() instanceof MemberMessage.Heartbeat heartbeat) {
+      last = heartbeat; // the first heartbeat to a new follower, which lists that follower
+    } else if (output instanceof MemberOutput.CancelTimer timer
+        && timer.timer().equals(Timers.HEARTBEAT)) {
+      last = null;
+    }
+  }
+
+  /** Records the end of a step; call after all its outputs have been passed on. */
+  public synchronized void ended() {
+    busy = false;
+  }
+
+  /**
+   * Returns the heartbeat to broadcast now; call a few times per lease.
+   *
+   * @return null if no step is running, the step hangs, or the member is not the leader
+   */
+  public synchronized Message due(long nowMs) {
+    boolean hangs = nowMs - startedMs > MAX_STEP_DURATION_MS;
+    if (!busy || last == null || hangs) {
+      return null;
+    }
+    return new MemberMessage.Heartbeat(
+        last.term(),
+        nowMs,
+        last.followers(),
+        last.quorate(),
+        last.allMembersSeen(),
+        last.version(),
+        last.statusNumber(),
+        last.fencingTargets(),
+        last.leaseMs(),
+        last.watchdogsReleased());
+  }
+}

@@ -1,0 +1,30 @@
+package io.rulemaker.membership;
+
+/** The names of a member's timers. The controller's timers are named separately. */
+public final class Timers {
+  /** Triggers the leader's next heartbeat. */
+  public static final String HEARTBEAT = "heartbeat";
+
+  /** Fires when the leader has been silent for one lease period. */
+  public static final String LEASE = "lease";
+
+  /** Starts an election on a member that has no leader. */
+  public static final String ELECTION = "election";
+
+  /** The timeout for responses to a vote request. */
+  public static final String VOTE_REQUEST = "vote request";
+
+  /** The timeout for a quorum to confirm a leader whose lease is in doubt. */
+  public static final String CONFIRM_LEASE = "confirm lease";
+
+  /** The timeout for a node that is shutting down to stop its resources. */
+  public static final String ESCALATION = "escalation";
+
+  /** The timeout for the leader to acknowledge a {@code LeaveRequest}. */
+  public static final String LEAVE_REQUEST = "leave request";
+
+  /** Triggers a recovering member's next announcement of its state. */
+  public static final String RECOVERY = "recovery";
+
+  private Timers() {}
+}

@@ -1,0 +1,37 @@
+package io.rulemaker.membership;
+
+import io.rulemaker.cib.value.Require;
+import java.util.List;
+
+/**
+ * The votes that a member cannot count on.
+ *
+ * @param recovering the connected members that have no vote until they have caught up
+ * @param witness how the witness would respond to this member; null if there is no witness
+ */
+public record Voting(List<String> recovering, WitnessVerdict witness) {
+  /** The default: no recovering members and no information about a witness. */
+  public static final Voting NONE = new Voting(List.of(), null);
+
+  public Voting {
+    recovering = Require.copyOrEmpty(recovering, "recovering");
+  }
+
+  /** Whether the witness would vote for this member if the other member failed. */
+  public enum WitnessVerdict {
+    /** The witness would grant its vote. */
+    WOULD_GRANT,
+    /**
+     * The witness would refuse, because it has recorded a newer configuration than this member's.
+     */
+    OUTDATED,
+    /**
+     * The vote would not count, because the members have not registered the witness as a voter yet.
+     */
+    NOT_A_VOTER,
+    /** This member would not request the vote, because it is recovering. */
+    RECOVERING,
+    /** The witness has not responded recently. */
+    UNKNOWN
+  }
+}

@@ -1,0 +1,140 @@
+package io.rulemaker.membership.configuration;
+
+import io.rulemaker.cib.CibException;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.SchemaUpgrade;
+import io.rulemaker.controller.Event;
+import io.rulemaker.controller.acl.AccessControl;
+import io.rulemaker.membership.Command;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.scheduler.ClusterSnapshot;
+import java.util.Optional;
+
+/**
+ * Enforces the ACLs for a user (L-37). The leader reads them in the step that executes the command,
+ * from the CIB being changed, because they may have changed since the command was sent.
+ */
+public final class Access {
+  private static final String WHERE = "; see the acls section of the configuration";
+
+  private final String user;
+  private final Element cib;
+
+  /** The ACLs that restrict the user; null if none do. */
+  private final AccessControl lists;
+
+  private Access(String user, Element cib, AccessControl lists) {
+    this.user = user;
+    this.cib = cib;
+    this.lists = lists;
+  }
+
+  /**
+   * Reads the ACLs for the user of a command.
+   *
+   * @param cib the CIB with the active ACLs; not modified
+   * @throws CommandDeniedException if the ACLs cannot be read
+   */
+  public static Access of(Command.OnBehalfOf asked, Element cib, long nowMs)
+      throws CommandDeniedException {
+    Element upgraded = cib.copy();
+    // Operation histories make up most of a large CIB, and none of these commands depends on them.
+    upgraded
+        .getOrCreateChild("status")
+        .children("node_state")
+        .forEach(state -> state.removeChildren(child -> child.is("lrm")));
+    try {
+      SchemaUpgrade.upgrade(upgraded, notice -> {});
+    } catch (CibException e) {
+      throw new CommandDeniedException(
+          "cannot read the permissions of user [" + asked.user() + "]: " + e.getMessage());
+    }
+    boolean on = AccessControl.enabled(new ClusterSnapshot(upgraded, Math.floorDiv(nowMs, 1000L)));
+    return new Access(
+        asked.user(),
+        upgraded,
+        on ? AccessControl.of(upgraded, asked.user(), asked.groups()) : null);
+  }
+
+  /** Thrown when a user is not permitted to execute a command. */
+  public static final class CommandDeniedException extends Exception {
+    private static final long serialVersionUID = 1L;
+
+    private CommandDeniedException(String message) {
+      super(message);
+    }
+
+    /** Returns the reply for the client. */
+    public Reply reply() {
+      return new Reply.Refused(Reply.Kind.DENIED, getMessage());
+    }
+  }
+
+  /** Checks permission for a command that does not change the configuration. */
+  public void check(Command command) throws CommandDeniedException {
+    if (lists != null && touched(command).filter(part -> lists.mayWrite(cib, part)).isEmpty()) {
+      throw new CommandDeniedException(
+          "user [" + user + "] is not permitted to run this command" + WHERE);
+    }
+  }
+
+  /**
+   * Returns the requested configuration with the parts hidden from the user restored.
+   *
+   * @throws CommandDeniedException if the user changed a part without permission or overwrote a
+   *     hidden part; the reply must not reveal hidden content
+   */
+  public Element completed(Element wanted) throws CommandDeniedException {
+    if (lists == null) {
+      return wanted;
+    }
+    Element after = cib.copy();
+    after.child("configuration").detach();
+    after.insert(0, wanted.copy());
+    Optional<String> refused = lists.restore(cib, after).or(() -> lists.refused(cib, after));
+    if (refused.isPresent()) {
+      throw new CommandDeniedException(
+          "user [" + user + "] may not change [" + refused.get() + "]" + WHERE);
+    }
+    Element configuration = after.child("configuration");
+    configuration.detach();
+    return configuration;
+  }
+
+  /** Returns the part of the CIB that a command changes; empty if ACLs cannot grant the command. */
+  private Optional<Element> touched(Command command) {
+    Element status = cib.getOrCreateChild("status");
+    if (command instanceof Command.Dampen dampen) {
+      return touched(status, dampen.change());
+    }
+    if (command instanceof Command.Happen happen) {
+      if (happen.event() instanceof Event.AttributeChanged event) {
+        return touched(status, event);
+      }
+      if (happen.event() instanceof Event.HistoryCleared event) {
+        return Optional.of(event.node() == null ? status : state(status, event.node()));
+      }
+      if (happen.event() instanceof Event.TicketChanged) {
+        return Optional.of(status.child("tickets") == null ? status : status.child("tickets"));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * Returns the element that an attribute change modifies; empty if the attribute shuts down or
+   * fences its node.
+   */
+  private static Optional<Element> touched(Element status, Event.AttributeChanged event) {
+    return AccessControl.commands(event.name())
+        ? Optional.empty()
+        : Optional.of(state(status, event.node()));
+  }
+
+  private static Element state(Element status, String node) {
+    return status.children("node_state").stream()
+        .filter(state -> node.equals(state.get("uname")))
+        .findFirst()
+        .orElse(status);
+  }
+}

@@ -1,0 +1,145 @@
+package io.rulemaker.membership.core;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.ExecutionStatus;
+import io.rulemaker.controller.Event;
+import io.rulemaker.controller.Event.OperationFinished;
+import io.rulemaker.controller.alert.AlertEvent;
+import io.rulemaker.membership.MemberOutput;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.membership.status.StatusReplica;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Detects the events that trigger alert agents (L-36). Each member reports node, fencing and
+ * attribute events, and the operations on its own node; the leader also reports operations on
+ * executors.
+ */
+public final class AlertSource {
+  private final LocalNode self;
+  private final Outbox out;
+  private final MemberView view;
+  private final StatusReplica replica;
+  private final Map<String, Element> attributes = new HashMap<>();
+  private final Set<Reply.Fencing> fencings = new HashSet<>();
+  private List<String> present = List.of();
+  private boolean knowsStatus;
+  private long term;
+  private long number;
+
+  public AlertSource(LocalNode self, Outbox out, MemberView view, StatusReplica replica) {
+    this.self = self;
+    this.out = out;
+    this.view = view;
+    this.replica = replica;
+  }
+
+  /**
+   * Reports an operation that completed on this node or on an executor, unless it was cancelled or
+   * is a probe with the expected result.
+   */
+  public void operation(Event event) {
+    if (event instanceof OperationFinished end && shouldReportResult(end)) {
+      emit(AlertEvents.resource(end, idOf(end.request().node()), self.wallMs()));
+    }
+  }
+
+  private static boolean shouldReportResult(OperationFinished end) {
+    boolean probe = end.request().probes();
+    boolean expected = probe && end.result().exitCode() == end.key().targetRc();
+    return !expected && end.result().status() != ExecutionStatus.CANCELLED;
+  }
+
+  /** Detects changes in the view and the status at the end of a step. */
+  public void detectChanges() {
+    if (!view.isIsolated()) {
+      nodes();
+    }
+    if (replica.term() != term || replica.number() != number) {
+      term = replica.term();
+      number = replica.number();
+      fencings();
+      attributes();
+      knowsStatus = true; // the initial status received on joining raises no alerts
+    }
+  }
+
+  private void nodes() {
+    List<String> now = new ArrayList<>(view.members());
+    now.addAll(view.executors());
+    if (now.equals(present)) {
+      return;
+    }
+    List<String> before = present;
+    present = now;
+    before.stream().filter(node -> !now.contains(node)).forEach(node -> node(node, false));
+    now.stream().filter(node -> !before.contains(node)).forEach(node -> node(node, true));
+  }
+
+  private void node(String node, boolean member) {
+    emit(AlertEvents.node(node, idOf(node), member, self.wallMs()));
+  }
+
+  private void fencings() {
+    List<Reply.Fencing> ended =
+        replica.fencings().stream().filter(each -> !each.outcome().equals("pending")).toList();
+    for (Reply.Fencing fencing : ended) {
+      if (!fencings.contains(fencing) && knowsStatus) {
+        emit(AlertEvents.fencing(fencing, idOf(fencing.target()), self.wallMs()));
+      }
+    }
+    fencings.clear();
+    fencings.addAll(ended);
+  }
+
+  private void attributes() {
+    for (String node : replica.nodeNames()) {
+      Element now = replica.node(node).attributes();
+      Element before = attributes.put(node, now);
+      if (now != before && knowsStatus) {
+        attributes(node, values(before), values(now));
+      }
+    }
+  }
+
+  private void attributes(String node, Map<String, String> before, Map<String, String> now) {
+    now.forEach(
+        (name, value) -> {
+          if (!value.equals(before.get(name))) {
+            attribute(node, name, value);
+          }
+        });
+    before.keySet().stream()
+        .filter(name -> !now.containsKey(name))
+        .forEach(name -> attribute(node, name, ""));
+  }
+
+  private void attribute(String node, String name, String value) {
+    emit(AlertEvents.attribute(node, idOf(node), name, value, self.wallMs()));
+  }
+
+  private static Map<String, String> values(Element attributes) {
+    Map<String, String> values = new LinkedHashMap<>();
+    if (attributes != null) {
+      for (Element set : attributes.children("instance_attributes")) {
+        set.children("nvpair").forEach(pair -> values.put(pair.get("name"), pair.get("value", "")));
+      }
+    }
+    return values;
+  }
+
+  private String idOf(String node) {
+    StatusReplica.NodeEntry known = replica.node(node);
+    return known == null || known.head() == null ? null : known.head().id();
+  }
+
+  private void emit(AlertEvent event) {
+    out.add(new MemberOutput.Alert(event));
+  }
+}

@@ -1,0 +1,140 @@
+package io.rulemaker.membership.core;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.port.MemberDocument;
+import io.rulemaker.membership.ConfigurationVersion;
+import io.rulemaker.membership.MemberOutput;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A member's persistent state. Only one write is in progress at a time; changes made during a write
+ * are batched into the next one.
+ */
+public final class Disk {
+  private final Outbox out;
+  private MemberDocument durable;
+  private MemberDocument latest;
+  private MemberDocument inProgress;
+  private List<Callback> waiting = new ArrayList<>();
+  private List<Callback> writing = new ArrayList<>();
+  private long writeCount;
+
+  /** Whether the highest promise is a vote, which is withdrawn if it cannot be written. */
+  private boolean voting;
+
+  /** A callback for the result of a write. */
+  public interface Callback {
+    /**
+     * Called when the write has completed or failed.
+     *
+     * @param problem why it failed; null on success
+     */
+    void done(String problem);
+  }
+
+  public Disk(Outbox out, MemberDocument document) {
+    this.out = out;
+    this.durable = document;
+    this.latest = document;
+  }
+
+  /** Returns the most recently submitted state, whether or not it has been persisted. */
+  public MemberDocument latest() {
+    return latest;
+  }
+
+  /** Returns the persisted state. */
+  public MemberDocument durable() {
+    return durable;
+  }
+
+  /** Returns the highest promised term. It is binding immediately, even before it is persisted. */
+  public long promised() {
+    return latest.promised();
+  }
+
+  /** Returns the version of the persisted CIB. */
+  public ConfigurationVersion version() {
+    return ConfigurationVersion.of(durable);
+  }
+
+  /** Returns whether this member has no vote because its disk was empty or restored. */
+  public boolean isRecovering() {
+    return durable.recovering();
+  }
+
+  /** Returns whether a write is in progress. */
+  public boolean isBusy() {
+    return inProgress != null;
+  }
+
+  /** Promises to reject all terms lower than the given one, and persists the promise. */
+  public void promise(long term, Callback callback) {
+    Invariant.check(
+        term >= latest.promised(), "a member never votes in a lower term after a higher one");
+    out.add(new MemberOutput.AdvanceTerm(term));
+    store(latest.withPromise(term), callback);
+  }
+
+  /**
+   * Persists a vote in a term. Unlike a {@link #promise}, it is withdrawn if the write fails: no
+   * other node relies on it yet, and it would make this member reject the current leader.
+   */
+  public void vote(long term, Callback callback) {
+    Invariant.check(
+        term >= latest.promised(), "a member never votes in a lower term after a higher one");
+    voting = true;
+    store(latest.withPromise(term), callback);
+  }
+
+  /** Persists a configuration; the caller must not modify it afterwards. */
+  public void store(long writtenIn, Element cib, Callback callback) {
+    store(new MemberDocument(latest.promised(), writtenIn, cib, latest.recovering()), callback);
+  }
+
+  /** Persists that this member has caught up, so that its vote counts again. */
+  public void endRecovery(Callback callback) {
+    store(new MemberDocument(latest.promised(), latest.writtenIn(), latest.cib()), callback);
+  }
+
+  private void store(MemberDocument document, Callback callback) {
+    latest = document;
+    waiting.add(callback);
+    if (inProgress == null) {
+      write();
+    }
+  }
+
+  private void write() {
+    inProgress = latest;
+    writing = waiting;
+    waiting = new ArrayList<>();
+    out.add(new MemberOutput.Store(++writeCount, inProgress));
+  }
+
+  /**
+   * Records the result of a write.
+   *
+   * @return the callbacks of the changes in that write, which the caller must run in order
+   */
+  public List<Callback> complete(long writeId, String problem) {
+    if (writeId != writeCount || inProgress == null) {
+      return List.of();
+    }
+    List<Callback> callbacks = writing;
+    if (problem == null) {
+      if (voting && inProgress.promised() > durable.promised()) {
+        out.add(new MemberOutput.AdvanceTerm(inProgress.promised()));
+      }
+      durable = inProgress;
+    } else if (voting && waiting.isEmpty()) {
+      latest = latest.withPromise(durable.promised());
+    }
+    inProgress = null;
+    if (!waiting.isEmpty()) {
+      write();
+    }
+    return callbacks;
+  }
+}

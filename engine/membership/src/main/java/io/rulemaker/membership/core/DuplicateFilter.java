@@ -1,0 +1,32 @@
+package io.rulemaker.membership.core;
+
+import io.rulemaker.controller.Effect;
+import io.rulemaker.membership.MemberMessage;
+import java.util.LinkedHashSet;
+import java.util.Set;
+
+/** Detects requests that the message bus delivers more than once. Not thread-safe. */
+public final class DuplicateFilter {
+  /** More requests than a node receives while a message is in transit. */
+  private static final int CAPACITY = 10_000;
+
+  private final Set<String> keys = new LinkedHashSet<>();
+
+  /** Records an action, and returns whether it is new. */
+  public boolean isNew(Effect.PerformOperation action) {
+    return add(action.term() + " " + action.key() + " " + action.request().key());
+  }
+
+  /** Records a command, and returns whether it is new or one that a node repeats on purpose. */
+  public boolean isNew(String sender, MemberMessage.ForwardRequest command) {
+    return command.id() < 0 || add(sender + " " + command.id());
+  }
+
+  private boolean add(String key) {
+    boolean added = keys.add(key);
+    if (keys.size() > CAPACITY) {
+      keys.remove(keys.iterator().next());
+    }
+    return added;
+  }
+}

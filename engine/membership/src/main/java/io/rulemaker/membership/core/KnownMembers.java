@@ -1,0 +1,60 @@
+package io.rulemaker.membership.core;
+
+import io.rulemaker.controller.Members;
+import io.rulemaker.membership.ConfigurationVersion;
+import io.rulemaker.membership.MemberMessage;
+
+/**
+ * The members whose messages are accepted, according to the newest CIB that this node has or has
+ * learned of from another member. Without this, a member that was down during a membership change
+ * would ignore a newly added leader. Votes, in contrast, are counted only according to the
+ * persisted CIB.
+ */
+public final class KnownMembers {
+  private Members members;
+  private ConfigurationVersion version = new ConfigurationVersion(0, 0, 0, 0);
+
+  public KnownMembers(Members members) {
+    this.members = members;
+  }
+
+  public Members members() {
+    return members;
+  }
+
+  /** Returns the version of the CIB that this member list came from. */
+  ConfigurationVersion version() {
+    return version;
+  }
+
+  public boolean has(String name) {
+    return members.all().containsKey(name);
+  }
+
+  /**
+   * Adopts the member list of a CIB, unless a newer one is known.
+   *
+   * @return whether member names or addresses changed
+   */
+  public boolean learn(Members others, ConfigurationVersion listedIn) {
+    if (listedIn.compareTo(version) < 0) {
+      return false;
+    }
+    version = listedIn;
+    boolean changed = !others.addresses().equals(members.addresses());
+    members = others;
+    return changed;
+  }
+
+  /**
+   * Adopts the member list from a {@code Hello} with a newer CIB. For the same CIB the lists may
+   * differ, if it has none and each member uses its own file.
+   */
+  public boolean learn(MemberMessage.Hello hello) {
+    return hello.version() != null
+        && hello.version().compareTo(version) > 0
+        && Members.parse(hello.members())
+            .map(others -> learn(others, hello.version()))
+            .orElse(false);
+  }
+}

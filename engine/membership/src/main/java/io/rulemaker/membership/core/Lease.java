@@ -1,0 +1,54 @@
+package io.rulemaker.membership.core;
+
+import io.rulemaker.membership.MemberOutput;
+import io.rulemaker.scheduler.config.FailureTimeout;
+
+/**
+ * The failure timeout that this node uses. A leader takes it from the committed configuration, and
+ * every other node from its leader's heartbeats, so that a partition always uses a single value.
+ */
+public final class Lease {
+  private final Outbox out;
+  private FailureTimeout current;
+  private FailureTimeout previous;
+  private long changedMs = Long.MIN_VALUE / 2;
+
+  /** Starts with the timeout that applies until this node has a leader. */
+  public Lease(Outbox out, FailureTimeout initial) {
+    this.out = out;
+    this.current = initial;
+    this.previous = initial;
+  }
+
+  /** Returns the timeout in use. */
+  public FailureTimeout timeout() {
+    return current;
+  }
+
+  /**
+   * Switches to a timeout and, if it differs from the current one, makes the service reconfigure
+   * the bus.
+   */
+  public void use(FailureTimeout timeout, long nowMs) {
+    if (!timeout.equals(current)) {
+      previous = current;
+      current = timeout;
+      changedMs = nowMs;
+      out.add(new MemberOutput.SetFailureTimeout(timeout));
+    }
+  }
+
+  /** Returns the monotonic time of the last timeout change, in ms. */
+  public long changedMs() {
+    return changedMs;
+  }
+
+  /**
+   * Returns the interval between heartbeats, in ms. After an increase the old interval is kept for
+   * a while, so that a follower that misses one heartbeat does not lose its leader.
+   */
+  public long heartbeatMs(long nowMs) {
+    boolean justRaised = previous.ms() < current.ms() && nowMs - changedMs < 2 * previous.ms();
+    return (justRaised ? previous : current).heartbeatMs();
+  }
+}

@@ -1,0 +1,77 @@
+package io.rulemaker.membership.core;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.Effect.FenceNode;
+import io.rulemaker.controller.Effect.PerformOperation;
+import io.rulemaker.controller.Event;
+import io.rulemaker.membership.MemberOutput;
+import io.rulemaker.membership.status.StatusReplica;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+
+/** The actions that this member's own executor and fencer have not finished yet. */
+public final class LocalActions {
+  private final Outbox out;
+  private final MemberView view;
+  private final StatusReplica replica;
+  private final DuplicateFilter received = new DuplicateFilter();
+  private final Set<String> pendingKeys = new HashSet<>();
+  private final List<StartedFencing> fencings = new ArrayList<>();
+
+  /** A fencing, with the instance that ran on the target when it began; null if unknown. */
+  private record StartedFencing(FenceNode action, String instance) {}
+
+  public LocalActions(Outbox out, MemberView view, StatusReplica replica) {
+    this.out = out;
+    this.view = view;
+    this.replica = replica;
+  }
+
+  /** Passes an action to the executor, unless it is a duplicate. */
+  public void perform(PerformOperation action) {
+    if (received.isNew(action)) {
+      pendingKeys.add(action.key().toString());
+      out.add(new MemberOutput.Perform(action));
+    }
+  }
+
+  /** Passes an action to the fencer, with the devices of a proposed CIB or, if null, the stored. */
+  public void fence(FenceNode action, Element proposed) {
+    fencings.add(new StartedFencing(action, view.instanceOf(action.request().target())));
+    out.add(new MemberOutput.Fence(action, proposed));
+  }
+
+  /**
+   * Records a result. The executor responds to every action, even a recurring one that is cancelled
+   * before it first runs.
+   *
+   * @return for a fencing, the instance that was targeted; otherwise, or if unknown, null
+   */
+  public String finish(Event event) {
+    if (event instanceof Event.OperationFinished result) {
+      pendingKeys.remove(result.key().toString());
+    } else if (event instanceof Event.FencingFinished result) {
+      for (StartedFencing started : fencings) {
+        if (Objects.equals(started.action().key(), result.key())
+            && started.action().request().equals(result.request())) {
+          fencings.remove(started);
+          return started.instance();
+        }
+      }
+    }
+    return null;
+  }
+
+  /** Returns the keys of the actions pending on the executor. */
+  public List<String> pendingKeys() {
+    return List.copyOf(pendingKeys);
+  }
+
+  /** Returns whether no leader can have started anything on this node, as after startup. */
+  public boolean runsNothing() {
+    return replica.term() == 0 && pendingKeys.isEmpty();
+  }
+}

@@ -1,0 +1,93 @@
+package io.rulemaker.membership.core;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.membership.MemberSettings;
+import io.rulemaker.scheduler.config.ClusterProperties;
+import io.rulemaker.scheduler.config.FailureTimeout;
+
+/** This node's identity and its time: the clock of the current step and the failure timeout. */
+public final class LocalNode {
+  private static final long DEFAULT_DEADTIME_MS = 20_000;
+
+  private final MemberSettings settings;
+  private final Lease lease;
+  private long nowMs;
+  private long wallOffsetMs;
+  private boolean leaving;
+
+  /** The monotonic time of the first step, in ms; negative before that step. */
+  private long startedMs = -1;
+
+  /** Starts with the failure timeout of the stored CIB. */
+  public LocalNode(MemberSettings settings, Outbox out, Element cib) {
+    this.settings = settings;
+    this.lease = new Lease(out, failureTimeout(cib));
+  }
+
+  public MemberSettings settings() {
+    return settings;
+  }
+
+  public String name() {
+    return settings.node();
+  }
+
+  public String instance() {
+    return settings.instance();
+  }
+
+  /** Begins a step at this monotonic time, in ms. */
+  public void beginStep(long now) {
+    nowMs = now;
+    startedMs = startedMs < 0 ? now : startedMs;
+  }
+
+  /** Sets the difference between wall-clock time and monotonic time, in ms. */
+  public void setWallOffsetMs(long offsetMs) {
+    wallOffsetMs = offsetMs;
+  }
+
+  /** Returns the monotonic time of this step, for leases and timeouts, in ms. */
+  public long nowMs() {
+    return nowMs;
+  }
+
+  /** Returns the wall-clock time of this step, in ms since the Unix epoch. It may jump. */
+  public long wallMs() {
+    return nowMs + wallOffsetMs;
+  }
+
+  public Lease lease() {
+    return lease;
+  }
+
+  public long leaseMs() {
+    return lease.timeout().ms();
+  }
+
+  /** Returns the cluster options in a CIB, evaluated at the time of this step. */
+  public ClusterProperties options(Element cib) {
+    return ClusterProperties.of(cib, Math.floorDiv(wallMs(), 1000L));
+  }
+
+  /** Returns the failure timeout of a CIB, or this node's own if the CIB sets none. */
+  public FailureTimeout failureTimeout(Element cib) {
+    return FailureTimeout.configured(options(cib)::value)
+        .orElse(new FailureTimeout(settings.leaseMs()));
+  }
+
+  /** Returns the remainder of {@code dc-deadtime}, the time for other nodes to start (L-2). */
+  public long remainingDeadtimeMs(Element cib) {
+    long deadtimeMs = options(cib).durationMs("dc-deadtime", DEFAULT_DEADTIME_MS);
+    return Math.max(0, startedMs + deadtimeMs - nowMs);
+  }
+
+  public void requestShutdown() {
+    leaving = true;
+  }
+
+  /** Returns whether a client requested this node's shutdown. */
+  public boolean isLeaving() {
+    return leaving;
+  }
+}

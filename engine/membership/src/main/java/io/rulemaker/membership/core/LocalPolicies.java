@@ -1,0 +1,46 @@
+package io.rulemaker.membership.core;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.membership.MemberInput;
+import io.rulemaker.membership.MemberOutput;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** The user policies that this node has loaded, and its checks of new ones. */
+public final class LocalPolicies {
+  private final Outbox out;
+  private final Map<Long, Consumer<String>> pendingChecks = new HashMap<>();
+  private MemberInput.PoliciesLoaded loaded = new MemberInput.PoliciesLoaded(List.of(), 0, null);
+
+  public LocalPolicies(Outbox out) {
+    this.out = out;
+  }
+
+  public MemberInput.PoliciesLoaded loaded() {
+    return loaded;
+  }
+
+  public void handleLoaded(MemberInput.PoliciesLoaded policies) {
+    loaded = policies;
+  }
+
+  /**
+   * Checks whether this node can use the policies element of a configuration.
+   *
+   * @param callback receives the reason if it cannot, or null if it can
+   */
+  public void check(Element policies, Consumer<String> callback) {
+    long request = out.nextRequestId();
+    pendingChecks.put(request, callback);
+    out.add(new MemberOutput.CheckPolicies(request, policies));
+  }
+
+  public void handleChecked(MemberInput.PoliciesChecked result) {
+    Consumer<String> callback = pendingChecks.remove(result.requestId());
+    if (callback != null) {
+      callback.accept(result.problem());
+    }
+  }
+}

@@ -1,0 +1,133 @@
+package io.rulemaker.membership.core;
+
+import io.rulemaker.controller.Members;
+import io.rulemaker.membership.ConfigurationVersion;
+import io.rulemaker.membership.MemberMessage;
+import io.rulemaker.membership.MemberOutput;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What this member knows about the other nodes: which are connected, which are members, their
+ * instances, and the highest term. Members exchange this information in {@code Hello} messages.
+ */
+public final class MemberView {
+  private final LocalNode self;
+  private final Outbox out;
+  private final Disk disk;
+  private final KnownMembers known;
+  private final Map<String, String> instances = new HashMap<>();
+  private List<String> connected = List.of();
+  private List<String> members = List.of();
+  private List<String> executors = List.of();
+  private boolean isolated;
+  private long highestTerm;
+
+  public MemberView(LocalNode self, Outbox out, Disk disk) {
+    this.self = self;
+    this.out = out;
+    this.disk = disk;
+    this.known = new KnownMembers(self.settings().members());
+    this.highestTerm = disk.promised();
+  }
+
+  /** Replaces the names of all connected nodes. */
+  public void update(List<String> names) {
+    connected = names;
+    members = names.stream().filter(this::isMember).toList();
+    executors = names.stream().filter(name -> !isMember(name)).toList();
+  }
+
+  /** Returns the connected members, including this one, in order of seniority. */
+  public List<String> members() {
+    return members;
+  }
+
+  /** Returns the connected members other than this one. */
+  public List<String> others() {
+    return members.stream().filter(name -> !name.equals(self.name())).toList();
+  }
+
+  /** Returns the connected executors. */
+  public List<String> executors() {
+    return executors;
+  }
+
+  /** Returns whether a node is a member rather than an executor, connected or not. */
+  public boolean isMember(String name) {
+    return name.equals(self.name()) || known.has(name);
+  }
+
+  /** Returns whether the newest known member list names this node. */
+  boolean listsSelf() {
+    return known.has(self.name());
+  }
+
+  /** Returns whether this member is disconnected from the message brokers. */
+  public boolean isIsolated() {
+    return isolated;
+  }
+
+  public void setIsolated(boolean isolated) {
+    this.isolated = isolated;
+  }
+
+  /** Returns the last known instance on a node, or null if none is known. */
+  public String instanceOf(String node) {
+    return instances.get(node);
+  }
+
+  public void recordInstance(String node, String instance) {
+    instances.put(node, instance);
+  }
+
+  /** Returns the highest term that this member has voted in or seen. */
+  public long highestTerm() {
+    return highestTerm;
+  }
+
+  /** Records a term, so that this member's later vote requests use a higher one. */
+  public void observeTerm(long term) {
+    highestTerm = Math.max(highestTerm, term);
+  }
+
+  /** Adopts the sender's member list if it is newer, and sends ours if it is older. */
+  public void handleHello(String sender, MemberMessage.Hello hello) {
+    recordInstance(sender, hello.instance());
+    observeTerm(hello.votedTerm());
+    if (known.learn(hello)) {
+      announceMembers();
+    }
+    if (hello.version() != null && hello.version().compareTo(known.version()) < 0) {
+      sendHello(List.of(sender));
+    }
+  }
+
+  /** Adopts the member list of a CIB, unless a newer one is known. */
+  void adopt(Members listed, ConfigurationVersion version) {
+    if (known.learn(listed, version)) {
+      announceMembers();
+    }
+  }
+
+  private void announceMembers() {
+    update(connected);
+    out.add(new MemberOutput.UpdateMembers(known.members()));
+    broadcastHello(); // also notifies members that were removed
+  }
+
+  public void broadcastHello() {
+    out.broadcast(hello());
+  }
+
+  public void sendHello(Collection<String> nodes) {
+    out.sendAll(nodes, hello());
+  }
+
+  private MemberMessage.Hello hello() {
+    return new MemberMessage.Hello(
+        self.instance(), disk.promised(), known.version(), known.members().text());
+  }
+}

@@ -1,0 +1,107 @@
+package io.rulemaker.membership.core;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.Members;
+import io.rulemaker.controller.QuorumCounter;
+import io.rulemaker.controller.Voters;
+import io.rulemaker.controller.port.MemberDocument;
+import io.rulemaker.membership.ConfigurationVersion;
+import io.rulemaker.rules.PolicySet;
+import java.util.Collection;
+
+/** The members and voters of the adopted CIB, and which sets of them form a quorum. */
+public final class Quorum {
+  private final LocalNode self;
+  private final MemberView view;
+  private final PolicySet rules;
+  private final QuorumCounter counter;
+
+  /** Whether any adopted CIB has listed this node as a member. */
+  private boolean wasMember;
+
+  public Quorum(LocalNode self, MemberView view, PolicySet rules) {
+    this.self = self;
+    this.view = view;
+    this.rules = rules;
+    this.counter = new QuorumCounter(rules, self.settings().quorum());
+  }
+
+  /** Adopts the members and voters of a stored CIB. */
+  public void adopt(MemberDocument document) {
+    Members members = membersOf(document.cib());
+    counter.expect(members, votersOf(document.cib()));
+    wasMember |= includesSelf();
+    view.adopt(members, ConfigurationVersion.of(document));
+  }
+
+  /** Returns the member list of a CIB, or that of this node's own file if the CIB has none. */
+  public Members membersOf(Element cib) {
+    return Members.of(cib).orElseGet(self.settings()::members);
+  }
+
+  public Voters votersOf(Element cib) {
+    return Voters.of(cib, membersOf(cib).names());
+  }
+
+  /** Returns the counter, which knows the adopted voters but not whether this node is isolated. */
+  public QuorumCounter counter() {
+    return counter;
+  }
+
+  public Members members() {
+    return counter.members();
+  }
+
+  public Voters voters() {
+    return counter.voters();
+  }
+
+  /** Returns whether the adopted CIB lists this node as a member. */
+  public boolean includesSelf() {
+    return members().all().containsKey(self.name());
+  }
+
+  /** Returns whether this node used to be a member and has been removed. */
+  public boolean wasSelfRemoved() {
+    return wasMember && !view.listsSelf();
+  }
+
+  /** Returns whether these voters form a quorum; always false if this member is isolated. */
+  public boolean isQuorum(Collection<String> present) {
+    return !view.isIsolated() && counter.enough(present);
+  }
+
+  /** Like {@link #isQuorum}, but also records if all members are present together. */
+  public boolean count(Collection<String> present) {
+    return !view.isIsolated() && counter.quorate(present);
+  }
+
+  /** Returns whether the connected members form a quorum. */
+  public boolean isConnected() {
+    return isQuorum(view.members());
+  }
+
+  /** Returns whether this member would have quorum with these votes after disaster recovery. */
+  public boolean isQuorumAfterRecovery(Collection<String> present) {
+    QuorumCounter recovered = new QuorumCounter(rules, self.settings().quorum());
+    recovered.expect(members(), voters());
+    recovered.recordAllMembersSeen();
+    return recovered.enough(present);
+  }
+
+  /** Returns whether a CIB lets a partition without quorum act as if it had quorum. */
+  public boolean isIgnoredBy(Element cib) {
+    return self.options(cib)
+        .text("no-quorum-policy")
+        .filter("ignore"::equalsIgnoreCase)
+        .isPresent();
+  }
+
+  /** Allocates a term above all known ones, which no other member can use. */
+  public long nextTerm() {
+    long round = view.highestTerm() / Members.RANK_LIMIT + 1;
+    long term = round * Members.RANK_LIMIT + members().rank(self.name());
+    view.observeTerm(term);
+    return term;
+  }
+}

@@ -1,0 +1,75 @@
+package io.rulemaker.membership.core;
+
+import io.rulemaker.controller.Event;
+import io.rulemaker.membership.MemberMessage.Report;
+import io.rulemaker.membership.MemberMessage.ReportAck;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+
+/**
+ * This node's reports that have not been durably acknowledged yet. They are resent to each new
+ * leader, because a failed leader may have been the only node that received them.
+ */
+public final class Reports {
+  private final String node;
+  private final String instance;
+  private final Deque<Report> unacknowledged = new ArrayDeque<>();
+  private long number;
+  private long sentMs;
+
+  public Reports(String node, String instance) {
+    this.node = node;
+    this.instance = instance;
+  }
+
+  /**
+   * Adds a report of an event; the caller sends it if there is a leader.
+   *
+   * @param nowMs monotonic time, in ms
+   */
+  public Report add(Event event, String targetInstance, long nowMs) {
+    if (unacknowledged.isEmpty()) {
+      sentMs = nowMs;
+    }
+    Report report = new Report(instance, ++number, event, targetInstance);
+    unacknowledged.add(report);
+    return report;
+  }
+
+  /** Removes the reports that a leader has acknowledged and replicated to other members. */
+  public void acknowledged(List<ReportAck> all) {
+    for (ReportAck acknowledged : all) {
+      if (acknowledged.node().equals(node) && acknowledged.instance().equals(instance)) {
+        while (!unacknowledged.isEmpty()
+            && unacknowledged.peek().number() <= acknowledged.number()) {
+          unacknowledged.remove();
+        }
+      }
+    }
+  }
+
+  /** Returns the reports to resend because their acknowledgement is overdue, oldest first. */
+  public List<Report> dueForResend(long nowMs, long afterMs) {
+    if (unacknowledged.isEmpty() || nowMs - sentMs < afterMs) {
+      return List.of();
+    }
+    sentMs = nowMs;
+    return unacknowledged();
+  }
+
+  /** Returns the number of the last durably acknowledged report. */
+  public long acknowledged() {
+    return number - unacknowledged.size();
+  }
+
+  /** Returns the number of the last report. */
+  public long last() {
+    return number;
+  }
+
+  /** Returns the unacknowledged reports, oldest first. */
+  public List<Report> unacknowledged() {
+    return List.copyOf(unacknowledged);
+  }
+}

@@ -1,0 +1,95 @@
+package io.rulemaker.membership.core;
+
+import io.rulemaker.controller.port.Message;
+import io.rulemaker.membership.ConfigurationVersion;
+import io.rulemaker.membership.MemberMessage;
+import io.rulemaker.membership.WitnessMessage;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.stream.LongStream;
+
+/**
+ * Rejects messages with implausibly high terms. Terms only grow, and promises are persistent, so
+ * one such message could otherwise use up the range of terms and prevent every later election.
+ */
+public final class TermFilter {
+  /** How far a voter may be ahead: 17 billion elections, or a thousandth of the range. */
+  private static final long MAX_VOTER_LEAD = 1L << 40;
+
+  /** The highest term to which executors may advance the members: 67 million elections. */
+  private static final long MAX_EXECUTOR_TERM = 1L << 32;
+
+  private final Outbox out;
+  private final Set<String> reported = new HashSet<>();
+
+  /** Creates a filter that logs the first rejected message of each sender. */
+  public TermFilter(Outbox out) {
+    this.out = out;
+  }
+
+  /** Returns the highest term to accept from a member or witness, given the highest known term. */
+  public static long voterLimit(long known) {
+    return known + MAX_VOTER_LEAD;
+  }
+
+  /**
+   * Returns the highest term to accept from an executor, given the highest known term. Executors
+   * are not trusted, so the limit is absolute: a series of messages cannot raise it step by step.
+   */
+  public static long executorLimit(long known) {
+    return Math.max(known, MAX_EXECUTOR_TERM);
+  }
+
+  /** Returns whether no term in a message exceeds a limit. */
+  public boolean accepts(String sender, Message message, long limit) {
+    long term = highestTermIn(message);
+    if (term > limit && reported.add(sender)) {
+      String text =
+          "Ignoring messages from %s with implausible terms: %s has %d, expected at most %d"
+              .formatted(sender, message.getClass().getSimpleName(), term, limit);
+      out.note(text);
+    }
+    return term <= limit;
+  }
+
+  /**
+   * Returns the highest term in a message that its receiver may adopt. Terms that are only compared
+   * with the receiver's own are harmless and count as 0.
+   */
+  public static long highestTermIn(Message message) {
+    if (message instanceof MemberMessage.Hello hello) {
+      return max(hello.votedTerm(), of(hello.version()));
+    } else if (message instanceof MemberMessage.VoteRequest request) {
+      return max(request.term(), of(request.version()), request.statusTerm());
+    } else if (message instanceof MemberMessage.VoteResponse vote) {
+      return max(of(vote.version()), vote.cibTerm(), vote.statusTerm(), of(vote.status()));
+    } else if (message instanceof MemberMessage.VoteRejection rejection) {
+      return rejection.votedTerm();
+    } else if (message instanceof MemberMessage.Heartbeat heartbeat) {
+      return max(heartbeat.term(), of(heartbeat.version()));
+    } else if (message instanceof MemberMessage.Replicate copy) {
+      return copy.cibTerm();
+    } else if (message instanceof MemberMessage.Readmit readmission) {
+      return readmission.term();
+    } else if (message instanceof MemberMessage.RegisterExecutor registration) {
+      return registration.term();
+    } else if (message instanceof WitnessMessage.WitnessVoteRequest request) {
+      return max(request.term(), of(request.minVersion()));
+    } else if (message instanceof WitnessMessage.WitnessVoteResponse response) {
+      return max(response.votedTerm(), response.term(), of(response.minVersion()));
+    }
+    return 0;
+  }
+
+  private static long of(ConfigurationVersion version) {
+    return version == null ? 0 : version.writtenIn();
+  }
+
+  private static long of(MemberMessage.StatusSnapshot status) {
+    return status == null ? 0 : status.term();
+  }
+
+  private static long max(long... terms) {
+    return LongStream.of(terms).max().orElseThrow();
+  }
+}

@@ -1,0 +1,83 @@
+package io.rulemaker.membership.core;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.membership.SelfFencing.Mode;
+import io.rulemaker.scheduler.config.ClusterProperties;
+import io.rulemaker.scheduler.config.WatchdogOptions;
+
+/**
+ * Watchdog-based self-fencing (L-32). A member feeds its watchdog only while a leader with quorum
+ * considers it active; otherwise the watchdog resets the machine. Each member promises a maximum
+ * time until reset in its heartbeat responses, and only with that promise do the others consider it
+ * fenced after that time. With {@code two_node} and no witness, no promises are made, because both
+ * members would have quorum in a partition.
+ */
+public final class Watchdogs {
+  private final LocalNode self;
+  private final Disk disk;
+  private final Quorum quorum;
+  private final WitnessVote witness;
+  private Element cachedCib;
+  private boolean isReliedUpon;
+  private long deviceMs;
+  private boolean released;
+
+  public Watchdogs(LocalNode self, Disk disk, Quorum quorum, WitnessVote witness) {
+    this.self = self;
+    this.disk = disk;
+    this.quorum = quorum;
+    this.witness = witness;
+  }
+
+  /**
+   * Returns the watchdog timeout within which this member promises to self-fence.
+   *
+   * @return the timeout in ms; 0 if there is no watchdog or the cluster does not use it
+   */
+  public long promisedMs() {
+    return mode() == Mode.REQUIRED ? deviceMs : 0;
+  }
+
+  /** Records the timeout that the watchdog device confirmed, in ms; 0 if there is none. */
+  public void armed(long timeoutMs) {
+    deviceMs = timeoutMs;
+  }
+
+  /**
+   * Records whether the leader reports that it no longer relies on this node's watchdog. The CIB on
+   * this node's disk is not sufficient, because it may never be committed.
+   */
+  public void released(boolean byLeader) {
+    // A new leader cannot confirm a release before it has committed a CIB, but that does not revoke
+    // an earlier release.
+    released = byLeader || (released && !isReliedUpon());
+  }
+
+  /** Returns whether other nodes may rely on this node's watchdog. */
+  public Mode mode() {
+    if (canBothBeQuorate()) {
+      return Mode.OFF;
+    }
+    if (isReliedUpon()) {
+      return Mode.REQUIRED;
+    }
+    return released ? Mode.OFF : Mode.ENDING;
+  }
+
+  /** Returns whether both members of a partitioned two-node cluster may have quorum. */
+  public boolean canBothBeQuorate() {
+    boolean two = quorum.members().willBeTwoNodeQuorum();
+    return quorum.counter().usesTwoNodeQuorum() || (two && witness.address() == null);
+  }
+
+  /** Returns whether the cluster is configured to rely on watchdogs. */
+  public boolean isReliedUpon() {
+    Element cib = disk.durable().cib();
+    if (cib != cachedCib) {
+      ClusterProperties options = self.options(cib);
+      cachedCib = cib;
+      isReliedUpon = new WatchdogOptions(options::value).isActive();
+    }
+    return isReliedUpon;
+  }
+}

@@ -1,0 +1,311 @@
+package io.rulemaker.membership.core;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.Voters;
+import io.rulemaker.membership.ConfigurationVersion;
+import io.rulemaker.membership.MemberOutput;
+import io.rulemaker.membership.Voting.WitnessVerdict;
+import io.rulemaker.membership.WitnessMessage.Refusal;
+import io.rulemaker.membership.WitnessMessage.WitnessVoteRequest;
+import io.rulemaker.membership.WitnessMessage.WitnessVoteResponse;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * Tracks this member's lease on the witness's vote. The lease is measured from the send time of the
+ * last granted request, so it expires here before the witness can grant the vote to another member.
+ */
+public final class WitnessVote {
+  /** The cluster option that names the witness. */
+  public static final String OPTION = "witness";
+
+  private final LocalNode self;
+  private final Outbox out;
+  private final Disk disk;
+  private final MemberView view;
+  private final Quorum quorum;
+  private Element cachedCib;
+  private String configuredAddress;
+  private String address;
+
+  /** The witness's last response to a vote request, whether granted or refused. */
+  private WitnessVoteResponse last;
+
+  /** The last response to a vote request or a poll; null if there is none. */
+  private WitnessVoteResponse observed;
+
+  /** The monotonic time at which the witness may next be polled, in ms. */
+  private long nextPollMs;
+
+  /** The term in which this member holds the vote; 0 if it does not. */
+  private long term;
+
+  /** The monotonic send time of the last granted request, in ms. */
+  private long grantedAtMs;
+
+  /** The lease that the witness granted, in ms; the failure timeout may have changed since. */
+  private long grantedLeaseMs;
+
+  /** Responses to requests sent before this monotonic time, in ms, do not confirm the vote. */
+  private long sinceMs;
+
+  /**
+   * The monotonic time at which this member began waiting for another to release the vote, in ms;
+   * negative if it is not waiting.
+   */
+  private long waitingSinceMs = -1;
+
+  private ConfigurationVersion minVersion;
+
+  public WitnessVote(LocalNode self, Outbox out, Disk disk, MemberView view, Quorum quorum) {
+    this.self = self;
+    this.out = out;
+    this.disk = disk;
+    this.view = view;
+    this.quorum = quorum;
+  }
+
+  /**
+   * Returns the witness address from this member's configuration, or null if there is none. While
+   * another member is absent and the vote is needed, a configured change of address is deferred: a
+   * new witness can become a voter only when all members are connected.
+   */
+  public String address() {
+    Element cib = disk.durable().cib();
+    if (cib != cachedCib) {
+      cachedCib = cib;
+      configuredAddress =
+          self.options(cib).text(OPTION).filter(text -> !text.isBlank()).orElse(null);
+    }
+    if (!Objects.equals(configuredAddress, address) && (address == null || !isNeeded())) {
+      address = configuredAddress;
+      last = null; // that response came from the previous witness
+      observed = null;
+      term = 0;
+    }
+    return address;
+  }
+
+  private boolean isNeeded() {
+    return quorum.voters().includesWitness()
+        && !view.members().containsAll(quorum.counter().established());
+  }
+
+  /** Returns the lease duration of a vote, in ms. */
+  public long leaseMs() {
+    return self.lease().timeout().witnessLeaseMs();
+  }
+
+  /** Requests or renews the vote in a term. */
+  public void requestVote(long inTerm) {
+    requestVote(inTerm, leaseMs());
+  }
+
+  private void requestVote(long inTerm, long forMs) {
+    if (address() != null) {
+      ConfigurationVersion version = disk.version();
+      WitnessVoteRequest request =
+          new WitnessVoteRequest(self.name(), inTerm, forMs, version, minVersion, self.nowMs());
+      out.add(new MemberOutput.SendToWitness(address(), request));
+    }
+  }
+
+  /** Queries the witness's state without requesting the vote, at most once per vote lease. */
+  public void poll() {
+    if (self.nowMs() >= nextPollMs && address() != null) {
+      nextPollMs = self.nowMs() + leaseMs();
+      requestVote(WitnessVoteRequest.POLL, 0);
+    }
+  }
+
+  /**
+   * Returns whether the witness would vote for this member if the other failed; null without a
+   * witness.
+   */
+  public WitnessVerdict verdict() {
+    if (address() == null) {
+      return null;
+    }
+    if (!isObservedRecently()) {
+      return WitnessVerdict.UNKNOWN;
+    }
+    if (disk.isRecovering()) {
+      return WitnessVerdict.RECOVERING;
+    }
+    if (!quorum.voters().members().contains(Voters.witness(observed.witness()))) {
+      return WitnessVerdict.NOT_A_VOTER;
+    }
+    boolean outdated = disk.version().compareTo(observed.minVersion()) < 0;
+    return outdated ? WitnessVerdict.OUTDATED : WitnessVerdict.WOULD_GRANT;
+  }
+
+  /** Returns whether the witness has responded recently. */
+  public boolean isObservedRecently() {
+    return observed != null && self.nowMs() - observed.sentMs() <= 3 * leaseMs();
+  }
+
+  /** Returns whether the witness recently reported that another member holds its vote. */
+  public boolean isHeldByAnother() {
+    return isObservedRecently() && observed.heldMs() > 0 && !self.name().equals(observed.holder());
+  }
+
+  /** Releases the vote, so that the next leader need not wait for the lease to expire. */
+  public void relinquish(long inTerm) {
+    minVersion = null;
+    if (term == inTerm) {
+      term = 0;
+      requestVote(inTerm, 0);
+    }
+  }
+
+  /**
+   * Releases a vote that an earlier process of this member still holds. A follower must do so, or
+   * its leader would lose quorum if the follower failed again.
+   */
+  public void releaseAbandonedVote(WitnessVoteResponse response) {
+    if (self.name().equals(response.holder())
+        && response.heldMs() > 0
+        && response.term() == WitnessVoteRequest.POLL) {
+      requestVote(response.votedTerm(), 0);
+    }
+  }
+
+  /**
+   * Processes a response from the witness. Returns true if it answers a vote request rather than a
+   * poll.
+   */
+  public boolean handleResponse(WitnessVoteResponse response) {
+    view.observeTerm(response.votedTerm());
+    if (observed == null || response.sentMs() >= observed.sentMs()) {
+      observed = response;
+    }
+    if (response.term() == WitnessVoteRequest.POLL) {
+      return false;
+    }
+    if (last != null && isOlder(response, last)) {
+      return true;
+    }
+    last = response;
+    if (response.refusal() == null) {
+      term = response.term();
+      grantedAtMs = response.sentMs();
+      grantedLeaseMs = response.heldMs();
+    } else if (response.term() >= term) {
+      term = 0;
+    }
+    return true;
+  }
+
+  /**
+   * Orders responses by send time, then by term: a re-elected leader releases the old vote and
+   * requests the new one at the same instant.
+   */
+  private static boolean isOlder(WitnessVoteResponse response, WitnessVoteResponse other) {
+    return response.sentMs() == other.sentMs()
+        ? response.term() < other.term()
+        : response.sentMs() < other.sentMs();
+  }
+
+  /** Requires a fresh confirmation of the vote: only requests sent from now on count. */
+  public void requireReconfirmation() {
+    sinceMs = self.nowMs();
+  }
+
+  /** Returns whether this member holds an unexpired vote in a term. */
+  private boolean holdsVote(long inTerm) {
+    return term == inTerm && self.nowMs() - grantedAtMs <= grantedLeaseMs;
+  }
+
+  /**
+   * Returns whether the vote has been granted since the last call to {@code requireReconfirmation}.
+   */
+  public boolean isReconfirmed() {
+    return grantedAtMs >= sinceMs;
+  }
+
+  /** Returns the given members, plus the witness if this member holds its vote in the term. */
+  public Set<String> with(Collection<String> members, long inTerm) {
+    Set<String> all = new HashSet<>(members);
+    if (holdsVote(inTerm)) {
+      all.add(Voters.witness(last.witness()));
+    }
+    return all;
+  }
+
+  /**
+   * Returns the given members, plus the witness if it is known, whether or not it grants its vote.
+   */
+  public Set<String> withKnownWitness(Collection<String> members) {
+    Set<String> all = new HashSet<>(members);
+    if (observed != null) {
+      all.add(Voters.witness(observed.witness()));
+    }
+    return all;
+  }
+
+  /**
+   * Returns whether the witness has granted its vote in this term and persisted this configuration
+   * version as the minimum for future votes. The first call for a version sends the request.
+   */
+  public boolean hasStoredVersion(ConfigurationVersion version, long inTerm) {
+    if (!version.equals(minVersion)) {
+      minVersion = version;
+      requestVote(inTerm);
+    }
+    return holdsVote(inTerm) && last.minVersion().compareTo(version) >= 0;
+  }
+
+  /** Returns whether the witness refused because it has already voted in a higher term. */
+  public boolean hasVotedInHigherTerm(long inTerm) {
+    return hasResponded(inTerm) && last.refusal() == Refusal.STALE_TERM;
+  }
+
+  /**
+   * Returns whether the witness refused because it has recorded a CIB version that no write in this
+   * term can supersede.
+   */
+  public boolean hasNewerCibVersion(long inTerm) {
+    return hasResponded(inTerm)
+        && last.refusal() == Refusal.OUTDATED
+        && last.minVersion().writtenIn() >= inTerm;
+  }
+
+  /** Returns whether the witness has responded to a request in this term. */
+  public boolean hasResponded(long inTerm) {
+    return last != null && last.term() == inTerm;
+  }
+
+  /**
+   * Returns how long to wait for the current holder's lease on the vote to expire, in ms.
+   *
+   * @return 0 if no other member holds the vote, or if the holder has kept renewing it during
+   *     earlier waits
+   */
+  public long waitMs() {
+    if (last == null || last.refusal() != Refusal.HELD) {
+      return 0;
+    }
+    waitingSinceMs = waitingSinceMs < 0 ? self.nowMs() : waitingSinceMs;
+    boolean holderIsSilent = last.heldMs() < leaseMs() / 2;
+    long limitMs = holderIsSilent ? 3 * leaseMs() : leaseMs();
+    return last.sentMs() - waitingSinceMs < limitMs ? last.heldMs() + 1 : 0;
+  }
+
+  /** Stops waiting for the holder of the vote. */
+  public void endWait() {
+    waitingSinceMs = -1;
+  }
+
+  /**
+   * Returns the witness that should be a voter: the configured one if it has responded, otherwise
+   * the current one.
+   */
+  public Set<String> voters(Set<String> before) {
+    if (address() == null) {
+      return Set.of();
+    }
+    return last == null ? before : Set.of(Voters.witness(last.witness()));
+  }
+}

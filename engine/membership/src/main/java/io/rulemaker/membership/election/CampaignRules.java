@@ -1,0 +1,81 @@
+package io.rulemaker.membership.election;
+
+import io.rulemaker.membership.MemberMessage.VoteResponse;
+import io.rulemaker.membership.core.Disk;
+import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.core.MemberView;
+import io.rulemaker.membership.core.Quorum;
+import io.rulemaker.membership.lease.Term;
+import java.util.Collections;
+import java.util.List;
+
+/** The rules that permit, forbid or require an election. {@link ElectionTimer} decides when. */
+public final class CampaignRules {
+  private final LocalNode self;
+  private final Disk disk;
+  private final MemberView view;
+  private final Quorum quorum;
+
+  /** Whether this member has regrouped since the view changed or a quorum existed. */
+  private boolean regrouped;
+
+  /** The nodes whose watchdog waits were restarted by the last re-election to admit a member. */
+  private List<String> interruptedWaits = List.of();
+
+  public CampaignRules(LocalNode self, Disk disk, MemberView view, Quorum quorum) {
+    this.self = self;
+    this.disk = disk;
+    this.view = view;
+    this.quorum = quorum;
+  }
+
+  /**
+   * Returns whether this member may be a candidate. It must have a vote. An isolated member that
+   * ignores quorum must not lead either, because it would start resources that others run.
+   */
+  public boolean mayCampaign() {
+    return view.members().contains(self.name())
+        && quorum.includesSelf()
+        && !disk.isRecovering()
+        && !(view.isIsolated() && quorum.isIgnoredBy(disk.durable().cib()));
+  }
+
+  /**
+   * Returns whether the leader of a minority campaigns again instead of admitting a late voter. If
+   * further members are connected, admitting them one by one would stop the resources of the first,
+   * and fence the last. Returns true only once until {@link #allowRegrouping} is called.
+   */
+  public boolean tryRegroup(Term term, String voter, VoteResponse vote) {
+    boolean moreConnected =
+        view.others().stream()
+            .anyMatch(other -> !other.equals(voter) && !term.followers().has(other));
+    boolean regroup =
+        !term.quorate()
+            && !regrouped
+            && (moreConnected || term.guard().isLeaseInDoubt())
+            && quorum.isConnected()
+            && vote.term() == term.number();
+    regrouped |= regroup;
+    return regroup;
+  }
+
+  /** Records that the view has changed, or that this member is part of a quorum. */
+  public void allowRegrouping() {
+    regrouped = false;
+  }
+
+  /**
+   * Returns whether a leader campaigns again to admit a member that has voted in a higher term. A
+   * new term restarts every watchdog wait, so a wait is not interrupted twice: a flapping member
+   * would block it forever.
+   *
+   * @param waits the nodes whose watchdogs the leader is waiting for
+   */
+  public boolean tryInterruptWaits(Term term, List<String> waits) {
+    boolean allowed = !term.hasConfirmedQuorum() || Collections.disjoint(waits, interruptedWaits);
+    if (allowed) {
+      interruptedWaits = waits;
+    }
+    return allowed;
+  }
+}

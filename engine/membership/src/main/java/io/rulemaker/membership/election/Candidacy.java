@@ -1,0 +1,183 @@
+package io.rulemaker.membership.election;
+
+import io.rulemaker.membership.Timers;
+import io.rulemaker.membership.core.Disk;
+import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.core.MemberView;
+import io.rulemaker.membership.core.Outbox;
+import io.rulemaker.membership.core.Quorum;
+import io.rulemaker.membership.core.WitnessVote;
+import io.rulemaker.membership.status.StatusReplica;
+import java.util.List;
+
+/**
+ * Decides when an election is over, and whether the candidate leads or retries. Keeps what carries
+ * over from one {@link Election} to the next.
+ */
+public final class Candidacy {
+  private static final int MAX_RETRIES = 3;
+
+  /** How long a candidate waits for slow disks whose votes it needs for quorum. */
+  private static final long MAX_DISK_WAIT_MS = 30_000;
+
+  private final LocalNode self;
+  private final Outbox out;
+  private final Disk disk;
+  private final MemberView view;
+  private final Quorum quorum;
+  private final WitnessVote witness;
+  private final StatusReplica replica;
+  private int retries;
+  private int viewSize;
+
+  /** When a member last appeared in the view. */
+  private long viewGrewMs = Long.MIN_VALUE;
+
+  /** How long this member took to persist its last vote for itself. */
+  private long persistMs;
+
+  /** What the candidate does next. */
+  public sealed interface Outcome {
+    /** The election continues. */
+    record Wait() implements Outcome {}
+
+    /** The candidate abandons this election, and starts another one after a delay. */
+    record Retry(long delayMs) implements Outcome {}
+
+    /** The candidate leads the members that voted for it, even if they are not a quorum. */
+    record Lead() implements Outcome {}
+  }
+
+  public Candidacy(
+      LocalNode self,
+      Outbox out,
+      Disk disk,
+      MemberView view,
+      Quorum quorum,
+      WitnessVote witness,
+      StatusReplica replica) {
+    this.self = self;
+    this.out = out;
+    this.disk = disk;
+    this.view = view;
+    this.quorum = quorum;
+    this.witness = witness;
+    this.replica = replica;
+  }
+
+  /**
+   * Creates an election in a new term. The caller must persist its own vote before anything is
+   * sent, so that a member whose disk fails cannot keep the others from electing a leader.
+   *
+   * @param incumbents the quorum that this member leads; empty if it leads none
+   */
+  public Election begin(List<String> incumbents) {
+    out.cancel(Timers.ELECTION);
+    out.timer(Timers.VOTE_REQUEST, self.leaseMs());
+    return new Election(self, out, disk, view, quorum, witness, replica, incumbents);
+  }
+
+  /** Records how long the write of this member's own vote took, even in an abandoned election. */
+  public void recordPersistTime(Election election) {
+    persistMs = self.nowMs() - election.startedMs();
+  }
+
+  /**
+   * Requests the votes, now that this member's own vote is written.
+   *
+   * @param problem why the write failed; null on success
+   */
+  public Outcome handleVotePersisted(Election election, String problem) {
+    if (problem != null) {
+      out.note("Cannot persist the vote, so this node cannot lead: " + problem);
+      return new Outcome.Retry(self.leaseMs());
+    }
+    startRound(election);
+    if (election.defendsQuorum()) {
+      // The cluster is without a leader meanwhile, so other members only get a short first round.
+      election.discountRound();
+      out.timer(Timers.VOTE_REQUEST, self.lease().timeout().heartbeatMs());
+    }
+    return evaluate(election);
+  }
+
+  private void startRound(Election election) {
+    out.timer(Timers.VOTE_REQUEST, self.leaseMs());
+    election.requestVotes();
+  }
+
+  public void handleViewChange() {
+    if (view.members().size() > viewSize) {
+      viewGrewMs = self.nowMs();
+    }
+    viewSize = view.members().size();
+  }
+
+  /** Evaluates an election after a response or a view change. */
+  public Outcome evaluate(Election election) {
+    return !election.isComplete() || mayMissMembers(election)
+        ? new Outcome.Wait()
+        : decide(election);
+  }
+
+  /** Handles the timeout of a round. Members that have not responded do not become followers. */
+  public Outcome handleTimeout(Election election) {
+    if (!election.retainsQuorum() && needsAnotherRound(election)) {
+      startRound(election);
+      return new Outcome.Wait();
+    }
+    return decide(election);
+  }
+
+  /**
+   * A round takes one lease. A witness gets two, and the second renews its vote. That time is
+   * doubled for a member that is slow or was asked late, which spares it fencing, and before this
+   * member leads a minority although a quorum is connected. Rounds continue beyond that while the
+   * followers of a failed leader defect one by one, and for slow disks that quorum depends on.
+   */
+  private boolean needsAnotherRound(Election election) {
+    int usual = witness.address() == null ? 1 : 2;
+    boolean promising =
+        election.hasPendingVotes()
+            || election.hasLateVoteRequest()
+            || (!election.hasQuorum() && quorum.isConnected());
+    return election.rounds() < (promising ? 2 * usual : usual)
+        || election.areFollowersDefecting()
+        || (election.needsPendingVotes()
+            && self.nowMs() - election.requestedMs() < MAX_DISK_WAIT_MS);
+  }
+
+  /**
+   * A member that has just reconnected discovers the others one at a time. It must not lead the
+   * first few as a minority, and stop their resources, before the rest have had time to appear.
+   */
+  private boolean mayMissMembers(Election election) {
+    return viewGrewMs > self.nowMs() - self.leaseMs()
+        && !election.votes().isEmpty()
+        && !election.hasQuorum();
+  }
+
+  private Outcome decide(Election election) {
+    boolean contested = election.hasHigherVote() || election.otherLeader() != null;
+    boolean won = election.hasQuorum() && !election.canRivalHaveQuorum();
+    long waitMs = contested || won || !election.needsWitness() ? 0 : witness.waitMs();
+    if (waitMs > 0) {
+      return new Outcome.Retry(waitMs);
+    }
+    // A winner retries once for a rival with a higher term, which it would otherwise fence.
+    boolean rival = election.hasHigherVote() && !election.defendsQuorum() && retries == 0;
+    if (contested && (!won || rival) && retries < MAX_RETRIES) {
+      retries++;
+      // A competing candidate needs about as long as this one to persist its vote.
+      return new Outcome.Retry(
+          election.otherLeader() != null ? self.leaseMs() : self.leaseMs() / 8 + persistMs);
+    }
+    return new Outcome.Lead();
+  }
+
+  /** Forgets earlier attempts, because this or another member has become leader. */
+  public void reset() {
+    retries = 0;
+    witness.endWait();
+  }
+}

@@ -1,0 +1,324 @@
+package io.rulemaker.membership.election;
+
+import io.rulemaker.controller.port.MemberDocument;
+import io.rulemaker.membership.ConfigurationVersion;
+import io.rulemaker.membership.MemberMessage.VotePending;
+import io.rulemaker.membership.MemberMessage.VoteRejection;
+import io.rulemaker.membership.MemberMessage.VoteRequest;
+import io.rulemaker.membership.MemberMessage.VoteResponse;
+import io.rulemaker.membership.core.Disk;
+import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.core.MemberView;
+import io.rulemaker.membership.core.Outbox;
+import io.rulemaker.membership.core.Quorum;
+import io.rulemaker.membership.core.WitnessVote;
+import io.rulemaker.membership.status.StatusReplica;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * One vote request and the responses to it. The election ends when all connected members have
+ * responded (L-3) or the timeout expires; members that did not respond do not become followers.
+ */
+public final class Election {
+  private final LocalNode self;
+  private final Outbox out;
+  private final Disk disk;
+  private final MemberView view;
+  private final Quorum quorum;
+  private final WitnessVote witness;
+  private final long term;
+  private final long startedMs;
+  private final VoteRequest request;
+  private final Map<String, VoteResponse> votes = new LinkedHashMap<>();
+  private final Map<String, VoteRejection> rejections = new LinkedHashMap<>();
+
+  /** The members that have reported in this round that they are persisting their vote. */
+  private final Set<String> pending = new HashSet<>();
+
+  /** The quorum that this member led when it began to campaign; empty if it led none. */
+  private final List<String> incumbents;
+
+  /** The members that were asked in this round. */
+  private final Set<String> asked = new HashSet<>();
+
+  /** The members that denied their vote for a leader that this member has lost. */
+  private final Set<String> loyalMembers = new HashSet<>();
+
+  /** Whether one of them has voted in this round. */
+  private boolean memberDefected;
+
+  private boolean requested;
+  private long requestedMs;
+  private int rounds;
+
+  /** Whether a member became connected during this round. */
+  private boolean hasLateVoteRequest;
+
+  /** Chooses the term; nothing is sent before {@link #requestVotes}. */
+  Election(
+      LocalNode self,
+      Outbox out,
+      Disk disk,
+      MemberView view,
+      Quorum quorum,
+      WitnessVote witness,
+      StatusReplica replica,
+      List<String> incumbents) {
+    this.self = self;
+    this.out = out;
+    this.disk = disk;
+    this.view = view;
+    this.quorum = quorum;
+    this.witness = witness;
+    this.incumbents = incumbents;
+    this.term = quorum.nextTerm();
+    this.startedMs = self.nowMs();
+
+    request = new VoteRequest(term, disk.version(), replica.term(), replica.number());
+  }
+
+  /**
+   * Starts a round by sending the vote request to all members and the witness. This member's own
+   * vote must already be persisted. Repeating the request also keeps members that have voted from
+   * campaigning.
+   */
+  void requestVotes() {
+    requestedMs = requested ? requestedMs : self.nowMs();
+    requested = true;
+    rounds++;
+    hasLateVoteRequest = false;
+    memberDefected = false;
+    pending.clear();
+    asked.clear();
+    asked.addAll(view.others());
+    out.sendAll(view.others(), request);
+    witness.requestVote(term);
+  }
+
+  int rounds() {
+    return rounds;
+  }
+
+  /** Excludes the current round from the number of rounds. */
+  void discountRound() {
+    rounds--;
+  }
+
+  /** Returns when the votes were first requested. */
+  long requestedMs() {
+    return requestedMs;
+  }
+
+  /** Returns the newest configuration among this member and the members that voted for it. */
+  public MemberDocument newestDocument() {
+    MemberDocument newest = disk.durable();
+    for (VoteResponse vote : votes.values()) {
+      if (vote.newerCib() != null
+          && vote.version().compareTo(ConfigurationVersion.of(newest)) > 0) {
+        newest = new MemberDocument(0, vote.cibTerm(), vote.newerCib());
+      }
+    }
+    return newest;
+  }
+
+  public long term() {
+    return term;
+  }
+
+  /** Returns when this election began, in ms. No vote in it can be older. */
+  public long startedMs() {
+    return startedMs;
+  }
+
+  public Map<String, VoteResponse> votes() {
+    return votes;
+  }
+
+  /** Returns the members that voted for this candidate, including itself. */
+  Set<String> followers() {
+    Set<String> followers = new HashSet<>(votes.keySet());
+    followers.add(self.name());
+    return followers;
+  }
+
+  /**
+   * Returns whether the votes form a quorum according to the newest configuration among the voters.
+   */
+  boolean hasQuorum() {
+    return hasQuorum(witness.with(followers(), term));
+  }
+
+  /** Returns whether the votes form a quorum only with the witness's vote. */
+  boolean needsWitness() {
+    return !hasQuorum(followers()) && hasQuorum(witness.withKnownWitness(followers()));
+  }
+
+  private boolean hasQuorum(Set<String> votes) {
+    MemberDocument newest = newestDocument();
+    return !view.isIsolated() && quorum.counter().enough(votes, quorum.votersOf(newest.cib()));
+  }
+
+  /**
+   * Returns whether another connected leader may also have quorum. With {@code two_node}, each
+   * member has quorum alone (L-33), so a member that comes back and finds its peer leading must
+   * follow it.
+   */
+  boolean canRivalHaveQuorum() {
+    Set<String> others = new HashSet<>(view.members());
+    others.removeAll(followers());
+    return otherLeader() != null && quorum.isQuorum(others);
+  }
+
+  /** Returns whether this member led a quorum when it began to campaign. */
+  public boolean defendsQuorum() {
+    return !incumbents.isEmpty();
+  }
+
+  /** Returns whether this is a re-election in which the whole previous quorum has voted. */
+  boolean retainsQuorum() {
+    return defendsQuorum() && followers().containsAll(incumbents) && hasQuorum();
+  }
+
+  /** Returns whether a member had less than a whole round to respond. */
+  boolean hasLateVoteRequest() {
+    return hasLateVoteRequest;
+  }
+
+  /**
+   * Returns whether some, but not all, followers of a lost leader have just noticed its failure.
+   */
+  boolean areFollowersDefecting() {
+    return memberDefected && !loyalMembers.isEmpty();
+  }
+
+  /** Returns whether the vote request has been sent. */
+  public boolean requested() {
+    return requested;
+  }
+
+  /** Returns whether a connected member is still persisting its vote. */
+  boolean hasPendingVotes() {
+    return !pending.isEmpty();
+  }
+
+  /** Returns whether the votes that are still being persisted would complete a quorum. */
+  boolean needsPendingVotes() {
+    Set<String> votes = witness.with(followers(), term);
+    votes.addAll(pending);
+    return !hasQuorum() && hasQuorum(votes);
+  }
+
+  public void handle(String sender, VotePending notice) {
+    if (notice.term() == term && view.members().contains(sender) && !votes.containsKey(sender)) {
+      pending.add(sender);
+    }
+  }
+
+  public void handle(String sender, VoteResponse vote) {
+    if (vote.term() == term && view.members().contains(sender)) {
+      rejections.remove(sender);
+      pending.remove(sender);
+      votes.put(sender, vote);
+      memberDefected |= loyalMembers.remove(sender);
+    }
+  }
+
+  /**
+   * Handles a rejection. It is ignored if the sender still follows a leader that this member has
+   * lost: the sender will soon detect the failure and send {@code Hello}, and the request is then
+   * repeated.
+   */
+  public void handle(String sender, VoteRejection rejection) {
+    if (rejection.term() == term && view.members().contains(sender)) {
+      view.observeTerm(rejection.votedTerm());
+      votes.remove(sender);
+      pending.remove(sender);
+      if (rejection.votedTerm() > term || !followsLostLeader(rejection)) {
+        rejections.put(sender, rejection);
+      } else {
+        loyalMembers.add(sender);
+      }
+    }
+  }
+
+  private boolean followsLostLeader(VoteRejection rejection) {
+    String leader = rejection.leader();
+    return leader != null && !leader.equals(self.name()) && !view.members().contains(leader);
+  }
+
+  /**
+   * Resends the vote request to a member that sent {@code Hello} and has not voted. It may have
+   * ignored the request because it did not see this member yet, or may have lost its leader since.
+   */
+  public void handleHello(String member) {
+    if (requested && view.members().contains(member) && !votes.containsKey(member)) {
+      out.send(member, request);
+    }
+  }
+
+  /** Drops the responses of disconnected members, and asks newly connected ones. */
+  public void handleViewChange() {
+    votes.keySet().retainAll(view.members());
+    rejections.keySet().retainAll(view.members());
+    pending.retainAll(view.members());
+    asked.retainAll(view.members());
+    loyalMembers.retainAll(view.members());
+    for (String member : view.others()) {
+      if (requested && asked.add(member)) {
+        hasLateVoteRequest = true;
+        out.send(member, request);
+      }
+    }
+  }
+
+  /**
+   * Returns whether all connected members have responded, as well as the witness if its vote
+   * matters.
+   */
+  boolean isComplete() {
+    Set<String> open = new HashSet<>(view.members());
+    open.remove(self.name());
+    open.removeAll(votes.keySet());
+    open.removeIf(this::hasFinallyDenied);
+    return requested && open.isEmpty() && (witness.hasResponded(term) || isDecidedWithoutWitness());
+  }
+
+  /**
+   * A rejection in favor of another leader is provisional until that leader has also responded. The
+   * sender may not have detected the leader's failure yet, and would otherwise be fenced.
+   */
+  private boolean hasFinallyDenied(String member) {
+    VoteRejection rejection = rejections.get(member);
+    return rejection != null
+        && (rejection.leader() == null || rejections.containsKey(rejection.leader()));
+  }
+
+  /** Returns whether the witness's vote cannot affect the result. */
+  private boolean isDecidedWithoutWitness() {
+    return witness.address() == null || hasQuorum(followers());
+  }
+
+  /**
+   * Returns a connected leader that another member follows and this candidate must wait for, or
+   * null.
+   */
+  String otherLeader() {
+    for (VoteRejection rejection : rejections.values()) {
+      String leader = rejection.leader();
+      if (leader != null && !leader.equals(self.name()) && view.members().contains(leader)) {
+        return leader;
+      }
+    }
+    return null;
+  }
+
+  /** Returns whether a member or the witness has promised a higher term. */
+  boolean hasHigherVote() {
+    return witness.hasVotedInHigherTerm(term)
+        || rejections.values().stream().anyMatch(rejection -> rejection.votedTerm() > term);
+  }
+}

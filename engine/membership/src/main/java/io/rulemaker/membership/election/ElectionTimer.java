@@ -1,0 +1,76 @@
+package io.rulemaker.membership.election;
+
+import io.rulemaker.membership.core.Disk;
+import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.core.LocalPolicies;
+import io.rulemaker.membership.core.MemberView;
+import io.rulemaker.membership.core.Quorum;
+
+/**
+ * Determines when a member without a leader starts an election. The most senior member starts
+ * immediately, and each of the others half a lease after the previous one. After startup, members
+ * wait for each other for up to {@code dc-deadtime} (L-2), because a member that is missing at the
+ * first decision may be fenced.
+ */
+public final class ElectionTimer {
+
+  private final LocalNode self;
+  private final Disk disk;
+  private final MemberView view;
+  private final Quorum quorum;
+  private final LocalPolicies localPolicies;
+  private boolean hasSeenLeader;
+  private String lost;
+
+  /** When this member campaigns, in ms. View changes may advance this time but not postpone it. */
+  private long dueMs = Long.MAX_VALUE;
+
+  public ElectionTimer(
+      LocalNode self, Disk disk, MemberView view, Quorum quorum, LocalPolicies localPolicies) {
+    this.self = self;
+    this.disk = disk;
+    this.view = view;
+    this.quorum = quorum;
+    this.localPolicies = localPolicies;
+  }
+
+  public void recordLeaderFound() {
+    hasSeenLeader = true;
+    lost = null;
+    restart();
+  }
+
+  /** Starts a new wait, because this member has campaigned or voted. */
+  public void restart() {
+    dueMs = Long.MAX_VALUE;
+  }
+
+  /** Records that the leader was lost, so that this member does not wait for it to campaign. */
+  public void lost(String leader) {
+    lost = leader;
+  }
+
+  /**
+   * Returns how long this member waits before starting an election, in ms; 0 to start immediately.
+   */
+  public long delayMs() {
+    long before = 0;
+    for (String member : view.members()) {
+      if (member.equals(self.name())) {
+        break;
+      }
+      if (!member.equals(lost)) {
+        before++;
+      }
+    }
+    if (localPolicies.loaded().problem() != null) {
+      before += view.members().size(); // a member that can use the policies should lead
+    }
+    long waitMs = before * self.leaseMs() / 2;
+    if (!hasSeenLeader && !view.members().containsAll(quorum.counter().established())) {
+      waitMs += self.remainingDeadtimeMs(disk.durable().cib());
+    }
+    dueMs = Math.min(dueMs, self.nowMs() + waitMs);
+    return Math.max(0, dueMs - self.nowMs());
+  }
+}

@@ -1,0 +1,71 @@
+package io.rulemaker.membership.election;
+
+import io.rulemaker.membership.MemberMessage.Heartbeat;
+import io.rulemaker.membership.core.Disk;
+import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.core.MemberView;
+import io.rulemaker.membership.core.Quorum;
+import java.util.List;
+
+/**
+ * Detects that this member follows a leader that makes no progress, although this member can reach
+ * a quorum that would. The leader either has no quorum, or cannot commit because its own disk
+ * fails. It would otherwise keep its followers forever.
+ */
+public final class StalledLeaderDetector {
+  /** How long the leader may be stalled, in leases. */
+  private static final long WAIT_LEASES = 3;
+
+  /** The wait doubles with each attempt, because connected members may be unable to vote. */
+  private static final int MAX_DOUBLINGS = 5;
+
+  private final LocalNode self;
+  private final Disk disk;
+  private final MemberView view;
+  private final Quorum quorum;
+  private Heartbeat stalledAt;
+  private long sinceMs;
+  private int attempts;
+
+  public StalledLeaderDetector(LocalNode self, Disk disk, MemberView view, Quorum quorum) {
+    this.self = self;
+    this.disk = disk;
+    this.view = view;
+    this.quorum = quorum;
+  }
+
+  /** Processes a heartbeat of the leader, and returns whether this member should campaign now. */
+  public boolean shouldCampaign(String leader, Heartbeat heartbeat) {
+    if (!canReplaceLeader(leader, heartbeat)) {
+      attempts = heartbeat.quorate() ? 0 : attempts;
+      stalledAt = null;
+      return false;
+    }
+    if (stalledAt == null
+        || stalledAt.term() != heartbeat.term()
+        || !stalledAt.version().equals(heartbeat.version())) {
+      stalledAt = heartbeat;
+      sinceMs = self.nowMs();
+    }
+    long waitMs = (WAIT_LEASES * self.leaseMs()) << Math.min(attempts, MAX_DOUBLINGS);
+    if (self.nowMs() - sinceMs < waitMs) {
+      return false;
+    }
+    attempts++;
+    return true;
+  }
+
+  private boolean canReplaceLeader(String leader, Heartbeat heartbeat) {
+    if (heartbeat.followers().containsAll(view.members())
+        || disk.isRecovering()
+        || !quorum.includesSelf()) {
+      return false;
+    }
+    if (!heartbeat.quorate()) {
+      return !quorum.isQuorum(heartbeat.followers()) && quorum.isConnected();
+    }
+    boolean uncommitted = disk.version().compareTo(heartbeat.version()) > 0;
+    List<String> rest = view.members().stream().filter(member -> !member.equals(leader)).toList();
+    return uncommitted && quorum.isQuorum(rest);
+  }
+}

@@ -1,0 +1,362 @@
+package io.rulemaker.membership.election;
+
+import io.rulemaker.cib.CibVersion;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Booleans;
+import io.rulemaker.controller.Event;
+import io.rulemaker.controller.PossiblyActiveNodes;
+import io.rulemaker.controller.TicketRecord;
+import io.rulemaker.controller.port.MemberDocument;
+import io.rulemaker.membership.MemberMessage.NodeSnapshot;
+import io.rulemaker.membership.MemberMessage.Report;
+import io.rulemaker.membership.MemberMessage.ReportAck;
+import io.rulemaker.membership.MemberMessage.StatusSnapshot;
+import io.rulemaker.membership.MemberMessage.VoteResponse;
+import io.rulemaker.membership.core.Disk;
+import io.rulemaker.membership.core.LocalActions;
+import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.core.MemberView;
+import io.rulemaker.membership.core.Quorum;
+import io.rulemaker.membership.core.Reports;
+import io.rulemaker.membership.status.StatusReplica;
+import io.rulemaker.membership.status.UndeliveredActions;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The initial state of a new leader: the newest configuration among its voters, and the best copy
+ * of each node's status (L-5).
+ *
+ * <p>For a follower, the best copy is the newest one made under the leader that it last followed;
+ * no other member can have more recent information about it. For any other node, it is the most
+ * recently confirmed copy. A follower without a status has just started and is probed.
+ */
+public final class Takeover {
+  private final LocalNode self;
+  private final Disk disk;
+  private final MemberView view;
+  private final Quorum quorum;
+  private final Reports localReports;
+  private final Map<String, VoteResponse> votes;
+  private final List<StatusSnapshot> sources = new ArrayList<>();
+  private final Map<String, NodeSnapshot> absent = new LinkedHashMap<>();
+  private final List<Element> histories = new ArrayList<>();
+  private final List<ReportAck> acknowledgedReports = new ArrayList<>();
+  private final List<String> lost = new ArrayList<>();
+  private final List<String> left = new ArrayList<>();
+  private final List<String> registeredExecutors = new ArrayList<>();
+  private final List<String> lostExecutors = new ArrayList<>();
+  private final Set<String> forgotten = new HashSet<>();
+  private final List<String> assumedDown = new ArrayList<>();
+  private StatusSnapshot newest;
+  private StatusSnapshot executorStatusCopy;
+  private final MemberDocument document;
+  private final boolean startupFencing;
+
+  public Takeover(
+      LocalNode self,
+      Disk disk,
+      MemberView view,
+      Quorum quorum,
+      StatusReplica replica,
+      Reports localReports,
+      LocalActions localActions,
+      MemberDocument document,
+      Map<String, VoteResponse> votes) {
+    this.self = self;
+    this.disk = disk;
+    this.view = view;
+    this.quorum = quorum;
+    this.localReports = localReports;
+    this.votes = votes;
+    this.document = document;
+    this.startupFencing = self.options(document.cib()).flag("startup-fencing", true);
+    this.newest = replica.copy();
+    sources.add(newest);
+    for (VoteResponse vote : votes.values()) {
+      addSource(vote);
+    }
+    this.executorStatusCopy = newestOfQuorum();
+    mergeFollower(
+        self.name(),
+        self.instance(),
+        replica.term(),
+        localActions.pendingKeys(),
+        localReports.unacknowledged());
+    votes.forEach(
+        (node, vote) ->
+            mergeFollower(
+                node, vote.instance(), vote.statusTerm(), vote.pendingActions(), vote.reports()));
+    findAbsentMembers();
+  }
+
+  /** Returns the votes of the followers, by node name. */
+  public Map<String, VoteResponse> votes() {
+    return votes;
+  }
+
+  private void addSource(VoteResponse vote) {
+    if (vote.status() != null) {
+      sources.add(vote.status());
+      if (isNewer(vote.status(), newest)) {
+        newest = vote.status();
+      }
+    }
+  }
+
+  /**
+   * Returns the newest status produced by a leader with quorum. This is the best source for
+   * executors, which accept only such leaders; a later leader without quorum has less information
+   * on them.
+   */
+  private StatusSnapshot newestOfQuorum() {
+    StatusSnapshot best = null;
+    for (StatusSnapshot source : sources) {
+      if (isQuorate(source) && (best == null || isNewer(source, best))) {
+        best = source;
+      }
+    }
+    return best == null ? newest : best;
+  }
+
+  private static boolean isQuorate(StatusSnapshot status) {
+    return Booleans.isTrue(status.root().get("have-quorum"));
+  }
+
+  /**
+   * Returns whether a quorum may disregard what a minority knows about an absent member. The member
+   * has started nothing unless the newest configuration names it, so one that has rebooted into a
+   * minority need not be fenced again.
+   */
+  public static boolean isIrrelevant(
+      Quorum quorum, Element cib, StatusSnapshot source, String member) {
+    return !isQuorate(source)
+        && !PossiblyActiveNodes.of(cib).contains(member)
+        && !quorum.isIgnoredBy(cib);
+  }
+
+  private static boolean isNewer(StatusSnapshot one, StatusSnapshot other) {
+    return one.term() != other.term() ? one.term() > other.term() : one.number() > other.number();
+  }
+
+  private void mergeFollower(
+      String node,
+      String instance,
+      long statusTerm,
+      Collection<String> underWay,
+      List<Report> reports) {
+    StatusSnapshot best = null;
+    for (StatusSnapshot source : sources) {
+      if (statusTerm > 0
+          && source.term() == statusTerm
+          && (best == null || isNewer(source, best))) {
+        best = source;
+      }
+    }
+    if (best == null) {
+      return;
+    }
+    best.nodes().stream()
+        .filter(copy -> node.equals(copy.name()))
+        .forEach(
+            copy ->
+                histories.add(
+                    UndeliveredActions.without(copy, UndeliveredActions.known(underWay, reports))));
+    best.acknowledgements().stream()
+        .filter(report -> report.node().equals(node) && report.instance().equals(instance))
+        .forEach(acknowledgedReports::add);
+  }
+
+  private void findAbsentMembers() {
+    for (StatusSnapshot source : sources) {
+      for (NodeSnapshot copy : source.nodes()) {
+        boolean counts =
+            source == executorStatusCopy
+                || (view.isMember(copy.name())
+                    && !(isQuorate(executorStatusCopy)
+                        && isIrrelevant(quorum, document.cib(), source, copy.name())));
+        if (counts && !follows(copy.name())) {
+          absent.merge(copy.name(), copy, Takeover::moreReliableCopy);
+        }
+      }
+    }
+    absent.forEach(
+        (name, copy) -> {
+          if ("member".equals(copy.head().get("join"))) {
+            ("down".equals(copy.head().get("expected")) ? left : lost).add(name);
+          }
+        });
+    findRegisteredNodes();
+  }
+
+  /**
+   * Finds the nodes that may be running resources because the CIB lists them, regardless of the
+   * status. If no member has a status, all were restarted and an unreachable node may not be up
+   * yet; startup-fencing then determines whether it counts as lost.
+   */
+  private void findRegisteredNodes() {
+    boolean assumeLost = hasStatus() || startupFencing;
+    for (String name : PossiblyActiveNodes.of(document.cib())) {
+      if (!view.isMember(name)) {
+        registeredExecutors.add(name);
+      }
+      if (!view.isMember(name) && !view.executors().contains(name)) {
+        lostExecutors.add(name);
+        if (startupFencing) {
+          // The status may show that it left even though it rejoined later. Drop the entry: a node
+          // is fenced if it has not been seen since startup, but not if it left.
+          forgotten.add(name);
+        }
+      }
+      if (view.isMember(name) && !follows(name)) {
+        left.remove(name);
+        List<String> where = assumeLost ? lost : assumedDown;
+        if (!where.contains(name)) {
+          where.add(name);
+        }
+      }
+    }
+  }
+
+  private boolean hasStatus() {
+    return sources.stream().anyMatch(source -> source.term() > 0);
+  }
+
+  /** Returns the unreachable members that may be running resources. */
+  public List<String> lost() {
+    return lost;
+  }
+
+  /** Returns the unreachable executors that may be running resources. */
+  public List<String> lostExecutors() {
+    return lostExecutors;
+  }
+
+  /** Returns the executors that were up, whether or not they are connected. */
+  public List<String> registeredExecutors() {
+    return registeredExecutors;
+  }
+
+  /** Returns whether to fence an executor that was up and is lost before it has been probed. */
+  public boolean startupFencing() {
+    return startupFencing;
+  }
+
+  /**
+   * Returns how long to wait for unreachable executors, in ms. If no member has a status, the whole
+   * cluster was restarted. Executors may take as long to start as members, so they are then given
+   * the remainder of {@code dc-deadtime}.
+   */
+  public long timeoutMs() {
+    return hasStatus()
+        ? self.leaseMs()
+        : Math.max(self.leaseMs(), self.remainingDeadtimeMs(disk.durable().cib()));
+  }
+
+  /**
+   * Returns the members that may be running resources but are assumed to be down because of {@code
+   * startup-fencing=false}.
+   */
+  public List<String> assumedDown() {
+    return assumedDown;
+  }
+
+  private static NodeSnapshot moreReliableCopy(NodeSnapshot one, NodeSnapshot other) {
+    if (one.confirmedTerm() != other.confirmedTerm()) {
+      return one.confirmedTerm() > other.confirmedTerm() ? one : other;
+    }
+    return one.confirmedNumber() >= other.confirmedNumber() ? one : other;
+  }
+
+  private boolean follows(String node) {
+    return node.equals(self.name()) || votes.containsKey(node);
+  }
+
+  /** Returns the newest configuration, with the term in which it was written. */
+  public MemberDocument document() {
+    return document;
+  }
+
+  /** Returns the last known status, with entries for the nodes that are not followers. */
+  public StatusSnapshot before() {
+    return new StatusSnapshot(
+        newest.term(),
+        newest.number(),
+        newest.root(),
+        List.copyOf(absent.values()),
+        null,
+        List.of(),
+        newest.notes(),
+        newest.fencings(),
+        false,
+        newest.findings());
+  }
+
+  /** Returns the initial CIB for the leader's controller. */
+  public Element cib() {
+    Element cib = document.cib().copy();
+    cib.children("status").forEach(Element::detach);
+    CibVersion version = CibVersion.of(cib);
+    newest.root().forEachAttribute(cib::set);
+    CibVersion seen = CibVersion.of(cib);
+    boolean same = seen.adminEpoch() == version.adminEpoch() && seen.epoch() == version.epoch();
+    (same ? seen : version).writeTo(cib);
+    Element status = cib.add(new Element("status"));
+    absent.values().stream()
+        .filter(copy -> !forgotten.contains(copy.name()))
+        .forEach(
+            copy ->
+                status.add(
+                    view.isMember(copy.name())
+                        ? StatusReplica.stateOf(copy)
+                        : UndeliveredActions.without(copy, key -> false)));
+    if (newest.tickets() != null) {
+      status.add(newest.tickets().copy());
+    }
+    tickets().applyTo(status); // the newest status may come from a leader without quorum
+    return cib;
+  }
+
+  /** Returns the committed tickets. Grants expire if all their holders were restarted or lost. */
+  public TicketRecord tickets() {
+    Set<String> instances = new HashSet<>(Set.of(self.instance()));
+    votes.values().forEach(vote -> instances.add(vote.instance()));
+    return TicketRecord.of(document.cib()).expiredUnlessHeldBy(instances);
+  }
+
+  /** Returns the event that reports joined, lost and departed nodes to the controller. */
+  public Event.MembershipChanged membership(boolean quorate) {
+    List<String> joined = new ArrayList<>();
+    view.members().stream().filter(this::follows).forEach(joined::add);
+    return new Event.MembershipChanged(self.name(), joined, lost, left, quorate, histories);
+  }
+
+  /**
+   * Returns, for each executor, the number of its last report acknowledged by an earlier leader.
+   */
+  public List<ReportAck> acknowledgedExecutorReports() {
+    return executorStatusCopy.acknowledgements().stream()
+        .filter(each -> !view.isMember(each.node()))
+        .toList();
+  }
+
+  /**
+   * Returns, for each follower, the number of its last report acknowledged by an earlier leader.
+   */
+  public List<ReportAck> acknowledgedReports() {
+    return acknowledgedReports;
+  }
+
+  /** Returns the reports that no leader has acknowledged yet, by follower, oldest first. */
+  public Map<String, List<Report>> reports() {
+    Map<String, List<Report>> reports = new LinkedHashMap<>();
+    reports.put(self.name(), localReports.unacknowledged());
+    votes.forEach((node, vote) -> reports.put(node, vote.reports()));
+    return reports;
+  }
+}

@@ -1,0 +1,125 @@
+package io.rulemaker.membership.executor;
+
+import io.rulemaker.cib.value.AgentId;
+import io.rulemaker.cib.value.ExecutionStatus;
+import io.rulemaker.cib.value.ExitCode;
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.controller.port.Executor;
+import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.controller.port.OperationResult;
+import io.rulemaker.controller.port.TaskTimer;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Implements {@code ocf:pacemaker:remote}, a member's connection to an executor (L-38). No real
+ * connection is opened, because all nodes share one bus. A start succeeds as soon as the executor
+ * is connected to the bus, and a monitor fails as soon as it is not. Thread-safe.
+ */
+public final class ConnectionAgent implements Executor {
+  /**
+   * How long a start waits for its executor, in ms. Failing immediately would cause a tight retry
+   * loop if failures do not prevent the connection from being restarted.
+   */
+  static final long TIMEOUT_MS = 2_000;
+
+  private final TaskTimer timers;
+  private final Set<String> started = new HashSet<>();
+  private final List<Attempt> attempts = new ArrayList<>();
+  private Set<String> connected = Set.of();
+
+  /** A start that waits for its executor. */
+  private record Attempt(OperationRequest request, Consumer<OperationResult> callback) {}
+
+  /** Creates an agent with no connected executors. */
+  public ConnectionAgent(TaskTimer timers) {
+    this.timers = timers;
+  }
+
+  /** Returns whether an agent is the remote connection agent. */
+  public static boolean isFor(AgentId agent) {
+    return "ocf".equals(agent.standard())
+        && "pacemaker".equals(agent.provider())
+        && "remote".equals(agent.type());
+  }
+
+  /** Returns whether an operation can succeed only if its executor is connected. */
+  public static boolean requiresConnection(OperationRequest request) {
+    return isFor(request.agent()) && starts(request);
+  }
+
+  private static boolean starts(OperationRequest request) {
+    return request.is(Task.START) || request.is(Task.MIGRATE_FROM);
+  }
+
+  /** Updates the set of connected nodes. */
+  public void see(Collection<String> names) {
+    List<Attempt> successful = new ArrayList<>();
+    synchronized (this) {
+      connected = Set.copyOf(names);
+      attempts.stream()
+          .filter(attempt -> connected.contains(attempt.request().resource()))
+          .forEach(successful::add);
+      attempts.removeAll(successful);
+      successful.forEach(attempt -> started.add(attempt.request().resource()));
+    }
+    successful.forEach(attempt -> attempt.callback().accept(OperationResult.done(ExitCode.OK)));
+  }
+
+  @Override
+  public void perform(OperationRequest request, Consumer<OperationResult> callback) {
+    OperationResult result = starts(request) ? start(request, callback) : result(request);
+    if (result != null) {
+      callback.accept(result);
+    }
+  }
+
+  /** Starts a connection; returns null if the start waits for the executor. */
+  private synchronized OperationResult start(
+      OperationRequest request, Consumer<OperationResult> callback) {
+    if (connected.contains(request.resource())) {
+      started.add(request.resource());
+      return OperationResult.done(ExitCode.OK);
+    }
+    Attempt attempt = new Attempt(request, callback);
+    attempts.add(attempt);
+    timers.after(Math.min(TIMEOUT_MS, request.timeoutMs()), () -> giveUp(attempt));
+    return null;
+  }
+
+  private void giveUp(Attempt attempt) {
+    boolean waits;
+    synchronized (this) {
+      waits = attempts.remove(attempt);
+    }
+    if (waits) {
+      attempt.callback().accept(lost(attempt.request().resource()));
+    }
+  }
+
+  private synchronized OperationResult result(OperationRequest request) {
+    String executor = request.resource();
+    switch (request.type()) {
+      case STOP, MIGRATE_TO -> started.remove(executor);
+      case MONITOR -> {
+        if (!started.contains(executor)) {
+          return OperationResult.done(ExitCode.NOT_RUNNING);
+        }
+        if (!connected.contains(executor)) {
+          return lost(executor);
+        }
+      }
+      default -> {} // all other actions are no-ops
+    }
+    return OperationResult.done(ExitCode.OK);
+  }
+
+  private static OperationResult lost(String executor) {
+    return OperationResult.failed(
+        ExitCode.ERROR, ExecutionStatus.ERROR, "executor " + executor + " is not connected");
+  }
+}

@@ -1,0 +1,436 @@
+package io.rulemaker.membership.executor;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.Effect;
+import io.rulemaker.controller.Effect.PerformOperation;
+import io.rulemaker.controller.Event;
+import io.rulemaker.controller.Event.OperationFinished;
+import io.rulemaker.controller.port.MemberDocument;
+import io.rulemaker.controller.port.Message;
+import io.rulemaker.membership.Command;
+import io.rulemaker.membership.MemberInput;
+import io.rulemaker.membership.MemberMessage;
+import io.rulemaker.membership.MemberOutput;
+import io.rulemaker.membership.MemberSettings;
+import io.rulemaker.membership.Participant;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.membership.core.Disk;
+import io.rulemaker.membership.core.ForwardIds;
+import io.rulemaker.membership.core.KnownMembers;
+import io.rulemaker.membership.core.Lease;
+import io.rulemaker.membership.core.Outbox;
+import io.rulemaker.membership.core.Reports;
+import io.rulemaker.membership.core.TermFilter;
+import io.rulemaker.membership.executor.LocalResources.Ending;
+import io.rulemaker.scheduler.config.FailureTimeout;
+import java.util.List;
+
+/**
+ * A non-voting node (L-38) that runs agents for a leader with quorum and reports the results. It
+ * makes no decisions and stores no configuration. It persists the highest term that it has
+ * accepted, so that it rejects earlier leaders even after a restart.
+ *
+ * <p>Without a leader, its resources keep running. After a timeout it applies the {@code
+ * no-quorum-policy} received from the last leader. If it is asked to shut down in that state, it
+ * stops its resources and exits. It reports a clean shutdown only if it is certain that no resource
+ * is running.
+ */
+public final class ExecutorNode implements Participant {
+  /** The attribute of the stored document that records whether the cluster unfences nodes. */
+  private static final String STORAGE_FENCING = "storage-fencing";
+
+  private static final String ALONE = "alone";
+
+  private static final String ISOLATION_REASON = "no quorate leader is connected, ";
+  private static final String NO_RESOURCES = "and no resources are running";
+  private static final String UNPROBED_RESOURCES =
+      "and resources that were not probed may be running";
+
+  /** The request number for this node's own requests to the leader; never used by clients. */
+  private static final long INTERNAL_REQUEST_ID = -1;
+
+  /**
+   * How long this node waits without a leader that has quorum before it applies the no-quorum
+   * policy, in ms.
+   */
+  private final long timeoutMs;
+
+  private final MemberSettings settings;
+  private final KnownMembers members;
+  private final Outbox out = new Outbox();
+  private final TermFilter terms = new TermFilter(out);
+  private final Disk disk;
+  private final Lease lease;
+  private final LocalResources resources;
+
+  private final ForwardedCommands commands;
+  private Reports reports;
+  private String instance;
+  private List<String> view = List.of();
+  private String leader;
+  private boolean registered;
+  private boolean promiseFailed;
+  private boolean dismissed;
+  private String noQuorumPolicy = "stop";
+  private long nowMs;
+  private int runs;
+  private boolean stopped;
+
+  /** When a leader with quorum was last heard from; initially, the time of the first step. */
+  private Long lastHeartbeatMs;
+
+  /** Whether this node has accepted a shutdown request. */
+  private boolean leaving;
+
+  /**
+   * Whether this node is shutting down without a leader, so no other node takes over its resources.
+   */
+  private boolean leavingWithoutLeader;
+
+  /**
+   * Creates an executor.
+   *
+   * @param settings the settings of a node that is not a member
+   * @param timeoutMs how long to wait without a leader before applying the no-quorum policy, in ms
+   * @param document the last persisted state; null on the first start
+   */
+  public ExecutorNode(MemberSettings settings, long timeoutMs, MemberDocument document) {
+    this.settings = settings;
+    this.members = new KnownMembers(settings.members());
+    this.commands =
+        new ForwardedCommands(settings.node(), new ForwardIds(settings.instance()), out);
+    this.timeoutMs = timeoutMs;
+    this.lease = new Lease(out, new FailureTimeout(settings.leaseMs()));
+    long handlePromiseStored = document == null ? 0 : document.promised();
+    this.disk =
+        new Disk(
+            out, new MemberDocument(handlePromiseStored, 0, stored(usesStorageFencing(document))));
+    this.resources = new LocalResources(settings.node(), disk, out);
+    beginNewInstance();
+  }
+
+  /**
+   * Returns whether the cluster used storage fencing when an executor last heard from a leader.
+   *
+   * @param document the executor's stored document; null if there is none
+   */
+  public static boolean usesStorageFencing(MemberDocument document) {
+    return document != null
+        && document.cib() != null
+        && document.cib().get(STORAGE_FENCING) != null;
+  }
+
+  private static Element stored(boolean storageFencing) {
+    return storageFencing ? new Element("cib").set(STORAGE_FENCING, "true") : new Element("cib");
+  }
+
+  /** Switches to a new instance name, so that the leader probes this node. */
+  private void beginNewInstance() {
+    instance = settings.instance() + (runs++ == 0 ? "" : "~" + runs);
+    reports = new Reports(settings.node(), instance);
+    reports.add(new Event.RemoteJoined(settings.node()), null, nowMs);
+    resources.beginNewInstance(instance);
+    registered = false;
+  }
+
+  /** Returns the instance name by which leaders currently identify this node. */
+  public String instance() {
+    return instance;
+  }
+
+  @Override
+  public FailureTimeout failureTimeout() {
+    return lease.timeout();
+  }
+
+  @Override
+  public boolean leads() {
+    return false;
+  }
+
+  @Override
+  public List<MemberOutput> step(MemberInput input, long now) {
+    if (stopped) {
+      return List.of();
+    }
+    nowMs = now;
+    lastHeartbeatMs = lastHeartbeatMs == null ? now : lastHeartbeatMs;
+    try {
+      handleInput(input);
+    } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
+      Reply answer = out.failed(instance, input, e);
+      if (input instanceof MemberInput.ClientRequest handleClientRequest) {
+        commands.replyLocally(handleClientRequest.request(), answer);
+      }
+    }
+    return out.take();
+  }
+
+  private void handleInput(MemberInput input) {
+    if (input instanceof MemberInput.ViewChanged change) {
+      handleViewChange(change.view().members());
+    } else if (input instanceof MemberInput.MessageReceived handleMessage) {
+      if (!handleMessage.sender().equals(settings.node())
+          && terms.accepts(
+              handleMessage.sender(),
+              handleMessage.message(),
+              TermFilter.voterLimit(disk.promised()))) {
+        handleMessage(handleMessage.sender(), handleMessage.message());
+      }
+    } else if (input instanceof MemberInput.Stored stored) {
+      disk.complete(stored.writeId(), null).forEach(callback -> callback.done(null));
+    } else if (input instanceof MemberInput.StoreFailed refused) {
+      disk.complete(refused.writeId(), refused.reason())
+          .forEach(callback -> callback.done(refused.reason()));
+    } else if (input instanceof MemberInput.LocalEvent handleLocalEvent) {
+      handleLocalEvent(handleLocalEvent.event());
+    } else if (input instanceof MemberInput.ClientRequest handleClientRequest) {
+      handleClientRequest(handleClientRequest.request(), handleClientRequest.command());
+    } else if (input instanceof MemberInput.TimerFired fired && fired.timer().equals(ALONE)) {
+      applyNoQuorumPolicy();
+    }
+  }
+
+  private void handleViewChange(List<String> members) {
+    view = members;
+    if (leader != null && !members.contains(leader)) {
+      handleLeaderLoss();
+    }
+  }
+
+  private void handleLeaderLoss() {
+    leader = null;
+    registered = false;
+    commands.leaderLost();
+  }
+
+  private void handleMessage(String sender, Message message) {
+    if (!members.has(sender)) {
+      if (message instanceof MemberMessage.Heartbeat) {
+        requestMemberList();
+      }
+      return; // ignore messages from other executors
+    }
+    if (message instanceof MemberMessage.Hello hello && members.learn(hello)) {
+      out.add(new MemberOutput.UpdateMembers(members.members()));
+    }
+    if (message instanceof MemberMessage.Heartbeat heartbeat) {
+      handleHeartbeat(sender, heartbeat);
+    } else if (message instanceof MemberMessage.FencedInstance fenced) {
+      if (fenced.instance().equals(instance)) {
+        leave(false, "this node was fenced or confirmed to be down, and must stop");
+      }
+    } else if (!sender.equals(leader)) {
+      return; // accept actions and responses only from the leader
+    } else if (message instanceof MemberMessage.RegisterExecutorResponse response) {
+      handleRegistrationResponse(response);
+    } else if (message instanceof MemberMessage.ExecutorProbed response) {
+      if (response.term() == disk.promised() && response.instance().equals(instance)) {
+        resources.probed();
+      }
+    } else if (message instanceof PerformOperation action) {
+      handleAction(action);
+    } else if (message instanceof MemberMessage.ForwardResponse answered) {
+      leaving |= commands.answer(answered.id(), answered.reply());
+    } else if (message instanceof MemberMessage.Resign) {
+      handleLeaderLoss();
+    } else if (message instanceof Effect.LetLeave permission
+        && permission.term() == disk.promised()) {
+      if (!dismissed) {
+        dismissed = true;
+        resources.end(Ending.ALL); // resources the leader did not track or could not stop
+      }
+      leaveWhenEmpty();
+    }
+  }
+
+  private void leaveWhenEmpty() {
+    if (!dismissed && !leavingWithoutLeader) {
+      return;
+    }
+    if (!resources.stuck().isEmpty()) {
+      leave(false, resources.stuck() + " cannot be stopped");
+    } else if (resources.empty()) {
+      boolean clean = dismissed || resources.isConfirmedEmpty();
+      leave(
+          clean,
+          dismissed
+              ? "its resources have stopped"
+              : ISOLATION_REASON + (clean ? NO_RESOURCES : UNPROBED_RESOURCES));
+    }
+  }
+
+  /**
+   * Requests the newest member list, because the leader is not in this node's list. Membership may
+   * have changed while this node was disconnected.
+   */
+  private void requestMemberList() {
+    MemberMessage.RegisterExecutor question = registration(disk.durable().promised());
+    view.stream().filter(members::has).forEach(member -> out.send(member, question));
+  }
+
+  /**
+   * Handles a heartbeat. Only a leader with quorum is accepted; at most one connected leader has
+   * it.
+   */
+  private void handleHeartbeat(String sender, MemberMessage.Heartbeat heartbeat) {
+    if (!heartbeat.quorate() || heartbeat.term() < disk.promised()) {
+      if (heartbeat.quorate() && nowMs - lastHeartbeatMs > timeoutMs) {
+        // This node has promised a term that has no leader.
+        out.send(sender, registration(disk.promised()));
+      }
+      return;
+    }
+    if (!sender.equals(leader) || heartbeat.term() > disk.promised()) {
+      handleLeaderLoss();
+      leader = sender;
+      dismissed = false; // the permission to leave came from the previous leader
+    }
+    lease.use(new FailureTimeout(heartbeat.leaseMs()), nowMs);
+    lastHeartbeatMs = nowMs;
+    leavingWithoutLeader = false;
+    if (!dismissed) {
+      resources.resumeControl();
+    }
+    out.timer(ALONE, timeoutMs);
+    if (heartbeat.term() > disk.promised()) {
+      disk.promise(heartbeat.term(), this::handlePromiseStored);
+    } else if (!acceptsLeaderTerm(heartbeat.term())) {
+      if (!disk.isBusy()) {
+        disk.promise(
+            heartbeat.term(),
+            this::handlePromiseStored); // retry: disk space may be available again
+      }
+    } else if (!registered) {
+      registerExecutor();
+    } else {
+      reports.dueForResend(nowMs, heartbeat.leaseMs() / 2).forEach(each -> out.send(sender, each));
+    }
+  }
+
+  private boolean acceptsLeaderTerm(long term) {
+    return disk.durable().promised() == term && disk.promised() == term;
+  }
+
+  private void handlePromiseStored(String problem) {
+    if (problem != null) { // retried on the next heartbeat
+      if (!promiseFailed) {
+        String what =
+            "Cannot persist the leader's term, so this executor cannot accept actions: " + problem;
+        out.note(what);
+      }
+      promiseFailed = true;
+      return;
+    }
+    promiseFailed = false;
+    if (leader != null && acceptsLeaderTerm(disk.promised())) {
+      registerExecutor();
+    }
+  }
+
+  private void registerExecutor() {
+    if (resources.hasLocalChanges()) {
+      beginNewInstance();
+      out.add(
+          new MemberOutput.ProbeStarted(
+              instance)); // regular probes miss resources deleted since then
+    }
+    out.send(leader, registration(disk.promised()));
+  }
+
+  private MemberMessage.RegisterExecutor registration(long term) {
+    return new MemberMessage.RegisterExecutor(
+        term, instance, reports.acknowledged(), reports.last(), resources.busy());
+  }
+
+  private void handleRegistrationResponse(MemberMessage.RegisterExecutorResponse response) {
+    if (response.term() != disk.promised() || !response.instance().equals(instance)) {
+      return;
+    }
+    noQuorumPolicy = response.noQuorumPolicy() == null ? noQuorumPolicy : response.noQuorumPolicy();
+    if (response.storageFencing() != null
+        && response.storageFencing() != usesStorageFencing(disk.durable())) {
+      disk.store(0, stored(response.storageFencing()), problem -> {});
+    }
+    reports.acknowledged(
+        List.of(new MemberMessage.ReportAck(settings.node(), instance, response.acknowledged())));
+    if (response.reportsLost()) { // regular probes miss resources deleted since then
+      out.add(new MemberOutput.ProbeStarted(instance));
+    }
+    if (!registered) {
+      registered = true;
+      reports.unacknowledged().forEach(each -> out.send(leader, each));
+      if (leaving && !dismissed) { // an earlier leader may not have replicated the request
+        Event request = new Event.ShutdownRequested(settings.node());
+        out.send(
+            leader,
+            new MemberMessage.ForwardRequest(INTERNAL_REQUEST_ID, new Command.Happen(request)));
+      }
+    }
+  }
+
+  private void handleAction(PerformOperation action) {
+    // Ignore actions from another term or for another node; no leader is waiting for them.
+    if (acceptsLeaderTerm(action.term()) && action.request().node().equals(settings.node())) {
+      resources.perform(action);
+    }
+  }
+
+  private void handleLocalEvent(Event event) {
+    if (event instanceof OperationFinished done) {
+      resources.handleResult(done);
+    }
+    MemberMessage.Report report = reports.add(event, null, nowMs);
+    if (leader != null && registered) {
+      out.send(leader, report);
+    }
+    leaveWhenEmpty();
+  }
+
+  /** Applies {@code no-quorum-policy} after the timeout without a leader has expired (08). */
+  private void applyNoQuorumPolicy() {
+    out.note(
+        "No quorate leader has been connected for ["
+            + timeoutMs / 1000
+            + " s]; applying no-quorum-policy ["
+            + noQuorumPolicy
+            + "]");
+    switch (noQuorumPolicy) {
+      case "stop" -> resources.stopAllLocalResources();
+      case "demote" -> resources.end(Ending.PROMOTED);
+      case "suicide", "fence" ->
+          leave(
+              false, "no quorate leader is connected, and no-quorum-policy requires self-fencing");
+      default -> {} // ignore and freeze: resources keep running
+    }
+  }
+
+  private void handleClientRequest(long request, Command command) {
+    String executor = "executor [" + settings.node() + "] ";
+    if (leader != null && registered) {
+      commands.forward(request, command, leader);
+    } else if (command.requestsShutdownOf(settings.node())
+        && nowMs - lastHeartbeatMs >= timeoutMs) {
+      String what = executor + "has no leader; stopping its resources and shutting down";
+      commands.replyLocally(request, new Reply.Done(what));
+      leaveAlone();
+    } else {
+      String reason = executor + "is not connected to a quorate leader; connected nodes: " + view;
+      commands.replyLocally(request, new Reply.Refused(Reply.Kind.NO_LEADER, reason));
+    }
+  }
+
+  private void leaveAlone() {
+    leaving = true;
+    if (!leavingWithoutLeader) {
+      leavingWithoutLeader = true;
+      resources.stopAllLocalResources();
+      leaveWhenEmpty();
+    }
+  }
+
+  private void leave(boolean clean, String reason) {
+    stopped = true;
+    out.add(new MemberOutput.Leave(clean, reason));
+  }
+}

@@ -1,0 +1,259 @@
+package io.rulemaker.membership.executor;
+
+import io.rulemaker.cib.value.ExecutionStatus;
+import io.rulemaker.cib.value.ExitCode;
+import io.rulemaker.cib.value.TransitionKey;
+import io.rulemaker.controller.Effect.PerformOperation;
+import io.rulemaker.controller.Event.OperationFinished;
+import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.controller.port.OperationResult;
+import io.rulemaker.membership.MemberOutput;
+import io.rulemaker.membership.core.Disk;
+import io.rulemaker.membership.core.DuplicateFilter;
+import io.rulemaker.membership.core.Outbox;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Tracks the resources running on an executor and its pending operations, so that it can stop them
+ * all without a leader, including those that are still starting.
+ */
+final class LocalResources {
+  /** The action number of locally initiated operations; never used in a transition. */
+  private static final int LOCAL_ACTION_ID = 0;
+
+  /** The exit codes that indicate an active resource, healthy or not. */
+  private static final Set<Integer> ACTIVE =
+      Set.of(
+          ExitCode.OK,
+          ExitCode.PROMOTED,
+          ExitCode.FAILED_PROMOTED,
+          ExitCode.DEGRADED,
+          ExitCode.DEGRADED_PROMOTED);
+
+  /** The exit codes that indicate a resource is definitely not running. */
+  private static final Set<Integer> ABSENT = Set.of(ExitCode.NOT_RUNNING, ExitCode.NOT_INSTALLED);
+
+  /** Which resources the executor stops or demotes on its own initiative. */
+  enum Ending {
+    NOTHING,
+    PROMOTED,
+    ALL
+  }
+
+  private final String node;
+  private final Disk disk;
+  private final Outbox out;
+
+  /** The operation that started or discovered each running resource, in chronological order. */
+  private final Map<String, OperationRequest> running = new LinkedHashMap<>();
+
+  private final Set<String> promoted = new HashSet<>();
+
+  private final Map<String, OperationRequest> inconclusiveProbes = new LinkedHashMap<>();
+
+  /** The resources whose last stop failed. */
+  private final Set<String> stuck = new HashSet<>();
+
+  /** The pending actions, by key. */
+  private final Map<String, PerformOperation> pending = new LinkedHashMap<>();
+
+  private final DuplicateFilter received = new DuplicateFilter();
+  private Ending ending = Ending.NOTHING;
+  private String instance;
+  private long localActionCount;
+  private boolean hasLocalChanges;
+
+  /** Whether a leader has probed every resource since the service started. */
+  private boolean probed;
+
+  LocalResources(String node, Disk disk, Outbox out) {
+    this.node = node;
+    this.disk = disk;
+    this.out = out;
+  }
+
+  /** Sets the instance name used for locally initiated operations from now on. */
+  void beginNewInstance(String as) {
+    instance = as;
+    hasLocalChanges = false;
+  }
+
+  /** Returns whether this instance has performed operations that no leader requested. */
+  boolean hasLocalChanges() {
+    return hasLocalChanges;
+  }
+
+  /** Passes an action to the agents; ignores a duplicate, which would never be answered. */
+  void perform(PerformOperation action) {
+    if (received.isNew(action)) {
+      pending.put(action.key().toString(), action);
+      out.add(new MemberOutput.Perform(action));
+    }
+  }
+
+  /** Performs locally initiated operations. */
+  private void performLocally(List<OperationRequest> requests) {
+    for (OperationRequest request : requests) {
+      hasLocalChanges = true;
+      TransitionKey key = new TransitionKey(LOCAL_ACTION_ID, ++localActionCount, 0, instance);
+      perform(new PerformOperation(key, disk.promised(), node, request));
+    }
+  }
+
+  /** Returns the resources that have pending actions. */
+  List<String> busy() {
+    return pending.values().stream().map(each -> each.request().resource()).distinct().toList();
+  }
+
+  /** Records that a leader has probed all resources, so untracked resources are not running. */
+  void probed() {
+    probed = true;
+  }
+
+  /** Returns whether no operation is pending and no resource is known to be running. */
+  boolean empty() {
+    return pending.isEmpty() && running.isEmpty();
+  }
+
+  /**
+   * Returns whether it is certain that nothing is running: all resources were probed conclusively.
+   */
+  boolean isConfirmedEmpty() {
+    return empty() && probed && inconclusiveProbes.isEmpty();
+  }
+
+  /** Returns the resources that cannot be stopped; empty while other operations are pending. */
+  Set<String> stuck() {
+    return pending.isEmpty() && stuck.containsAll(running.keySet()) ? running.keySet() : Set.of();
+  }
+
+  /** Ends automatic stopping and demoting, because a leader is in control again. */
+  void resumeControl() {
+    ending = Ending.NOTHING;
+  }
+
+  /**
+   * Stops or demotes resources, in reverse start order, from now until {@link #resumeControl} is
+   * called.
+   */
+  void end(Ending what) {
+    ending = what;
+    performLocally(endings(running.values()));
+  }
+
+  /** Stops all resources, including those with inconclusive probes. */
+  void stopAllLocalResources() {
+    end(Ending.ALL);
+    performLocally(endings(inconclusiveProbes.values()));
+  }
+
+  private List<OperationRequest> endings(Collection<OperationRequest> begun) {
+    return switch (ending) {
+      case ALL -> inReverseOrder(begun, "stop");
+      case PROMOTED ->
+          inReverseOrder(
+              begun.stream().filter(r -> promoted.contains(r.resource())).toList(), "demote");
+      case NOTHING -> List.of();
+    };
+  }
+
+  private List<OperationRequest> inReverseOrder(Collection<OperationRequest> begun, String task) {
+    List<OperationRequest> lastFirst = new ArrayList<>(begun);
+    Collections.reverse(lastFirst);
+    lastFirst.removeIf(each -> hasPendingLocalAction(each.resource(), task));
+    return lastFirst.stream().map(each -> each.withTask(task)).toList();
+  }
+
+  /**
+   * Returns whether a locally initiated operation for this resource and task is already pending.
+   */
+  private boolean hasPendingLocalAction(String resource, String task) {
+    return pending.values().stream()
+        .filter(action -> action.key().action() == LOCAL_ACTION_ID)
+        .map(PerformOperation::request)
+        .anyMatch(each -> each.resource().equals(resource) && each.task().equals(task));
+  }
+
+  /**
+   * Handles the result of an operation. A resource that became active after {@link #end} was called
+   * is stopped or demoted now.
+   */
+  void handleResult(OperationFinished done) {
+    pending.remove(done.key().toString());
+    OperationRequest request = done.request();
+    OperationResult result = done.result();
+    if (result.status() == ExecutionStatus.INVALID) {
+      return; // rejected: the operation never ran
+    }
+    boolean ok = result.status() == ExecutionStatus.DONE && result.exitCode() == ExitCode.OK;
+    String resource = request.resource();
+    switch (request.type()) {
+      case START, MIGRATE_FROM -> {
+        running.put(resource, request);
+        stuck.remove(resource);
+        performLocally(endings(List.of(request)));
+      }
+      case MONITOR -> {
+        if (handleMonitorResult(request, result)) {
+          performLocally(endings(List.of(request)));
+        }
+      }
+      case PROMOTE -> {
+        running.putIfAbsent(resource, request);
+        promoted.add(resource);
+        performLocally(endings(List.of(request)));
+      }
+      case DEMOTE -> {
+        if (ok) {
+          promoted.remove(resource);
+        }
+      }
+      case STOP, MIGRATE_TO -> handleStopResult(resource, ok);
+      default -> {}
+    }
+  }
+
+  private void handleStopResult(String resource, boolean ok) {
+    if (ok) {
+      running.remove(resource);
+      promoted.remove(resource);
+      inconclusiveProbes.remove(resource);
+      stuck.remove(resource);
+    } else {
+      stuck.add(resource);
+    }
+  }
+
+  /**
+   * Handles the result of a probe or monitor, which may find a resource that an earlier instance of
+   * the service started.
+   *
+   * @return whether the resource was newly found to be running or promoted
+   */
+  private boolean handleMonitorResult(OperationRequest request, OperationResult result) {
+    String resource = request.resource();
+    int code = result.exitCode();
+    if (result.status() == ExecutionStatus.DONE && ACTIVE.contains(code)) {
+      inconclusiveProbes.remove(resource);
+      boolean discovered = running.putIfAbsent(resource, request) == null;
+      boolean asPromoted = code != ExitCode.OK && code != ExitCode.DEGRADED;
+      return (asPromoted && promoted.add(resource)) || discovered;
+    }
+    if (request.recurring()) {
+      return false;
+    }
+    if (ABSENT.contains(code)) {
+      inconclusiveProbes.remove(resource);
+    } else {
+      inconclusiveProbes.put(resource, request);
+    }
+    return false;
+  }
+}

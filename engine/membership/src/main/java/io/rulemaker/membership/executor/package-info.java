@@ -1,0 +1,2 @@
+/** The state machine of an executor, which is a node without a vote. */
+package io.rulemaker.membership.executor;

@@ -1,0 +1,375 @@
+package io.rulemaker.membership.fencing;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.Effect.FenceNode;
+import io.rulemaker.controller.Event;
+import io.rulemaker.controller.Event.FencingFinished;
+import io.rulemaker.controller.port.FencingRequest;
+import io.rulemaker.controller.port.FencingResult;
+import io.rulemaker.controller.port.FencingResult.Outcome;
+import io.rulemaker.membership.MemberOutput;
+import io.rulemaker.membership.Reply.Fencing;
+import io.rulemaker.membership.core.Disk;
+import io.rulemaker.membership.core.LocalActions;
+import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.core.MemberView;
+import io.rulemaker.membership.core.Outbox;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Tracks the fencings that a leader initiated: which node executes each, and its result (L-18). */
+public final class FencingCoordinator {
+
+  private final LocalNode self;
+  private final Outbox out;
+  private final MemberView view;
+  private final LocalActions localActions;
+  private final List<PendingFencing> running = new ArrayList<>();
+  private final FencingHistory history;
+  private final Quarantine quarantine = new Quarantine();
+
+  /** The last fenced instance of each executor. */
+  private final Map<String, String> fenced = new HashMap<>();
+
+  /** The executors that were fenced and have not registered since. */
+  private final Set<String> down = new HashSet<>();
+
+  /** The last failed fencing of each node that has neither been fenced nor come up since. */
+  private final Map<String, FencingRequest> lastFailed = new HashMap<>();
+
+  public FencingCoordinator(
+      LocalNode self,
+      Outbox out,
+      Disk disk,
+      MemberView view,
+      LocalActions localActions,
+      List<Fencing> before) {
+    this.self = self;
+    this.out = out;
+    this.view = view;
+    this.localActions = localActions;
+    this.history = new FencingHistory(self, disk, before);
+  }
+
+  /**
+   * Starts a fencing.
+   *
+   * @param client receives the result if a client requested the fencing; otherwise null
+   */
+  public void begin(
+      FenceNode action,
+      String origin,
+      String targetInstance,
+      Collection<String> fencers,
+      Consumer<FencingResult> client) {
+    if (client == null) {
+      for (PendingFencing earlier : running) {
+        if (earlier.satisfies(action, targetInstance, self.nowMs())) {
+          earlier.joined.add(action);
+          return;
+        }
+      }
+    }
+    if (!action.request().unfences()) {
+      stopUnfencing(action.request().target());
+    }
+    PendingFencing fencing = new PendingFencing(self, action, origin, targetInstance, client);
+    running.add(fencing);
+    history.changed();
+    dispatchToNext(fencing, fencers);
+  }
+
+  /** Returns the last failed fencing of a node; null if it was fenced or came up since. */
+  public FencingRequest lastFailed(String node) {
+    return lastFailed.get(node);
+  }
+
+  /** Retries a failed fencing from this node, using the devices of an uncommitted CIB. */
+  public void retry(
+      FenceNode action, Element proposed, String targetInstance, Consumer<FencingResult> client) {
+    PendingFencing fencing =
+        new PendingFencing(self, action, "a configuration change", targetInstance, client);
+    fencing.proposed = proposed;
+    running.add(fencing);
+    history.changed();
+    dispatchToNext(fencing, List.of(self.name()));
+    fencing.noRetry = true;
+  }
+
+  /**
+   * Prevents pending unfencings of a node from being retried on another fencer, which could undo a
+   * later fencing.
+   */
+  private void stopUnfencing(String target) {
+    for (PendingFencing fencing : running) {
+      FencingRequest request = fencing.action.request();
+      fencing.noRetry |= request.unfences() && request.target().equals(target);
+    }
+  }
+
+  /**
+   * Dispatches the fencing to the next candidate: this node first, the target itself last. Returns
+   * false if no candidate remains.
+   */
+  private boolean dispatchToNext(PendingFencing fencing, Collection<String> fencers) {
+    if (fencing.noRetry) {
+      return false;
+    }
+    String target = fencing.target();
+    List<String> candidates = new ArrayList<>();
+    if (fencers.contains(self.name())) {
+      candidates.add(self.name());
+    }
+    fencers.stream().filter(name -> !name.equals(self.name())).forEach(candidates::add);
+    boolean unfences = fencing.action.request().unfences();
+    // A node fences itself only as the sole member, or if the agent requires it.
+    if (candidates.remove(target)
+        && (candidates.isEmpty() || unfences || !fencing.remaining.isEmpty())) {
+      candidates.add(target);
+    }
+    candidates.removeAll(fencing.tried);
+    if (candidates.isEmpty()) {
+      return false;
+    }
+    fencing.fencer = candidates.get(0);
+    fencing.tried.add(fencing.fencer);
+    fencing.sent =
+        unfences ? fencing.action.request().limitedTo(fencing.remaining) : fencing.action.request();
+    FenceNode action = new FenceNode(fencing.action.key(), fencing.action.term(), fencing.sent);
+    if (fencing.fencer.equals(self.name())) {
+      localActions.fence(action, fencing.proposed);
+    } else {
+      out.send(fencing.fencer, action);
+    }
+    return true;
+  }
+
+  /**
+   * Validates a fencing result, turning an unproven watchdog success into a failure. A watchdog
+   * timeout proves nothing if another instance has started since, or if the target itself reported
+   * it.
+   */
+  public FencingFinished validate(String fencer, FencingFinished event) {
+    PendingFencing fencing = find(fencer, event);
+    String target = event.request().target();
+    boolean alive = fencer.equals(target) || (fencing != null && fencing.outlived);
+    if (!alive || !event.result().byWatchdog() || !event.confirmsTargetDown()) {
+      return event;
+    }
+    if (fencing != null) {
+      fencing.noRetry = true; // waiting on another fencer would be futile too
+      quarantine.recordRestart(target, self.nowMs());
+    }
+    String reason =
+        "[" + target + "] was not reset by its watchdog: it rejoined, or was never down";
+    return new FencingFinished(
+        event.key(),
+        event.request(),
+        new FencingResult(Outcome.FAILED, reason, FencingResult.WATCHDOG));
+  }
+
+  /**
+   * Handles a fencer's result.
+   *
+   * @return the completed fencing; null if it is being retried on another fencer or is unknown
+   */
+  public PendingFencing finished(String fencer, FencingFinished event, Collection<String> fencers) {
+    PendingFencing fencing = find(fencer, event);
+    if (fencing == null) {
+      return null;
+    }
+    if (!event.result().succeeded()) {
+      fencing.failed(event.result());
+      if (dispatchToNext(fencing, fencers)) {
+        return null;
+      }
+    }
+    running.remove(fencing);
+    FencingResult result = resultOf(fencing, event);
+    history.ended(
+        fencing.action.request(),
+        fencing.origin,
+        result,
+        self.nowMs() - fencing.startedMs,
+        fencing.proposed,
+        fencing.targetInstance);
+    FencingRequest request = fencing.action.request();
+    if (fencing.confirmsTargetDown(result)) {
+      lastFailed.remove(request.target());
+    } else if (!request.unfences() && !fencing.outlived) {
+      lastFailed.put(request.target(), request);
+    }
+    if (fencing.confirmsTargetDown(result) && !view.isMember(fencing.target())) {
+      isDown(fencing);
+    }
+    return fencing;
+  }
+
+  private void isDown(PendingFencing fencing) {
+    String executor = fencing.target();
+    fenced.put(executor, fencing.targetInstance);
+    if (!fencing.outlived) {
+      down.add(executor);
+    }
+  }
+
+  /** Returns the nodes being fenced, except those on which another instance has started. */
+  public List<String> targets() {
+    return running.stream()
+        .filter(fencing -> !fencing.outlived && !fencing.action.request().unfences())
+        .map(PendingFencing::target)
+        .distinct()
+        .toList();
+  }
+
+  /** Returns the nodes being fenced that may be reset by their watchdogs. */
+  public List<String> watchdogTargets() {
+    return watchdogWaits().stream().map(PendingFencing::target).toList();
+  }
+
+  private List<PendingFencing> watchdogWaits() {
+    return running.stream()
+        .filter(fencing -> !fencing.outlived && fencing.waitsForWatchdog())
+        .toList();
+  }
+
+  /** Returns whether a node must not join until its watchdog has reset it. */
+  public boolean isQuarantined(String node) {
+    return quarantine.excludes(node, watchdogWaits(), self.nowMs());
+  }
+
+  /** Records the instance running on a node; fencings of earlier instances do not apply to it. */
+  public void recordInstanceUp(String node, String instance) {
+    down.remove(node);
+    lastFailed.remove(node);
+    for (PendingFencing fencing : running) {
+      boolean other = !instance.equals(fencing.targetInstance);
+      fencing.outlived |= other && fencing.target().equals(node);
+      if (other && fencing.target().equals(node) && fencing.waitsForWatchdog()) {
+        fencing.noRetry = true;
+        quarantine.recordRestart(node, self.nowMs());
+        out.add(new MemberOutput.EndWatchdogWait(node));
+      }
+    }
+  }
+
+  /**
+   * Returns whether this executor instance was fenced, in which case its messages predate the
+   * fencing.
+   */
+  public boolean wasFenced(String executor, String instance) {
+    return instance.equals(fenced.get(executor));
+  }
+
+  /**
+   * Returns whether an executor was fenced and has not registered since. Its connection resource
+   * fails as a result, which must not cause a second fencing. Members have no connection resource.
+   */
+  public boolean isDown(String executor) {
+    return down.contains(executor);
+  }
+
+  /** Returns whether a report belongs to a fencing in progress. */
+  public boolean isPending(String fencer, FencingFinished event) {
+    return find(fencer, event) != null;
+  }
+
+  /** Returns the overall result of a fencing that several nodes may have attempted. */
+  public static FencingResult resultOf(PendingFencing fencing, FencingFinished event) {
+    return event.result().succeeded() ? event.result() : fencing.worst;
+  }
+
+  private PendingFencing find(String fencer, FencingFinished event) {
+    for (PendingFencing fencing : running) {
+      boolean same =
+          fencing.action.key() == null
+              ? event.key() == null && event.request().equals(fencing.sent)
+              : fencing.action.key().equals(event.key());
+      if (same && fencer.equals(fencing.fencer)) {
+        return fencing;
+      }
+    }
+    return null;
+  }
+
+  /**
+   * Reassigns the fencings that a lost follower was executing to other nodes.
+   *
+   * @return the failure events for fencings that no remaining node can execute
+   */
+  public List<Event> abandon(String fencer, Collection<String> fencers) {
+    List<Event> failed = new ArrayList<>();
+    for (PendingFencing fencing : List.copyOf(running)) {
+      if (fencer.equals(fencing.fencer) && !dispatchToNext(fencing, fencers)) {
+        FencingResult lost =
+            new FencingResult(
+                Outcome.FAILED, fencer + " was lost while it performed the fencing", null);
+        running.remove(fencing);
+        history.ended(
+            fencing.action.request(), fencing.origin, lost, self.nowMs() - fencing.startedMs);
+        failed.addAll(fencing.resultEvents(lost));
+        if (fencing.client != null) {
+          fencing.client.accept(lost);
+        }
+      }
+    }
+    return failed;
+  }
+
+  /**
+   * Stops the controller's pending fencings from being retried on other nodes, because quorum was
+   * lost. The next decision determines whether their targets are still fenced.
+   */
+  public void quorumLost() {
+    running.stream()
+        .filter(fencing -> fencing.client == null)
+        .forEach(fencing -> fencing.noRetry = true);
+  }
+
+  /** Ends all fencings of a node because the operator has confirmed that it is down. */
+  public List<PendingFencing> confirmed(String target) {
+    List<PendingFencing> ended = new ArrayList<>();
+    for (PendingFencing fencing : List.copyOf(running)) {
+      if (fencing.target().equals(target)) {
+        running.remove(fencing);
+        ended.add(fencing);
+      }
+    }
+    if (!view.isMember(target)) {
+      down.add(target);
+    }
+    lastFailed.remove(target);
+    history.confirmed(target);
+    return ended;
+  }
+
+  public FencingHistory history() {
+    return history;
+  }
+
+  /** Returns the recent and pending fencings if any changed since the last call; otherwise null. */
+  public List<Fencing> drainChanges() {
+    if (!history.checkAndClearChanged()) {
+      return null;
+    }
+    List<Fencing> all = history.all();
+    for (PendingFencing fencing : running) {
+      all.add(
+          new Fencing(
+              fencing.target(),
+              fencing.action.request().action(),
+              fencing.origin,
+              fencing.startWallMs,
+              "pending",
+              "by " + fencing.fencer,
+              0));
+    }
+    return all;
+  }
+}

@@ -1,0 +1,145 @@
+package io.rulemaker.membership.fencing;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.Event.FencingFinished;
+import io.rulemaker.controller.port.FencingRequest;
+import io.rulemaker.controller.port.FencingResult;
+import io.rulemaker.membership.Reply.Fencing;
+import io.rulemaker.membership.core.Disk;
+import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.scheduler.fence.FencingDigest;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+
+/** The fencings completed under this leader and earlier ones, oldest first. */
+public final class FencingHistory {
+  private static final int HISTORY = 50;
+
+  /**
+   * How many times the cluster fences a node that keeps rejoining before it defers to the operator.
+   */
+  private static final int MAX_FENCING_ROUNDS = 3;
+
+  private static final long FENCING_ROUNDS_WINDOW_MS = 30 * 60_000L;
+
+  /** The maximum interval between two leaders' reports of the same fencing, in ms. */
+  private static final long DUPLICATE_WINDOW_MS = 2_000;
+
+  public static final String CLUSTER = "the cluster";
+  private static final String EARLIER_LEADER = "a previous leader";
+
+  private final LocalNode self;
+  private final Disk disk;
+  private final Deque<Fencing> fencings = new ArrayDeque<>();
+  private boolean changed;
+
+  FencingHistory(LocalNode self, Disk disk, List<Fencing> before) {
+    this.self = self;
+    this.disk = disk;
+    before.stream().filter(fencing -> !fencing.outcome().equals("pending")).forEach(fencings::add);
+  }
+
+  /** Returns a mutable copy of all fencings. */
+  List<Fencing> all() {
+    return new ArrayList<>(fencings);
+  }
+
+  /** Records that a fencing started or changed. */
+  void changed() {
+    changed = true;
+  }
+
+  /** Returns whether anything changed since the last call. */
+  boolean checkAndClearChanged() {
+    boolean was = changed;
+    changed = false;
+    return was;
+  }
+
+  /**
+   * Records a fencing that this leader initiated.
+   *
+   * @param tookMs its duration in ms; 0 if unknown
+   */
+  void ended(FencingRequest request, String origin, FencingResult result, long tookMs) {
+    ended(request, origin, result, tookMs, null, null);
+  }
+
+  /**
+   * Records a fencing that this leader initiated, with device and instance details.
+   *
+   * @param proposed the CIB whose devices were used; null for the stored one
+   * @param instance the instance that ran on the target; null if unknown
+   */
+  void ended(
+      FencingRequest request,
+      String origin,
+      FencingResult result,
+      long tookMs,
+      Element proposed,
+      String instance) {
+    Element cib = proposed != null ? proposed : disk.latest().cib();
+    boolean byDevice = result.succeeded() && result.device() != null && !result.byWatchdog();
+    add(
+        new Fencing(
+            request.target(),
+            request.action(),
+            origin,
+            self.wallMs(),
+            result.succeeded() ? "done" : "failed",
+            result.reason(),
+            tookMs,
+            byDevice && cib != null ? FencingDigest.of(cib) : null,
+            byDevice && !request.unfences() ? instance : null));
+  }
+
+  /** Records a fencing that an earlier leader initiated. */
+  public void recordInherited(FencingFinished event) {
+    ended(event.request(), EARLIER_LEADER, event.result(), 0);
+  }
+
+  /** Adds the operator's confirmation that a node is down. */
+  void confirmed(String target) {
+    add(new Fencing(target, "off", "operator", self.wallMs(), "confirmed", "", 0));
+  }
+
+  private void add(Fencing fencing) {
+    changed = true;
+    fencings.add(fencing);
+    if (fencings.size() > HISTORY) {
+      fencings.remove();
+    }
+  }
+
+  /**
+   * Returns whether the cluster has recently fenced a node so often that fencing it again is
+   * futile. A fencing or confirmation by the operator resets the count.
+   */
+  public boolean isFencingFutile(String target) {
+    int rounds = 0;
+    Fencing last = null;
+    for (Fencing fencing : fencings) {
+      if (!fencing.target().equals(target)
+          || fencing.outcome().equals("failed")
+          || fencing.action().equals("on")) {
+        continue;
+      }
+      if (!fencing.origin().equals(CLUSTER) && !fencing.origin().equals(EARLIER_LEADER)) {
+        rounds = 0; // requested by a client or operator
+      } else if (self.wallMs() - fencing.atMs() < FENCING_ROUNDS_WINDOW_MS
+          && !isSame(last, fencing)) {
+        rounds++;
+      }
+      last = fencing;
+    }
+    return rounds >= MAX_FENCING_ROUNDS;
+  }
+
+  private static boolean isSame(Fencing before, Fencing fencing) {
+    return before != null
+        && !before.origin().equals(fencing.origin())
+        && fencing.atMs() - before.atMs() <= DUPLICATE_WINDOW_MS;
+  }
+}

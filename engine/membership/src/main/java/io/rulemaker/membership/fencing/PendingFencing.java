@@ -1,0 +1,125 @@
+package io.rulemaker.membership.fencing;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.Effect.FenceNode;
+import io.rulemaker.controller.Event;
+import io.rulemaker.controller.Event.FencingFinished;
+import io.rulemaker.controller.port.FencingRequest;
+import io.rulemaker.controller.port.FencingResult;
+import io.rulemaker.controller.port.FencingResult.Outcome;
+import io.rulemaker.membership.core.LocalNode;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** A fencing in progress. */
+public final class PendingFencing {
+  public final FenceNode action;
+  final String targetInstance;
+  final String origin;
+  final Consumer<FencingResult> client;
+  final Set<String> tried = new HashSet<>();
+  final long startedMs;
+  final long startWallMs;
+  String fencer;
+  FencingResult worst;
+  boolean noRetry;
+  boolean outlived;
+
+  /** The CIB whose devices are used; null for the stored one. */
+  Element proposed;
+
+  /** The request as sent to the current fencer. */
+  FencingRequest sent;
+
+  /** The devices that the previous fencers left to other nodes. */
+  List<String> remaining = List.of();
+
+  /** Later fencing actions that this fencing also satisfies. */
+  final List<FenceNode> joined = new ArrayList<>();
+
+  /** Returns whether this result proves that the target is running nothing. */
+  public boolean confirmsTargetDown(FencingResult result) {
+    return new FencingFinished(action.key(), action.request(), result).confirmsTargetDown();
+  }
+
+  PendingFencing(
+      LocalNode self,
+      FenceNode action,
+      String origin,
+      String targetInstance,
+      Consumer<FencingResult> client) {
+    this.action = action;
+    this.origin = origin;
+    this.targetInstance = targetInstance;
+    this.client = client;
+    this.startedMs = self.nowMs();
+    this.startWallMs = self.wallMs();
+  }
+
+  /** Records a fencer's failure, preferring an agent error over a missing device as the reason. */
+  void failed(FencingResult result) {
+    if (worst == null || worst.outcome() == Outcome.NO_DEVICE) {
+      worst = result;
+    }
+    if (!result.remaining().isEmpty()) {
+      remaining = result.remaining();
+    }
+  }
+
+  /**
+   * Returns the callback of the client that requested this fencing, or null if the controller did.
+   */
+  public Consumer<FencingResult> client() {
+    return client;
+  }
+
+  /** Returns whether a different instance than the targeted one has started on the node. */
+  public boolean isOutlived() {
+    return outlived;
+  }
+
+  /** Returns the events that report the result to the controller. */
+  public List<Event> resultEvents(FencingResult result) {
+    List<Event> resultEvents = awaitedEvents(result);
+    return resultEvents.isEmpty()
+        ? List.of(new FencingFinished(action.key(), action.request(), result))
+        : resultEvents;
+  }
+
+  /**
+   * Returns the events that the controller is waiting for; empty if only a client requested this
+   * fencing.
+   */
+  public List<Event> awaitedEvents(FencingResult result) {
+    List<Event> resultEvents = new ArrayList<>();
+    if (client == null) {
+      resultEvents.add(new FencingFinished(action.key(), action.request(), result));
+    }
+    joined.forEach(
+        each -> resultEvents.add(new FencingFinished(each.key(), each.request(), result)));
+    return resultEvents;
+  }
+
+  /** Returns whether this is a client-requested fencing that also satisfies the given action. */
+  boolean satisfies(FenceNode other, String instance, long nowMs) {
+    String kind = action.request().action();
+    return client != null
+        && nowMs - startedMs < action.request().timeoutMs()
+        && action.request().target().equals(other.request().target())
+        && (kind.equals(other.request().action())
+            || (kind.equals("off") && other.request().action().equals("reboot")))
+        && instance != null
+        && instance.equals(targetInstance);
+  }
+
+  public String target() {
+    return action.request().target();
+  }
+
+  boolean waitsForWatchdog() {
+    return action.request().watchdogMs() > 0 && !action.request().unfences();
+  }
+}

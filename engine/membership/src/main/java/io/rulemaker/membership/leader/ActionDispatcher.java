@@ -1,0 +1,221 @@
+package io.rulemaker.membership.leader;
+
+import io.rulemaker.controller.Effect.FenceNode;
+import io.rulemaker.controller.Effect.PerformOperation;
+import io.rulemaker.controller.Event;
+import io.rulemaker.controller.port.FencingResult;
+import io.rulemaker.controller.port.OperationResult;
+import io.rulemaker.membership.core.Invariant;
+import io.rulemaker.membership.core.LocalActions;
+import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.core.MemberView;
+import io.rulemaker.membership.core.Outbox;
+import io.rulemaker.membership.fencing.FencingCoordinator;
+import io.rulemaker.membership.fencing.FencingHistory;
+import io.rulemaker.membership.leader.control.LeaderController;
+import io.rulemaker.membership.leader.executors.RegisteredExecutors;
+import io.rulemaker.membership.leader.executors.StartBarrier;
+import io.rulemaker.membership.leader.registry.NodeRegistry;
+import io.rulemaker.membership.leader.replication.Replication;
+import io.rulemaker.membership.lease.Term;
+import io.rulemaker.scheduler.model.Node;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/**
+ * Passes the controller's actions through the barriers and sends them to their nodes. Generates the
+ * results of actions that are never sent; the controller receives them after its step.
+ */
+final class ActionDispatcher {
+  private static final String NOT_REGISTERED = "cannot register this node as active without quorum";
+
+  private final LocalNode self;
+  private final Outbox out;
+  private final MemberView view;
+  private final LocalActions localActions;
+  private final Term term;
+  private final LeaderController control;
+  private final Replication replication;
+  private final NodeRegistry registry;
+  private final RegisteredExecutors registered;
+  private final StartBarrier startBarrier;
+  private final ExecutorActionRouter router;
+  private final FencingCoordinator fencings;
+  private final List<Event> results = new ArrayList<>();
+
+  ActionDispatcher(
+      LocalNode self,
+      Outbox out,
+      MemberView view,
+      LocalActions localActions,
+      Term term,
+      LeaderController control,
+      Replication replication,
+      NodeRegistry registry,
+      RegisteredExecutors registered,
+      StartBarrier startBarrier,
+      ExecutorActionRouter router,
+      FencingCoordinator fencings) {
+    this.self = self;
+    this.out = out;
+    this.view = view;
+    this.localActions = localActions;
+    this.term = term;
+    this.control = control;
+    this.replication = replication;
+    this.registry = registry;
+    this.registered = registered;
+    this.startBarrier = startBarrier;
+    this.router = router;
+    this.fencings = fencings;
+  }
+
+  /** Dispatches an action now, or once it has passed all barriers. */
+  void submit(PerformOperation action) {
+    if (startBarrier.deferIfEarly(action)) {
+      return;
+    }
+    Node target = targetOf(action);
+    String node = target != null && target.isRemoteNode() ? action.request().node() : action.node();
+    if (!control.fences() || replication.isRegistered(node)) {
+      dispatch(action);
+      return;
+    }
+    switch (registry.barrier().checkUnlisted(action, node)) {
+      case DISPATCH -> dispatch(action);
+      case REJECT -> reject(action, NOT_REGISTERED);
+      case DEFERRED -> {}
+    }
+  }
+
+  private void dispatch(PerformOperation action) {
+    Invariant.check(
+        term.isActive() && !term.guard().isLeaseInDoubt(),
+        "only a leader with a valid lease dispatches actions");
+    if (router.route(action, targetOf(action))) {
+      return;
+    }
+    if (action.node().equals(self.name())) {
+      localActions.perform(action);
+    } else {
+      out.send(action.node(), action);
+    }
+  }
+
+  private Node targetOf(PerformOperation action) {
+    return control.controller().decision().cluster().nodes.named(action.request().node());
+  }
+
+  /** Resubmits the actions released by the start barrier, unless a new decision is due. */
+  void releaseStarts() {
+    if (!control.controller().waits()) {
+      resume(startBarrier.release(), this::submit);
+    }
+  }
+
+  /** Dispatches the actions whose nodes the CIB now lists. */
+  void releaseRegistered() {
+    resume(registry.barrier().release(replication::isRegistered), this::dispatch);
+  }
+
+  /** Resubmits the actions queued for an executor that has just registered. */
+  void releaseQueuedFor(String executor) {
+    resume(router.drainQueuedFor(executor), this::submit);
+  }
+
+  /** Dispatches the deferred connection attempts for executors that are now connected. */
+  void releaseConnectionAttempts() {
+    view.executors()
+        .forEach(executor -> resume(router.drainConnectionAttempts(executor), this::dispatch));
+  }
+
+  /**
+   * Continues with deferred actions once the lease is valid, if the controller still needs them.
+   */
+  private void resume(List<PerformOperation> actions, Consumer<PerformOperation> next) {
+    for (PerformOperation action : actions) {
+      term.whenLeaseValid(
+          () -> {
+            if (control.controller().isAwaitingResult(action)) {
+              next.accept(action);
+            }
+          });
+    }
+  }
+
+  /**
+   * Rejects all deferred actions because a new decision is due. An absent executor is instead
+   * reported as having left: after a rejection its resources would be probed, which is impossible
+   * there, and then started elsewhere although they may still be running.
+   */
+  void withdrawDeferred() {
+    List<PerformOperation> actions = router.drainAll();
+    actions.addAll(startBarrier.drainAll());
+    actions.addAll(registry.barrier().drainAll());
+    Set<String> absent = new TreeSet<>();
+    for (PerformOperation action : actions) {
+      String node = action.request().node();
+      if (!view.isMember(node) && registered.isAbsent(node)) {
+        absent.add(node);
+      } else {
+        reject(action, "the cluster changed before the action was dispatched");
+      }
+    }
+    absent.forEach(node -> results.add(new Event.RemoteLeft(node)));
+  }
+
+  /** Rejects the actions whose nodes could become listed before the controller withdraws them. */
+  void handleQuorumLoss() {
+    registry.barrier().drainAll().forEach(action -> reject(action, NOT_REGISTERED));
+  }
+
+  private void reject(PerformOperation action, String reason) {
+    OperationResult result = OperationResult.untold(reason);
+    results.add(new Event.OperationFinished(action.key(), action.node(), action.request(), result));
+  }
+
+  /** Starts a fencing, unless the node is already down or repeated fencing has not helped. */
+  void fence(FenceNode action) {
+    String target = action.request().target();
+    boolean unfences = action.request().unfences();
+    boolean connected = term.followers().has(target) || registered.has(target);
+    if (!registry.mayRunResources(target)) {
+      skip(
+          action,
+          FencingResult.Outcome.DONE,
+          target + " is not fenced, because it runs no resources of this cluster");
+    } else if (!unfences && fencings.isDown(target)) {
+      skip(
+          action,
+          FencingResult.Outcome.DONE,
+          target + " is not fenced again, because it has not started since it was last fenced");
+    } else if (connected && !unfences && fencings.history().isFencingFutile(target)) {
+      skip(
+          action,
+          FencingResult.Outcome.HELD,
+          target
+              + " is not fenced again, because the failure recurred after repeated fencing. Its"
+              + " other resources keep running. Repair and clean up the failed resource, or fence"
+              + " the node manually");
+    } else {
+      fencings.begin(
+          action, FencingHistory.CLUSTER, term.instance(target), term.followers().names(), null);
+    }
+  }
+
+  private void skip(FenceNode action, FencingResult.Outcome outcome, String reason) {
+    FencingResult result = new FencingResult(outcome, reason, null);
+    results.add(new Event.FencingFinished(action.key(), action.request(), result));
+    control.note(reason);
+  }
+
+  /** Returns the results generated since the last call. */
+  List<Event> drainResults() {
+    List<Event> events = List.copyOf(results);
+    results.clear();
+    return events;
+  }
+}

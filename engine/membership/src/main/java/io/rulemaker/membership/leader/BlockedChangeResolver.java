@@ -1,0 +1,102 @@
+package io.rulemaker.membership.leader;
+
+import io.rulemaker.controller.Effect.FenceNode;
+import io.rulemaker.controller.port.FencingRequest;
+import io.rulemaker.membership.core.Quorum;
+import io.rulemaker.membership.fencing.FencingCoordinator;
+import io.rulemaker.membership.leader.control.LeaderController;
+import io.rulemaker.membership.leader.replication.BlockedChange;
+import io.rulemaker.membership.leader.replication.Replication;
+import io.rulemaker.membership.lease.CommittedCib;
+import io.rulemaker.membership.lease.Term;
+import io.rulemaker.scheduler.fence.FencingDigest;
+import java.util.List;
+
+/**
+ * Resolves configuration changes that are blocked by a failing fencing.
+ *
+ * <p>With {@code two_node}, a member writes nothing until its lost peer is fenced: the peer may
+ * also have quorum, and one of two diverging configurations would be lost. If the fence device is
+ * misconfigured, the change that fixes it would deadlock. The failed fencing is therefore retried
+ * with the devices of the proposed configuration, which exists only in memory. If that succeeds,
+ * this member is the only writer and commits the change as usual; otherwise the change is rejected.
+ */
+final class BlockedChangeResolver {
+  private final Quorum quorum;
+  private final Term term;
+  private final CommittedCib committed;
+  private final LeaderController control;
+  private final ControlLoop loop;
+  private final Replication replication;
+  private final FencingCoordinator fencings;
+  private boolean retrying;
+
+  BlockedChangeResolver(
+      Quorum quorum,
+      Term term,
+      CommittedCib committed,
+      LeaderController control,
+      ControlLoop loop,
+      Replication replication,
+      FencingCoordinator fencings) {
+    this.quorum = quorum;
+    this.term = term;
+    this.committed = committed;
+    this.control = control;
+    this.loop = loop;
+    this.replication = replication;
+    this.fencings = fencings;
+  }
+
+  /** Handles the oldest blocked change, unless a first attempt to fence the peer may still work. */
+  void check() {
+    if (retrying || replication.idle() || replication.isSoleWriter()) {
+      return;
+    }
+    for (String peer : quorum.counter().established()) {
+      FencingRequest failed = fencings.lastFailed(peer);
+      if (!term.followers().has(peer) && (failed != null || isNoFencingExpected())) {
+        replication.blocked().ifPresent(change -> resolve(change, peer, failed));
+        return;
+      }
+    }
+  }
+
+  private boolean isNoFencingExpected() {
+    return control.controller().idle()
+        && !control.controller().needsDecisionRetry()
+        && fencings.targets().isEmpty();
+  }
+
+  private void resolve(BlockedChange change, String peer, FencingRequest failed) {
+    String blocked =
+        "node ["
+            + peer
+            + "] is lost and not fenced, so it may be changing the configuration, too. ";
+    String confirm =
+        "if you have verified that it is powered off, run 'rulemaker fence confirm "
+            + peer
+            + " --force'";
+    if (failed == null) {
+      change
+          .refusal()
+          .accept(blocked + "Run 'rulemaker fence node " + peer + "' first; or, " + confirm);
+    } else if (FencingDigest.of(change.proposed()).equals(FencingDigest.of(committed.cib()))) {
+      change.refusal().accept(blocked + "Fix its fence device first; or, " + confirm);
+    } else {
+      retrying = true;
+      fencings.retry(
+          new FenceNode(null, term.number(), failed),
+          change.proposed(),
+          term.instance(peer),
+          result -> {
+            retrying = false;
+            if (!result.succeeded()) {
+              String reason = "Fencing failed with the changed devices, too: " + result.reason();
+              change.refusal().accept(blocked + reason + ". Correct the change; or, " + confirm);
+            }
+          });
+      loop.submit(List.of());
+    }
+  }
+}

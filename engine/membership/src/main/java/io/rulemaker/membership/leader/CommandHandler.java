@@ -1,0 +1,206 @@
+package io.rulemaker.membership.leader;
+
+import io.rulemaker.controller.Effect.FenceNode;
+import io.rulemaker.controller.Event;
+import io.rulemaker.controller.Event.FencingFinished;
+import io.rulemaker.controller.port.FencingRequest;
+import io.rulemaker.controller.port.FencingResult;
+import io.rulemaker.controller.port.FencingResult.Outcome;
+import io.rulemaker.membership.Command;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.membership.Reply.Kind;
+import io.rulemaker.membership.configuration.Access;
+import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.fencing.FencingCoordinator;
+import io.rulemaker.membership.fencing.PendingFencing;
+import io.rulemaker.membership.leader.control.Attributes;
+import io.rulemaker.membership.leader.control.LeaderController;
+import io.rulemaker.membership.leader.control.PolicySetSelector;
+import io.rulemaker.membership.leader.executors.RegisteredExecutors;
+import io.rulemaker.membership.leader.registry.NodeRegistry;
+import io.rulemaker.membership.leader.replication.MemberChanges;
+import io.rulemaker.membership.leader.replication.Replication;
+import io.rulemaker.membership.lease.Term;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Executes the commands that clients send to the leader. */
+public record CommandHandler(
+    LocalNode self,
+    Term term,
+    LeaderController control,
+    PolicySetSelector policies,
+    RegisteredExecutors registered,
+    NodeRegistry registry,
+    Replication replication,
+    MemberChanges memberChanges,
+    FencingCoordinator fencings,
+    ControlLoop loop,
+    Partition partition,
+    Dampening dampening) {
+  /** The default of the option {@code fencing-timeout}, in ms. */
+  private static final long FENCING_TIMEOUT_MS = 60_000;
+
+  /** Executes a command once the leader's lease is known to be valid, and replies to the client. */
+  public void handle(Command command, Consumer<Reply> client) {
+    term.whenLeaseValid(() -> executeCommand(command, client));
+  }
+
+  private void executeCommand(Command command, Consumer<Reply> client) {
+    if (command instanceof Command.OnBehalfOf asked) {
+      restricted(asked, client);
+      return;
+    }
+    String node = nodeOf(command);
+    if (node != null && !isKnownClusterNode(node)) {
+      client.accept(
+          invalid(
+              "node [" + node + "] is not in this cluster; 'rulemaker status' lists the nodes"));
+      return;
+    }
+    if (command instanceof Command.ChangeConfiguration change) {
+      replication.request(change, null, client);
+    } else if (command instanceof Command.ConfirmChange) {
+      replication.confirm(client);
+    } else if (command instanceof Command.Happen happen) {
+      happen(happen.event(), client);
+    } else if (command instanceof Command.Dampen request) {
+      dampening.hold(request.change(), request.delayMs(), client);
+    } else if (command instanceof Command.FenceNow request) {
+      fence(request, client);
+    } else if (command instanceof Command.ConfirmDown confirmation) {
+      confirm(confirmation.node(), client);
+    } else if (command instanceof Command.AddMembers request) {
+      memberChanges.add(request.members(), client);
+    } else if (command instanceof Command.RemoveMember request) {
+      memberChanges.remove(request.node(), client);
+    } else if (command instanceof Command.Record record) {
+      client.accept(control.recorder().page(record.epoch(), record.after(), loop.isSettled()));
+    } else {
+      client.accept(invalid("the leader does not support the command [" + command + "]"));
+    }
+  }
+
+  /**
+   * Returns whether a name belongs to a node of this cluster: a member, an executor, a node that
+   * may be running resources, or a node that a resource brings up. An entry in the node list is not
+   * sufficient, because the machine with that name may belong to another cluster.
+   */
+  private boolean isKnownClusterNode(String name) {
+    return registry.mayRunResources(name) || control.isLaunchedByResource(name);
+  }
+
+  private void restricted(Command.OnBehalfOf asked, Consumer<Reply> client) {
+    if (asked.command() instanceof Command.ChangeConfiguration change) {
+      replication.request(change, asked, client); // performs its own access check
+      return;
+    }
+    try {
+      Access.of(asked, control.cib(), self.wallMs()).check(asked.command());
+    } catch (Access.CommandDeniedException e) {
+      client.accept(e.reply());
+      return;
+    }
+    executeCommand(asked.command(), client);
+  }
+
+  private static Reply invalid(String reason) {
+    return new Reply.Refused(Kind.INVALID, reason);
+  }
+
+  /** Returns the node that a command targets, or null if it targets none or all. */
+  private static String nodeOf(Command command) {
+    if (command instanceof Command.Dampen request) {
+      return request.change().node();
+    } else if (command instanceof Command.FenceNow request) {
+      return request.node();
+    } else if (command instanceof Command.ConfirmDown confirmation) {
+      return confirmation.node();
+    } else if (command instanceof Command.Happen happen) {
+      Event event = happen.event();
+      return event instanceof Event.AttributeChanged change
+          ? change.node()
+          : event instanceof Event.HistoryCleared cleared
+              ? cleared.node()
+              : event instanceof Event.ShutdownRequested request ? request.node() : null;
+    }
+    return null;
+  }
+
+  private void happen(Event event, Consumer<Reply> client) {
+    if (event instanceof Event.ShutdownRequested request) {
+      // Reply first: a node without resources might otherwise exit before the reply reaches it.
+      client.accept(
+          new Reply.Done(request.node() + " shuts down after its resources have stopped"));
+      if (registered.has(request.node())) {
+        loop.requestExecutorShutdown(request.node());
+      } else {
+        loop.submit(event);
+      }
+      return;
+    }
+    if (event instanceof Event.TicketChanged ticket) {
+      replication.changeTicket(ticket, client);
+      return;
+    }
+    if (event instanceof Event.HistoryCleared cleared && cleared.appliesToAll()) {
+      policies.retryNewest();
+    }
+    loop.submit(Attributes.evaluated(event, control.cib()));
+    client.accept(new Reply.Done(""));
+  }
+
+  private void fence(Command.FenceNow request, Consumer<Reply> client) {
+    String node = request.node();
+    FenceNode action =
+        new FenceNode(
+            null,
+            term.number(),
+            new FencingRequest(
+                node,
+                request.action(),
+                FENCING_TIMEOUT_MS,
+                0,
+                control.controller().watchdogMs(node)));
+    fencings.begin(
+        action,
+        "a client",
+        term.instance(node),
+        term.followers().names(),
+        result -> client.accept(answer(node, request.action(), result)));
+    loop.submit(List.of());
+  }
+
+  private static Reply answer(String node, String action, FencingResult result) {
+    String what = "fencing of " + node + " (" + action + ")";
+    return result.succeeded()
+        ? new Reply.Done(what + " succeeded")
+        : invalid(what + " failed: " + result.reason());
+  }
+
+  private void confirm(String node, Consumer<Reply> client) {
+    if (term.followers().has(node)) {
+      client.accept(
+          invalid("[" + node + "] is a connected member, so it is not down; stop it first"));
+      return;
+    }
+    if (registered.isExecutorConnected(node)) {
+      client.accept(invalid("[" + node + "] is connected, so it is not down; stop it first"));
+      return;
+    }
+    FencingResult result = new FencingResult(Outcome.DONE, "confirmed by an operator", null);
+    List<PendingFencing> over = fencings.confirmed(node);
+    if (over.isEmpty()) {
+      FencingRequest request = new FencingRequest(node, "off", 0, 0, 0);
+      loop.submit(new FencingFinished(null, request, result));
+    }
+    for (PendingFencing fencing : over) {
+      loop.submit(fencing.resultEvents(result));
+      if (fencing.client() != null) {
+        fencing.client().accept(result);
+      }
+    }
+    partition.confirmedDown();
+    client.accept(new Reply.Done(node + " is now considered down"));
+  }
+}

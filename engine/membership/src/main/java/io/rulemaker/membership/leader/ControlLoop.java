@@ -1,0 +1,294 @@
+package io.rulemaker.membership.leader;
+
+import io.rulemaker.controller.Effect;
+import io.rulemaker.controller.Effect.FenceNode;
+import io.rulemaker.controller.Effect.PerformOperation;
+import io.rulemaker.controller.Effects;
+import io.rulemaker.controller.Event;
+import io.rulemaker.membership.MemberInput;
+import io.rulemaker.membership.MemberOutput;
+import io.rulemaker.membership.Timers;
+import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.core.Outbox;
+import io.rulemaker.membership.leader.control.LeaderController;
+import io.rulemaker.membership.leader.executors.ProbedExecutors;
+import io.rulemaker.membership.leader.registry.ExecutorShutdowns;
+import io.rulemaker.membership.leader.registry.NodeRegistry;
+import io.rulemaker.membership.leader.registry.WatchdogPromises;
+import io.rulemaker.membership.leader.replication.MemberChanges;
+import io.rulemaker.membership.leader.replication.Replication;
+import io.rulemaker.membership.leader.replication.VoterChanges;
+import io.rulemaker.membership.lease.Term;
+import io.rulemaker.scheduler.config.FailureTimeout;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Passes events to the leader's controller, executes its effects, and advances everything that
+ * waits for them. The components that it calls return any further events instead of calling back,
+ * so all recursion of a leader is in this class.
+ */
+public final class ControlLoop {
+  private final LocalNode self;
+  private final Outbox out;
+  private final Term term;
+  private final LeaderController control;
+  private final DerivedEvents derived;
+  private final ActionDispatcher dispatcher;
+  private final Replication replication;
+  private final NodeRegistry registry;
+  private final WatchdogPromises promises;
+  private final VoterChanges voterChanges;
+  private final MemberChanges memberChanges;
+  private final ExecutorShutdowns shutdowns;
+  private final ProbedExecutors probed;
+
+  /** The permissions to leave that wait until no voter change is due. */
+  private final List<Effect.LetLeave> pendingLeaves = new ArrayList<>();
+
+  public ControlLoop(
+      LocalNode self,
+      Outbox out,
+      Term term,
+      LeaderController control,
+      DerivedEvents derived,
+      ActionDispatcher dispatcher,
+      Replication replication,
+      NodeRegistry registry,
+      WatchdogPromises promises,
+      VoterChanges voterChanges,
+      MemberChanges memberChanges,
+      ExecutorShutdowns shutdowns,
+      ProbedExecutors probed) {
+    this.self = self;
+    this.out = out;
+    this.term = term;
+    this.control = control;
+    this.derived = derived;
+    this.dispatcher = dispatcher;
+    this.replication = replication;
+    this.registry = registry;
+    this.promises = promises;
+    this.voterChanges = voterChanges;
+    this.memberChanges = memberChanges;
+    this.shutdowns = shutdowns;
+    this.probed = probed;
+  }
+
+  /** Runs the controller once the leader's lease is known to be valid. */
+  void submit(Event event) {
+    submit(List.of(event));
+  }
+
+  void submit(List<Event> events) {
+    term.whenLeaseValid(() -> run(events));
+  }
+
+  /** Runs the controller now; the lease must be valid. */
+  void run(List<Event> events) {
+    publishAndExecute(step(events));
+  }
+
+  /**
+   * Passes events to the controller; the caller must publish the status and execute the effects.
+   */
+  Effects step(List<Event> events) {
+    return control.step(derived.addTo(events));
+  }
+
+  /** Runs the work that was deferred, if the lease is valid. */
+  void catchUp() {
+    if (!term.guard().isLeaseInDoubt()) {
+      out.cancel(Timers.CONFIRM_LEASE);
+      if (term.guard().catchUp(this::run)) {
+        publish();
+      }
+    }
+  }
+
+  public void handleDecision(MemberInput.Decided result) {
+    if (control.isAwaitingDecision(result.requestId())) {
+      control.recordDecisionSuccess();
+      term.guard().endDecision(() -> publishAndExecute(control.resumeWith(result.decision())));
+      catchUp();
+    }
+  }
+
+  public void handleFailedDecision(MemberInput.DecisionFailed result) {
+    if (!control.isAwaitingDecision(result.requestId())) {
+      return;
+    }
+    if (control.retryFailedDecision(result.reason())) {
+      updateRegistry();
+    } else {
+      term.guard().endDecision(() -> publishAndExecute(control.resumeWithoutDecision()));
+      catchUp();
+    }
+  }
+
+  public void handlePoliciesLoaded() {
+    control.policyChange().ifPresent(this::submit);
+  }
+
+  /** Schedules again, because date rules may apply differently after the clock was set. */
+  public void handleClockStep() {
+    submit(new Event.ClockStepped());
+  }
+
+  /** Sends status changes to the followers. */
+  void publish() {
+    control.publish(replication.isSettled());
+  }
+
+  /** Returns whether nothing is in progress. */
+  public boolean isSettled() {
+    return control.isIdle() && replication.isSettled();
+  }
+
+  /** Followers receive a status change before any action that results from it. */
+  private void publishAndExecute(Effects effects) {
+    publish();
+    execute(effects);
+  }
+
+  /** Executes effects, and then whatever they have unblocked. */
+  void execute(Effects effects) {
+    effects.all().forEach(this::executeEffect);
+    promises.releaseIfUnused();
+    dispatcher.releaseStarts();
+    for (String executor : shutdowns.deferred()) {
+      if (shutdowns.resumeIfReady(executor)) {
+        beginExecutorShutdown(executor);
+      }
+    }
+    shutdowns.releaseStopped();
+    publish();
+    advanceReplication();
+    updateRegistry();
+    if (control.controller().waits()) {
+      dispatcher.withdrawDeferred();
+    }
+    List<Event> results = dispatcher.drainResults();
+    if (!results.isEmpty()) {
+      submit(results);
+    }
+  }
+
+  void executeEffect(Effect effect) {
+    if (effect instanceof PerformOperation action) {
+      dispatcher.submit(action);
+    } else if (effect instanceof FenceNode action) {
+      dispatcher.fence(action);
+    } else if (effect instanceof Effect.LetLeave permission) {
+      pendingLeaves.add(permission);
+      advanceMembership();
+    } else if (effect instanceof Effect.SetTimer timer) {
+      control.setTimer(timer.timer(), timer.delayMs());
+    } else if (effect instanceof Effect.Note note) {
+      control.note(note.text());
+    } else if (effect instanceof Effect.Decided decided) {
+      out.add(new MemberOutput.Publish(decided));
+      control.inputs().save(decided.transition());
+      probed.begun();
+    } else if (effect instanceof Effect.TransitionEnded ended) {
+      out.add(new MemberOutput.Publish(ended));
+      probed.ended(ended.outcome());
+    }
+  }
+
+  /** Makes whatever progress is possible after followers, votes or acknowledgements changed. */
+  void advanceReplication() {
+    commitIfStored();
+    replication.proceed();
+  }
+
+  /** Commits the configuration change in progress if enough members have persisted it. */
+  void commitIfStored() {
+    Replication.Commit commit = replication.commitIfStored();
+    if (commit == null) {
+      return;
+    }
+    commit.events().forEach(this::submit);
+    if (commit.reply() != null) {
+      term.whenLeaseValid(commit.reply()); // the client must be able to read its change
+    }
+    replication.startNext();
+    term.whenLeaseValid(this::applyFailureTimeout);
+    advanceMembership();
+    updateRegistry();
+    publish();
+  }
+
+  /** Runs after the controller has the new configuration, from which it derives watchdog waits. */
+  private void applyFailureTimeout() {
+    FailureTimeout timeout = self.failureTimeout(control.cib());
+    if (!timeout.equals(self.lease().timeout())) {
+      self.lease().use(timeout, self.nowMs());
+      out.timer(Timers.HEARTBEAT, 0);
+    }
+  }
+
+  /** Updates the configuration entries that the leader itself maintains. */
+  void requestHousekeeping() {
+    term.whenLeaseValid(replication::requestHousekeeping);
+  }
+
+  /** Records a changed watchdog promise in the status, and have-watchdog in the configuration. */
+  void submitPromise(Event change) {
+    submit(change);
+    requestHousekeeping();
+  }
+
+  /** Performs the next voter change. If none is due, advances removals and lets nodes leave. */
+  void advanceMembership() {
+    if (voterChanges.advance()) {
+      return;
+    }
+    if (term.hasConfirmedQuorum()) {
+      for (String member : memberChanges.removals()) {
+        memberChanges.advanceRemoval(member).ifPresent(this::submit);
+      }
+    }
+    List<Effect.LetLeave> due = List.copyOf(pendingLeaves);
+    pendingLeaves.clear();
+    for (Effect.LetLeave permission : due) {
+      if (permission.node().equals(self.name())) {
+        handleLeaveRequest(self.name(), self.instance());
+      } else {
+        out.send(permission.node(), permission);
+      }
+    }
+  }
+
+  /** Handles a follower's request to leave, which it repeats until it gets a response. */
+  void handleLeaveRequest(String node, String instance) {
+    if (instance.equals(term.followers().instance(node))) {
+      registry.leaveRequests().add(node);
+      updateRegistry();
+    }
+  }
+
+  /** Updates the node list in the CIB, and releases whatever was waiting for it. */
+  void updateRegistry() {
+    if (term.hasConfirmedQuorum()) {
+      replication.writeNodes();
+    }
+    dispatcher.releaseRegistered();
+    registry.leaveRequests().releaseUnlisted(replication.isSoleWriter(), replication.idle());
+  }
+
+  void requestExecutorShutdown(String executor) {
+    if (!shutdowns.deferUnlessReady(executor)) {
+      beginExecutorShutdown(executor);
+    }
+  }
+
+  private void beginExecutorShutdown(String executor) {
+    String now = Long.toString(Math.floorDiv(self.wallMs(), 1000L));
+    term.whenLeaseValid(
+        () -> {
+          shutdowns.recordLeaving(executor);
+          run(List.of(new Event.AttributeChanged(executor, "shutdown", now)));
+        });
+  }
+}

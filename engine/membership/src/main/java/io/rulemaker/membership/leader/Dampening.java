@@ -1,0 +1,96 @@
+package io.rulemaker.membership.leader;
+
+import io.rulemaker.controller.Event;
+import io.rulemaker.controller.Event.AttributeChanged;
+import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.membership.core.Outbox;
+import io.rulemaker.membership.leader.control.Attributes;
+import io.rulemaker.membership.leader.control.LeaderController;
+import io.rulemaker.membership.lease.Term;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+
+/**
+ * Delays changes to a node attribute until no node has changed that attribute for the dampening
+ * interval (L-26), and then applies them together. For example, if all nodes lose a ping target,
+ * nothing moves even though they detect the failure at different times.
+ *
+ * <p>A client gets its reply only when its change takes effect. If this leader is lost before then,
+ * the client resends the change to the next leader.
+ */
+final class Dampening {
+  private static final String TIMER = "dampen ";
+
+  private final Outbox out;
+  private final Term term;
+  private final LeaderController control;
+  private final ControlLoop loop;
+  private final Map<String, Map<String, PendingChange>> byName = new LinkedHashMap<>();
+
+  private record PendingChange(AttributeChanged change, Consumer<Reply> client) {}
+
+  Dampening(Outbox out, Term term, LeaderController control, ControlLoop loop) {
+    this.out = out;
+    this.term = term;
+    this.control = control;
+    this.loop = loop;
+  }
+
+  /** Delays a change, replacing any pending change of the same attribute on the same node. */
+  void hold(AttributeChanged change, long delayMs, Consumer<Reply> client) {
+    PendingChange older =
+        byName
+            .computeIfAbsent(change.name(), name -> new LinkedHashMap<>())
+            .put(change.node(), new PendingChange(change, client));
+    if (older != null) {
+      older.client().accept(new Reply.Done("superseded by a later change"));
+    }
+    out.timer(TIMER + change.name(), delayMs);
+  }
+
+  /** Handles a timer; ignores one that belongs to another class. */
+  void timer(String timer) {
+    if (!timer.startsWith(TIMER)) {
+      return;
+    }
+    Map<String, PendingChange> due = byName.remove(timer.substring(TIMER.length()));
+    if (due != null) {
+      term.whenLeaseValid(() -> write(due));
+    }
+  }
+
+  private void write(Map<String, PendingChange> due) {
+    List<Event> events = new ArrayList<>();
+    for (PendingChange pending : due.values()) {
+      AttributeChanged change = Attributes.evaluated(pending.change(), control.cib());
+      if (!Objects.equals(change.value(), current(change))) {
+        events.add(change);
+      }
+    }
+    if (!events.isEmpty()) {
+      loop.run(events);
+    }
+    due.values().forEach(pending -> pending.client().accept(new Reply.Done("")));
+  }
+
+  private String current(AttributeChanged change) {
+    for (var state : control.cib().child("status").children("node_state")) {
+      if (change.node().equals(state.get("uname"))) {
+        return StatusDocument.transientAttribute(
+            state, StatusDocument.attributeBlockName(change.forAgents()), change.name());
+      }
+    }
+    return null;
+  }
+
+  /** Drops all pending changes; their clients are told that the leader was lost. */
+  void end() {
+    byName.keySet().forEach(name -> out.cancel(TIMER + name));
+    byName.clear();
+  }
+}

@@ -1,0 +1,46 @@
+package io.rulemaker.membership.leader;
+
+import io.rulemaker.controller.Event;
+import io.rulemaker.controller.Event.FencingFinished;
+import io.rulemaker.controller.Event.MembershipChanged;
+import io.rulemaker.membership.leader.executors.RegisteredExecutors;
+import io.rulemaker.membership.leader.registry.NodeRegistry;
+import io.rulemaker.membership.lease.Term;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Brings events up to date with the leader's state just before the controller receives them. */
+record DerivedEvents(
+    Term term, RegisteredExecutors registered, ExecutorActionRouter router, NodeRegistry registry) {
+  /** Returns the events together with those that they imply for fenced executors. */
+  List<Event> addTo(List<Event> events) {
+    List<Event> all = new ArrayList<>();
+    for (Event event : events) {
+      all.add(withoutLostQuorum(event));
+      if (event instanceof FencingFinished fencing && fencing.confirmsTargetDown()) {
+        String target = fencing.request().target();
+        if (registered.awaited().remove(target)) {
+          all.addAll(router.abandon(target));
+          all.add(new Event.RemoteLost(target, false));
+        }
+        if (!registered.has(target)) { // otherwise it has rebooted since
+          registry.recordExecutorDown(target);
+        }
+      }
+    }
+    return all;
+  }
+
+  /** A deferred event may still report a quorum that was lost while it waited. */
+  private Event withoutLostQuorum(Event event) {
+    return event instanceof MembershipChanged change && change.quorate() && !term.quorate()
+        ? new MembershipChanged(
+            change.leader(),
+            change.joined(),
+            change.lost(),
+            change.left(),
+            false,
+            change.histories())
+        : event;
+  }
+}

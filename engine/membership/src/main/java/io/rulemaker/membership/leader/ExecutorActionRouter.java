@@ -1,0 +1,135 @@
+package io.rulemaker.membership.leader;
+
+import io.rulemaker.cib.value.ExecutionStatus;
+import io.rulemaker.cib.value.ExitCode;
+import io.rulemaker.controller.Effect.PerformOperation;
+import io.rulemaker.controller.Event;
+import io.rulemaker.controller.Event.OperationFinished;
+import io.rulemaker.controller.port.OperationResult;
+import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.core.Outbox;
+import io.rulemaker.membership.executor.ConnectionAgent;
+import io.rulemaker.membership.leader.executors.RegisteredExecutors;
+import io.rulemaker.membership.leader.registry.RegistrationBarrier;
+import io.rulemaker.scheduler.model.Node;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Routes actions to executors. An action is sent to its executor, or queued until the executor
+ * registers. If the executor is no longer awaited, the controller is notified that it left.
+ */
+final class ExecutorActionRouter {
+  private static final String TIMER = "executor ";
+
+  private final LocalNode self;
+  private final Outbox out;
+  private final RegisteredExecutors registered;
+  private final RegistrationBarrier barrier;
+
+  /** The actions queued for each executor until it registers. */
+  private final Map<String, List<PerformOperation>> queued = new HashMap<>();
+
+  /** Deferred attempts to connect to awaited executors, which would fail if dispatched now. */
+  private final Map<String, List<PerformOperation>> attempts = new HashMap<>();
+
+  ExecutorActionRouter(
+      LocalNode self, Outbox out, RegisteredExecutors registered, RegistrationBarrier barrier) {
+    this.self = self;
+    this.out = out;
+    this.registered = registered;
+    this.barrier = barrier;
+  }
+
+  /** Sends or queues an action if it is for an executor; returns whether it was. */
+  boolean route(PerformOperation action, Node node) {
+    String connection = action.request().resource();
+    if (registered.isUnseen(connection) && ConnectionAgent.requiresConnection(action.request())) {
+      attempts.computeIfAbsent(connection, n -> new ArrayList<>()).add(action);
+      return true;
+    }
+    if (node == null || !node.isRemoteNode()) {
+      return false;
+    }
+    String name = action.request().node();
+    if (registered.has(name)) {
+      out.send(name, action);
+    } else {
+      queued.computeIfAbsent(name, n -> new ArrayList<>()).add(action);
+      if (registered.isAbsent(name)) {
+        deferResponse(name);
+      }
+    }
+    return true;
+  }
+
+  /** Removes and returns the actions queued for an executor. */
+  List<PerformOperation> drainQueuedFor(String node) {
+    return Objects.requireNonNullElse(queued.remove(node), List.of());
+  }
+
+  /**
+   * Drops the actions for an executor that is no longer awaited; returns failure events for its
+   * connection attempts.
+   */
+  List<Event> abandon(String node) {
+    registered.recordLost(node);
+    queued.remove(node);
+    OperationResult failed =
+        OperationResult.failed(
+            ExitCode.ERROR, ExecutionStatus.ERROR, "executor " + node + " is not connected");
+    List<Event> events = new ArrayList<>();
+    for (PerformOperation action : drainConnectionAttempts(node)) {
+      events.add(new OperationFinished(action.key(), action.node(), action.request(), failed));
+    }
+    return events;
+  }
+
+  List<PerformOperation> drainConnectionAttempts(String node) {
+    return Objects.requireNonNullElse(attempts.remove(node), List.of());
+  }
+
+  /** Removes and returns all queued actions, none of which has been sent to a node. */
+  List<PerformOperation> drainAll() {
+    List<PerformOperation> actions = new ArrayList<>();
+    queued.values().forEach(actions::addAll);
+    attempts.values().forEach(actions::addAll);
+    queued.clear();
+    attempts.clear();
+    return actions;
+  }
+
+  /**
+   * After a view change, schedules the timeout of actions queued for executors that are now absent.
+   */
+  void handleViewChange() {
+    Set<String> waitedFor = new TreeSet<>(queued.keySet());
+    waitedFor.addAll(barrier.executorsWithDeferredActions());
+    waitedFor.stream().filter(registered::isAbsent).forEach(this::deferResponse);
+  }
+
+  /**
+   * Defers the response to a later step, because the next decision may immediately repeat the
+   * action.
+   */
+  private void deferResponse(String node) {
+    out.timer(TIMER + node, self.leaseMs() / 2);
+  }
+
+  /** Drops the actions for an executor that is still absent, and returns the resulting event. */
+  Optional<Event> handleTimer(String name) {
+    String node = name.startsWith(TIMER) ? name.substring(TIMER.length()) : null;
+    if (node == null || !registered.isAbsent(node)) {
+      return Optional.empty();
+    }
+    queued.remove(node);
+    barrier.forget(node);
+    return Optional.of(new Event.RemoteLeft(node));
+  }
+}

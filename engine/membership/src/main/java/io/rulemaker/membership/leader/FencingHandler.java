@@ -1,0 +1,122 @@
+package io.rulemaker.membership.leader;
+
+import io.rulemaker.controller.Event;
+import io.rulemaker.controller.Event.FencingFinished;
+import io.rulemaker.controller.Event.MembershipChanged;
+import io.rulemaker.controller.port.FencingResult;
+import io.rulemaker.controller.port.FencingResult.Outcome;
+import io.rulemaker.membership.MemberMessage;
+import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.core.MemberView;
+import io.rulemaker.membership.core.Outbox;
+import io.rulemaker.membership.fencing.FencingCoordinator;
+import io.rulemaker.membership.fencing.PendingFencing;
+import io.rulemaker.membership.leader.executors.Acknowledgements;
+import io.rulemaker.membership.leader.executors.RegisteredExecutors;
+import io.rulemaker.membership.lease.Term;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Handles the results that fencers report. A fencing applies only to the instance that it targeted,
+ * never to one that started later.
+ */
+record FencingHandler(
+    LocalNode self,
+    Outbox out,
+    MemberView view,
+    Term term,
+    RegisteredExecutors registered,
+    FencingCoordinator fencings,
+    ControlLoop loop,
+    Acknowledgements acknowledgements,
+    Executors executors,
+    Partition partition) {
+
+  /**
+   * Handles the result of a fencing.
+   *
+   * @param targetInstance the instance that ran on the target, according to the fencer; null if
+   *     unknown
+   */
+  void handle(String fencer, FencingFinished reported, String targetInstance) {
+    FencingFinished event = fencings.validate(fencer, reported);
+    boolean known = fencings.isPending(fencer, event);
+    PendingFencing ended = fencings.finished(fencer, event, term.followers().names());
+    if (ended != null) {
+      ended(ended, FencingCoordinator.resultOf(ended, event));
+    } else if (known) {
+      loop.publish(); // being retried on another fencer
+    } else if (recordInheritedFencing(event, targetInstance)) {
+      List<Event> events = new ArrayList<>(List.of(event));
+      if (event.confirmsTargetDown()) {
+        events.addAll(removeFenced(event.request().target()));
+      }
+      loop.run(events);
+    }
+  }
+
+  /**
+   * Records a fencing that an earlier leader initiated and returns whether its result is valid. It
+   * is not if the target is connected or has restarted since; such a node is fenced again when it
+   * is lost. A watchdog reset is never valid here, because later leaders may have kept the target
+   * active.
+   */
+  boolean recordInheritedFencing(FencingFinished event, String targetInstance) {
+    fencings.history().recordInherited(event);
+    if (!event.confirmsTargetDown()) {
+      return true;
+    }
+    String target = event.request().target();
+    if (view.executors().contains(target) || event.result().byWatchdog()) {
+      return false;
+    }
+    String known = target.equals(self.name()) ? self.instance() : term.instance(target);
+    return known == null ? !term.followers().has(target) : known.equals(targetInstance);
+  }
+
+  private void ended(PendingFencing fencing, FencingResult result) {
+    String target = fencing.action.request().target();
+    List<Event> events = new ArrayList<>();
+    if (!fencing.confirmsTargetDown(result)) {
+      events.addAll(fencing.resultEvents(result));
+    } else if (!fencing.isOutlived()) {
+      events.addAll(fencing.resultEvents(result));
+      events.addAll(removeFenced(target));
+    } else if (term.followers().has(target)) {
+      events.addAll(fencing.resultEvents(result));
+      events.add(membership(List.of(target))); // triggers a probe
+    } else if (registered.has(target)) {
+      events.addAll(fencing.awaitedEvents(result));
+      events.add(new Event.RemoteJoined(target)); // triggers a probe
+      acknowledgements.send(target, true);
+    } else {
+      String reason =
+          "[" + target + "] rejoined before the fencing was confirmed, and was lost again";
+      events.addAll(
+          fencing.awaitedEvents(new FencingResult(Outcome.FAILED, reason, result.device())));
+    }
+    loop.run(events);
+    if (fencing.client() != null) {
+      fencing.client().accept(result);
+    }
+  }
+
+  /** Removes a fenced node that was considered connected; returns the events for the controller. */
+  private List<Event> removeFenced(String target) {
+    boolean follows = term.followers().has(target) && !target.equals(self.name());
+    if (!follows && !registered.has(target)) {
+      return List.of();
+    }
+    out.broadcast(new MemberMessage.FencedInstance(term.number(), target, term.instance(target)));
+    if (!follows) {
+      return List.of(executors.fenced(target));
+    }
+    partition.removeFenced(target);
+    return List.of(membership(List.of()));
+  }
+
+  private MembershipChanged membership(List<String> joined) {
+    return new MembershipChanged(self.name(), joined, List.of(), List.of(), term.quorate());
+  }
+}

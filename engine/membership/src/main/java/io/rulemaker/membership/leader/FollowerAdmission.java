@@ -1,0 +1,150 @@
+package io.rulemaker.membership.leader;
+
+import io.rulemaker.controller.Effects;
+import io.rulemaker.controller.Event;
+import io.rulemaker.membership.MemberMessage;
+import io.rulemaker.membership.MemberMessage.VoteResponse;
+import io.rulemaker.membership.core.Disk;
+import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.core.Outbox;
+import io.rulemaker.membership.core.Quorum;
+import io.rulemaker.membership.fencing.FencingCoordinator;
+import io.rulemaker.membership.leader.registry.NodeRegistry;
+import io.rulemaker.membership.leader.registry.WatchdogPromises;
+import io.rulemaker.membership.leader.replication.Replication;
+import io.rulemaker.membership.lease.CommittedCib;
+import io.rulemaker.membership.lease.Followers;
+import io.rulemaker.membership.lease.Term;
+import io.rulemaker.membership.status.StatusReplica;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Admits a node as a follower of an established leader. */
+public final class FollowerAdmission {
+  private final LocalNode self;
+  private final Outbox out;
+  private final Disk disk;
+  private final Quorum quorum;
+  private final StatusReplica replica;
+  private final Term term;
+  private final CommittedCib committed;
+  private final Replication replication;
+  private final FencingCoordinator fencings;
+  private final NodeRegistry registry;
+  private final WatchdogPromises promises;
+  private final ControlLoop loop;
+  private final Partition partition;
+  private final ReportHandler reports;
+
+  /** Whether a node is assumed to be down only because of {@code startup-fencing=false}. */
+  private final boolean assumesNodesDown;
+
+  public FollowerAdmission(
+      LocalNode self,
+      Outbox out,
+      Disk disk,
+      Quorum quorum,
+      StatusReplica replica,
+      Term term,
+      CommittedCib committed,
+      Replication replication,
+      FencingCoordinator fencings,
+      NodeRegistry registry,
+      WatchdogPromises promises,
+      ControlLoop loop,
+      Partition partition,
+      ReportHandler reports,
+      boolean assumesNodesDown) {
+    this.self = self;
+    this.out = out;
+    this.disk = disk;
+    this.quorum = quorum;
+    this.replica = replica;
+    this.term = term;
+    this.committed = committed;
+    this.replication = replication;
+    this.fencings = fencings;
+    this.registry = registry;
+    this.promises = promises;
+    this.loop = loop;
+    this.partition = partition;
+    this.reports = reports;
+    this.assumesNodesDown = assumesNodesDown;
+  }
+
+  /**
+   * Handles a {@code VoteResponse} from a node that was not a follower or had lost contact with
+   * this leader.
+   */
+  void admit(String node, VoteResponse vote) {
+    if (vote.instance().equals(term.followers().instance(node))) {
+      sendStatus(node);
+      return; // an existing follower that had lost contact with this leader
+    }
+    if (!term.followers().has(node) && fencings.isQuarantined(node)) {
+      return; // each heartbeat prompts it to try again
+    }
+    JoinEvaluation joining =
+        new JoinEvaluation(
+            self, disk, quorum, replica, term, committed.version(), assumesNodesDown, node, vote);
+    if (joining.lacksStatus()) {
+      term.heartbeats().invite(node, vote.instance());
+      return;
+    }
+    if (joining.needsNewTerm(fencings.targets())
+        || replication.holdsExpiredGrants(vote.instance())) {
+      partition.campaign().run();
+      return;
+    }
+    if (term.followers().has(node)) {
+      fencings.abandon(node, term.followers().names()).forEach(loop::submit);
+    }
+    term.followers().add(node, vote.instance(), Followers.LONG_AGO_MS);
+    fencings.recordInstanceUp(node, vote.instance());
+    registry.forget(node);
+    if (vote.allMembersSeen()) {
+      quorum.counter().recordAllMembersSeen();
+    }
+    partition.count();
+    term.checkLease(); // a quorum that needs this node waits for its first heartbeat response
+    reports.recordProcessedReports(node, vote);
+    out.send(node, term.heartbeats().create(term.hasConfirmedQuorum()));
+    term.whenLeaseValid(() -> completeAdmission(node, joining, vote));
+  }
+
+  private void completeAdmission(String node, JoinEvaluation joining, VoteResponse vote) {
+    if (!vote.instance().equals(term.followers().instance(node))) {
+      return; // the node was lost while this leader's lease was in doubt
+    }
+    List<Event> events = new ArrayList<>();
+    events.add(joining.membership(term.quorate()));
+    if (vote.leaving()) {
+      events.add(new Event.ShutdownRequested(node));
+    }
+    events.addAll(reports.unprocessedEvents(node, vote.reports()));
+    Effects effects = loop.step(events);
+    loop.publish();
+    introduce(node);
+    loop.execute(effects);
+    replication.progress().sendCibIfStale(node, vote.version());
+    replication.requestHousekeeping();
+  }
+
+  /**
+   * Sends the status to a new follower, now that it includes that node's own history. Before that,
+   * it may describe a previous run of the node's service, and the node could become leader with
+   * stale data.
+   */
+  private void introduce(String node) {
+    term.followers().markIntroduced(node);
+    promises.collectFromNewFollowers();
+    sendStatus(node);
+  }
+
+  /** Sends the full status to a follower. */
+  void sendStatus(String node) {
+    if (term.followers().isIntroduced(node)) {
+      out.send(node, new MemberMessage.FullStatus(replica.copy()));
+    }
+  }
+}

@@ -1,0 +1,149 @@
+package io.rulemaker.membership.leader;
+
+import io.rulemaker.controller.Event;
+import io.rulemaker.controller.Event.MembershipChanged;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.core.MemberView;
+import io.rulemaker.membership.core.Quorum;
+import io.rulemaker.membership.core.WitnessVote;
+import io.rulemaker.membership.fencing.FencingCoordinator;
+import io.rulemaker.membership.leader.registry.NodeRegistry;
+import io.rulemaker.membership.leader.replication.Replication;
+import io.rulemaker.membership.lease.Term;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The leader's partition: its followers and whether they form a quorum.
+ *
+ * @param campaign starts an election in a new term, used when a node has promised a higher one
+ */
+public record Partition(
+    LocalNode self,
+    MemberView view,
+    Quorum quorum,
+    WitnessVote witness,
+    Term term,
+    Replication replication,
+    FencingCoordinator fencings,
+    NodeRegistry registry,
+    ActionDispatcher dispatcher,
+    ControlLoop loop,
+    Runnable campaign) {
+  /** Recomputes quorum after the followers or voters have changed. */
+  void count() {
+    if (term.count()) {
+      fencings.quorumLost();
+      dispatcher.handleQuorumLoss();
+      if (witnessCouldRestoreQuorum()) {
+        campaign.run(); // an election waits for its vote, and nothing is stopped meanwhile
+      }
+    }
+  }
+
+  public void handleWitnessResponse() {
+    if (term.resumeIfConfirmed()) {
+      loop.catchUp();
+    }
+    // After both members were rolled back, the witness accepts only a CIB from a later term.
+    boolean rolledBack =
+        quorum.isQuorum(term.followers().names()) && witness.hasNewerCibVersion(term.number());
+    if (rolledBack || witness.hasVotedInHigherTerm(term.number())) {
+      campaign.run();
+      return;
+    }
+    recountVotes();
+    loop.advanceReplication();
+  }
+
+  /**
+   * Handles the confirmation that a node is down. If no other node may be running resources, the
+   * startup wait for all members ends ({@code two_node}, {@code wait_for_all}).
+   */
+  void confirmedDown() {
+    if (registry.othersAreDown()) {
+      quorum.counter().recordAllMembersSeen();
+      recountVotes();
+    }
+  }
+
+  /** Recounts the votes, because a follower may have finished its recovery. */
+  void handleVoteRestored() {
+    if (!term.quorate() && quorum.isQuorum(term.followers().names())) {
+      recountVotes();
+      loop.advanceReplication();
+    }
+  }
+
+  private void recountVotes() {
+    if (!term.quorate()) {
+      count();
+      if (term.quorate()) {
+        loop.submit(new MembershipChanged(self.name(), List.of(), List.of(), List.of(), true));
+      }
+    }
+  }
+
+  /** Drops the followers that have been silent for too long. */
+  void dropUnresponsive() {
+    List<String> silent =
+        term.guard().isLeaseInDoubt() ? List.of() : term.heartbeats().unresponsiveFollowers();
+    if (!silent.isEmpty()) {
+      drop(silent);
+    }
+  }
+
+  /** Drops the followers that are no longer connected, and sends a heartbeat. */
+  public void handleViewChange() {
+    List<String> disconnected = new ArrayList<>(term.followers().names());
+    disconnected.removeAll(view.members());
+    disconnected.remove(self.name());
+    if (!disconnected.isEmpty()) {
+      drop(disconnected);
+    }
+    term.broadcastHeartbeat();
+  }
+
+  /** Removes a fenced node from the followers. */
+  void removeFenced(String node) {
+    term.followers().remove(node);
+    registry.forget(node);
+    count();
+  }
+
+  /**
+   * Removes followers that were lost or have left, and notifies the controller. Quorum is recounted
+   * first, because the event includes it. The event is queued ahead of all other deferred work, and
+   * {@code catchUp} comes last because it runs that work.
+   */
+  private void drop(List<String> nodes) {
+    List<String> lost = new ArrayList<>(nodes);
+    lost.removeIf(registry.leaveRequests()::has);
+    List<String> left = new ArrayList<>(nodes);
+    left.removeAll(lost);
+    nodes.forEach(term.followers()::remove);
+    nodes.forEach(registry::forget);
+    count();
+    List<Event> events = new ArrayList<>();
+    events.add(new MembershipChanged(self.name(), List.of(), lost, left, term.quorate()));
+    for (String node : nodes) {
+      events.addAll(fencings.abandon(node, term.followers().names()));
+    }
+    term.guard().enqueueFirst(events);
+    if (!term.quorate()) {
+      term.resumeIfMinority();
+      replication.rejectAllQueued(Reply.Kind.NO_QUORUM, "the connected members have lost quorum");
+    }
+    boolean needsWitness = term.quorate() && !quorum.isQuorum(term.followers().names());
+    if (needsWitness || !lost.isEmpty()) {
+      term.revalidateLease();
+    }
+    loop.catchUp();
+  }
+
+  private boolean witnessCouldRestoreQuorum() {
+    return witness.isObservedRecently()
+        && quorum.isQuorum(witness.withKnownWitness(term.followers().names()));
+  }
+}

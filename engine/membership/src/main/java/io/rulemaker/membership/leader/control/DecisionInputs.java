@@ -1,0 +1,84 @@
+package io.rulemaker.membership.leader.control;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Integers;
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.membership.MemberOutput;
+import io.rulemaker.membership.core.Outbox;
+import io.rulemaker.scheduler.ClusterSnapshot;
+import io.rulemaker.scheduler.Decision;
+import io.rulemaker.scheduler.model.Problem;
+import io.rulemaker.scheduler.model.Problem.Severity;
+import io.rulemaker.scheduler.summary.OperatorHints;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Saves the input of each decision for operators, in the series that matches its outcome (L-12).
+ * The time is stored in the CIB, so that replaying the input yields the same decision.
+ */
+public final class DecisionInputs {
+  private static final String INPUT = "pe-input";
+  private static final String WARNING = "pe-warn";
+  private static final String ERROR = "pe-error";
+
+  /** The default number of inputs kept per series; -1 for all. */
+  private static final Map<String, Integer> LIMITS = Map.of(INPUT, 4000, WARNING, 5000, ERROR, -1);
+
+  private final Outbox out;
+  private final Deque<MemberOutput.SaveInput> open = new ArrayDeque<>();
+  private List<Problem> reportedProblems = List.of();
+  private List<String> hints = List.of();
+  private Element input;
+
+  DecisionInputs(Outbox out) {
+    this.out = out;
+  }
+
+  /** Records the input of a decision that is about to be made. */
+  void deciding(ClusterSnapshot snapshot) {
+    input = snapshot.cib().copy().set("execution-date", Long.toString(snapshot.now()));
+  }
+
+  /**
+   * Queues the input of a completed decision. One step may contain several decisions.
+   *
+   * @return the configuration problems and hints that the previous decision did not have
+   */
+  List<String> decided(Decision decision) {
+    List<Problem> problems = List.copyOf(decision.cluster().problems);
+    String series = series(problems, decision);
+    String limit = decision.cluster().options().texts.get(series + "-series-max");
+    open.add(
+        new MemberOutput.SaveInput(0, series, Integers.parse(limit, LIMITS.get(series)), input));
+    List<String> notes = new ArrayList<>();
+    problems.stream()
+        .filter(problem -> !reportedProblems.contains(problem))
+        .forEach(problem -> notes.add(problem.toString()));
+    reportedProblems = problems;
+    List<String> now = OperatorHints.of(decision.cluster());
+    now.stream().filter(hint -> !hints.contains(hint)).forEach(notes::add);
+    hints = now;
+    return notes;
+  }
+
+  /** Stores the oldest queued input under the number now assigned to its decision. */
+  public void save(long decision) {
+    MemberOutput.SaveInput next = open.remove();
+    out.add(new MemberOutput.SaveInput(decision, next.series(), next.limit(), next.cib()));
+  }
+
+  private static String series(List<Problem> problems, Decision decision) {
+    if (problems.stream().anyMatch(problem -> problem.severity() == Severity.ERROR)) {
+      return ERROR;
+    }
+    return problems.isEmpty() && !fences(decision) ? INPUT : WARNING;
+  }
+
+  private static boolean fences(Decision decision) {
+    return decision.graph().actions().stream().anyMatch(action -> action.is(Task.STONITH));
+  }
+}

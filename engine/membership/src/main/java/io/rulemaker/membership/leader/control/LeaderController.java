@@ -1,0 +1,288 @@
+package io.rulemaker.membership.leader.control;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.Controller;
+import io.rulemaker.controller.ControllerTimer;
+import io.rulemaker.controller.Effects;
+import io.rulemaker.controller.Event;
+import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.membership.MemberMessage.StatusSnapshot;
+import io.rulemaker.membership.MemberMessage.StatusUpdate;
+import io.rulemaker.membership.MemberOutput;
+import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.core.LocalPolicies;
+import io.rulemaker.membership.core.MemberView;
+import io.rulemaker.membership.core.Outbox;
+import io.rulemaker.membership.core.Reports;
+import io.rulemaker.membership.fencing.FencingCoordinator;
+import io.rulemaker.membership.lease.Term;
+import io.rulemaker.membership.status.StatusPublisher;
+import io.rulemaker.rules.PolicySet;
+import io.rulemaker.scheduler.ClusterSnapshot;
+import io.rulemaker.scheduler.Decision;
+import io.rulemaker.scheduler.model.Node;
+import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+
+/**
+ * A leader's {@link Controller}, with its decisions, its timers and the publication of its status.
+ * It returns effects and never executes them. Decisions are computed by the node service; the
+ * status is frozen until the response arrives.
+ */
+public final class LeaderController {
+  private static final String TIMER = "control ";
+
+  private final LocalNode self;
+  private final Outbox out;
+  private final MemberView view;
+  private final Reports localReports;
+  private final Term term;
+  private final FencingCoordinator fencings;
+  private final StatusPublisher publisher;
+  private final PolicySetSelector policies;
+  private final Controller controller;
+  private final StreamRecorder recorder;
+  private final DecisionInputs inputs;
+  private final Map<String, ControllerTimer> timers = new LinkedHashMap<>();
+  private boolean started;
+
+  /** The most recent decision request, whether or not it has been answered. */
+  private MemberOutput.Decide request;
+
+  private long requestedMs;
+
+  public LeaderController(
+      LocalNode self,
+      Outbox out,
+      MemberView view,
+      Reports localReports,
+      LocalPolicies localPolicies,
+      PolicySet rules,
+      Term term,
+      FencingCoordinator fencings,
+      StatusPublisher publisher,
+      PolicySetSelector policies,
+      Element cib) {
+    this.self = self;
+    this.out = out;
+    this.view = view;
+    this.localReports = localReports;
+    this.term = term;
+    this.fencings = fencings;
+    this.publisher = publisher;
+    this.policies = policies;
+    byte[] instance = (self.instance() + " " + term.number()).getBytes(StandardCharsets.UTF_8);
+    String id = UUID.nameUUIDFromBytes(instance).toString();
+    Controller.Identity identity = new Controller.Identity(id, self.name(), term.number());
+    this.controller = new Controller(this::beginDecision, rules, identity, cib);
+    this.recorder = new StreamRecorder(self, localPolicies, controller, policies, term.number());
+    this.inputs = new DecisionInputs(out);
+  }
+
+  public Controller controller() {
+    return controller;
+  }
+
+  public StreamRecorder recorder() {
+    return recorder;
+  }
+
+  public DecisionInputs inputs() {
+    return inputs;
+  }
+
+  /** Returns the CIB, with configuration and status. */
+  public Element cib() {
+    return controller.cib();
+  }
+
+  /** Returns whether the controller has the status of every follower. */
+  public boolean hasStarted() {
+    return started;
+  }
+
+  /** Returns whether fencing is enabled, as of the last decision. */
+  public boolean fences() {
+    return controller.decision() == null
+        || controller.decision().cluster().options().fencingEnabled;
+  }
+
+  /** Returns the policy that executors apply without a leader; null before the first decision. */
+  public String noQuorumPolicy() {
+    return controller.decision() == null
+        ? null
+        : controller.decision().cluster().noQuorumPolicy().name().toLowerCase(Locale.ROOT);
+  }
+
+  /** Returns whether nodes are unfenced when they join; null before the first decision. */
+  public Boolean usesStorageFencing() {
+    Decision last = controller.decision();
+    return last == null ? null : fences() && last.cluster().unfencingInUse();
+  }
+
+  /** Returns whether a resource brings up the named node, as of the last decision. */
+  public boolean isLaunchedByResource(String name) {
+    Decision last = controller.decision();
+    Node node = last == null ? null : last.cluster().nodes.named(name);
+    return node != null && node.connection() != null;
+  }
+
+  /** Returns the nodes whose shutdown has been requested since they last started or were fenced. */
+  public Set<String> nodesShuttingDown() {
+    Set<String> nodes = new HashSet<>();
+    for (Element state : cib().child("status").children("node_state")) {
+      String requested = StatusDocument.transientAttribute(state, "shutdown");
+      if (requested != null && !requested.equals("0")) {
+        nodes.add(state.get("uname"));
+      }
+    }
+    return nodes;
+  }
+
+  public Effects step(List<Event> events) {
+    recorder.recordStepStart(events);
+    Effects effects = controller.step(events, self.wallMs());
+    recorder.stepped();
+    return effects;
+  }
+
+  private Decision beginDecision(ClusterSnapshot snapshot) {
+    inputs.deciding(snapshot);
+    recorder.deciding();
+    term.guard().beginDecision();
+    requestDecision(snapshot);
+    return null;
+  }
+
+  private void requestDecision(ClusterSnapshot snapshot) {
+    request = new MemberOutput.Decide(out.nextRequestId(), snapshot, policies.next());
+    requestedMs = self.nowMs();
+    policies.begins(request.policies());
+    out.add(request);
+  }
+
+  /** Returns whether a response matches the latest request, and not one of an earlier term. */
+  public boolean isAwaitingDecision(long requestId) {
+    return request != null && requestId == request.requestId();
+  }
+
+  /** Records a decision that has been running for a full lease; it may crash the service. */
+  public void checkDecisionTime() {
+    if (controller.decides() && self.nowMs() - requestedMs >= self.leaseMs()) {
+      policies.lasts(request.policies());
+    }
+  }
+
+  public void recordDecisionSuccess() {
+    policies.decided(request.policies());
+  }
+
+  /**
+   * Handles a failed decision. If it used user policies, it is retried immediately with an earlier
+   * set. If it used only the built-in policies, nothing changes and the controller retries later.
+   *
+   * @return whether the decision is retried immediately
+   */
+  public boolean retryFailedDecision(String reason) {
+    boolean userPolicies = request.policies() != null;
+    if (policies.failed(request.policies(), reason)) {
+      note(
+          (userPolicies
+                  ? "Disabled the custom policies because a decision failed: "
+                  : "Cannot compute a decision; no actions run until one succeeds: ")
+              + reason);
+    }
+    if (userPolicies) {
+      requestDecision(request.snapshot());
+    }
+    return userPolicies;
+  }
+
+  public Effects resumeWith(Decision decision) {
+    inputs.decided(decision).forEach(this::note);
+    Effects effects = controller.decided(decision);
+    recorder.decided(decision, effects);
+    return effects;
+  }
+
+  /** Continues without a new decision; the results of the previous one remain in effect. */
+  public Effects resumeWithoutDecision() {
+    recorder.undecided();
+    return controller.undecided();
+  }
+
+  /** Returns the event for the controller if a different policy set should be used from now on. */
+  public Optional<Event> policyChange() {
+    String next = policies.next();
+    return request == null || Objects.equals(next, request.policies())
+        ? Optional.empty()
+        : Optional.of(new Event.PoliciesChanged(next == null ? "" : next));
+  }
+
+  public void setTimer(ControllerTimer timer, long delayMs) {
+    String name = TIMER + timer.kind() + " " + timer.number() + " " + timer.action();
+    timers.put(name, timer);
+    out.timer(name, delayMs);
+  }
+
+  /** Returns the event for an expired timer; empty if it is not one of the controller's. */
+  public Optional<Event> handleTimer(String name) {
+    return Optional.ofNullable(timers.remove(name)).map(Event.TimerFired::new);
+  }
+
+  public void cancelTimers() {
+    timers.keySet().forEach(out::cancel);
+    timers.clear();
+  }
+
+  /** Shows a message to the operator, in the status and in the log. */
+  public void note(String text) {
+    publisher.note(text);
+    out.note(text);
+  }
+
+  /** Returns whether the controller has no pending actions, decisions or deferred work. */
+  public boolean isIdle() {
+    return controller.idle()
+        && !controller.needsDecisionRetry()
+        && term.guard().hasNoDeferredWork();
+  }
+
+  /**
+   * Starts publishing status changes, now that the status is complete.
+   *
+   * @param before the status that this member had as a follower
+   * @return the full status, as the followers' initial copy
+   */
+  public StatusSnapshot startPublishing(StatusSnapshot before, boolean replicationSettled) {
+    started = true;
+    controller.drainModifiedStates();
+    return publisher.begin(cib(), before, isIdle() && replicationSettled);
+  }
+
+  /** Sends status changes to the followers. */
+  public void publish(boolean replicationSettled) {
+    if (!started) {
+      return;
+    }
+    publisher.fencings(fencings.drainChanges());
+    StatusUpdate update =
+        publisher.changes(
+            cib(),
+            controller.drainModifiedStates(),
+            controller.drainRemovedStates(),
+            isIdle() && replicationSettled);
+    if (update != null) {
+      out.sendAll(view.others(), update);
+      localReports.acknowledged(update.acknowledgements());
+    }
+  }
+}

@@ -1,0 +1,150 @@
+package io.rulemaker.membership.leader.control;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.PolicyRecord;
+import io.rulemaker.controller.PolicyRecord.SetAside;
+import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.core.LocalPolicies;
+import java.util.Collection;
+import java.util.Set;
+
+/**
+ * Chooses the user policy set for a leader's decisions: the newest set that has not caused a
+ * decision to fail. A failed set is retried with exponential backoff, because the cause may have
+ * been an attribute value, a slow machine or a power failure rather than the policies.
+ */
+public final class PolicySetSelector {
+  /** The backoff after the first failure of a set, in ms. */
+  public static final long PAUSE_MS = 10 * 60_000;
+
+  /**
+   * The backoff if the leader's service died during a decision, in ms; a retry could take down
+   * another node.
+   */
+  static final long CRASH_BACKOFF_MS = 24 * 60 * 60_000;
+
+  private static final int MAX_BACKOFF_DOUBLINGS = 10;
+
+  /**
+   * The maximum number of failures of a set for which an operator's cleanup ends the backoff early.
+   */
+  private static final int MAX_MANUAL_RETRIES = 3;
+
+  private final LocalNode self;
+  private final LocalPolicies localPolicies;
+  private PolicyRecord known;
+
+  /**
+   * Starts from the policy record of earlier leaders.
+   *
+   * @param cib the CIB that holds the record
+   * @param alive the instances that are known to be running
+   */
+  public PolicySetSelector(
+      LocalNode self, LocalPolicies localPolicies, Element cib, Set<String> alive) {
+    this.self = self;
+    this.localPolicies = localPolicies;
+    this.known = PolicyRecord.of(cib);
+    if (known.tried() != null && !alive.contains(known.triedBy())) {
+      setAside(
+          known.tried(), CRASH_BACKOFF_MS, "the leader was lost while it evaluated these policies");
+    }
+  }
+
+  /** Returns the policy record, for replication. */
+  public PolicyRecord known() {
+    return known;
+  }
+
+  /** Returns the set to use for the next decision; null for only the built-in policies. */
+  String next() {
+    for (String policies : localPolicies.loaded().sets()) {
+      SetAside failure = known.setAside(policies);
+      if (policies.isEmpty()) {
+        return null; // the operator removed all policies
+      }
+      if (failure == null || failure.untilMs() <= self.wallMs()) {
+        return policies;
+      }
+    }
+    return null;
+  }
+
+  /**
+   * Records whether a member can use the configured policies.
+   *
+   * @param problem why it cannot; null if it can
+   */
+  public void usableBy(String node, String problem) {
+    known = known.usableBy(node, problem);
+  }
+
+  /** Discards the policy problems of all nodes other than the given connected members. */
+  public void retainProblemsOf(Collection<String> members) {
+    for (String node : known.unusableBy().keySet()) {
+      if (!members.contains(node)) {
+        known = known.usableBy(node, null);
+      }
+    }
+  }
+
+  /** Records that a decision is starting. */
+  void begins(String policies) {
+    if (policies != null && !policies.equals(known.good())) {
+      known = known.trying(policies, self.instance());
+    }
+  }
+
+  /** Records that a decision is taking long, since it may crash this service. */
+  void lasts(String policies) {
+    if (policies != null) {
+      known = known.trying(policies, self.instance());
+    }
+  }
+
+  /** Records that a decision succeeded. */
+  void decided(String policies) {
+    known = known.decided(policies);
+    String newest =
+        localPolicies.loaded().sets().isEmpty() ? null : localPolicies.loaded().sets().get(0);
+    if (newest != null && newest.equals(policies == null ? "" : policies)) {
+      known = known.withFailuresCleared(policies);
+    }
+  }
+
+  /**
+   * Retries the newest set after an operator's cleanup. A set that has failed often must still
+   * wait; otherwise a script that runs cleanups continuously would prevent all decisions.
+   */
+  public void retryNewest() {
+    SetAside last =
+        localPolicies.loaded().sets().isEmpty()
+            ? null
+            : known.setAside(localPolicies.loaded().sets().get(0));
+    if (last != null && last.times() <= MAX_MANUAL_RETRIES) {
+      known = known.failed(new SetAside(last.policies(), last.times(), self.wallMs(), last.why()));
+    }
+  }
+
+  /**
+   * Records that a decision failed.
+   *
+   * @return whether the operator must be notified
+   */
+  boolean failed(String policies, String reason) {
+    if (policies != null) {
+      setAside(policies, PAUSE_MS, reason);
+      return true;
+    }
+    String before = known.undecided();
+    known = known.undecided(reason);
+    return !known.undecided().equals(before);
+  }
+
+  private void setAside(String policies, long pauseMs, String reason) {
+    SetAside before = known.setAside(policies);
+    int times = before == null ? 0 : before.times();
+    long untilMs = self.wallMs() + (pauseMs << Math.min(times, MAX_BACKOFF_DOUBLINGS));
+    known = known.failed(new SetAside(policies, times + 1, untilMs, reason));
+  }
+}

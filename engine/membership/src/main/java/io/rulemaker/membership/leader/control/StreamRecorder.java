@@ -1,0 +1,210 @@
+package io.rulemaker.membership.leader.control;
+
+import io.rulemaker.controller.Controller;
+import io.rulemaker.controller.Effect;
+import io.rulemaker.controller.Effects;
+import io.rulemaker.controller.Event;
+import io.rulemaker.controller.Recording;
+import io.rulemaker.controller.Recording.SegmentBegun;
+import io.rulemaker.controller.Recording.StepTaken;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.core.LocalPolicies;
+import io.rulemaker.scheduler.Decision;
+import io.rulemaker.scheduler.transition.GraphXml;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+
+/**
+ * Buffers the latest steps of a leader's controller for recording clients; buffers nothing if no
+ * client has polled recently. The start of a leadership is always buffered for a while, because a
+ * client that was recording the previous leader needs time to reconnect.
+ */
+public final class StreamRecorder {
+  /**
+   * How long a line is retained, and how long recording continues after the last client poll, in
+   * ms.
+   */
+  static final long RETENTION_MS = 15_000;
+
+  private static final int MAX_LINES = 4_096;
+  private static final int MAX_PAGE_LINES = 64;
+  private static final int MAX_PAGE_DECISIONS = 8;
+
+  private final LocalNode self;
+  private final LocalPolicies localPolicies;
+  private final Controller controller;
+  private final PolicySetSelector policies;
+  private final long term;
+  private final Deque<Line> lines = new ArrayDeque<>();
+  private final List<Recording.Decided> decisions = new ArrayList<>();
+  private List<Event> events = List.of();
+  private long startedMs;
+  private long last;
+  private long begun;
+  private long askedMs;
+  private boolean wanted;
+  private SegmentBegun deciding;
+
+  private record Line(long number, long atMs, Recording what) {}
+
+  StreamRecorder(
+      LocalNode self,
+      LocalPolicies localPolicies,
+      Controller controller,
+      PolicySetSelector policies,
+      long term) {
+    this.policies = policies;
+    this.self = self;
+    this.localPolicies = localPolicies;
+    this.controller = controller;
+    this.term = term;
+  }
+
+  /** Starts recording at the beginning of the leadership, before the first decision. */
+  public void begin() {
+    askedMs = self.nowMs();
+    addSegmentStart(checkpoint());
+  }
+
+  private boolean isRecording() {
+    return self.nowMs() - askedMs <= RETENTION_MS;
+  }
+
+  private SegmentBegun checkpoint() {
+    int own = policies.next() == null ? 0 : localPolicies.loaded().rules();
+    return controller.checkpoint(self.wallMs()).withUserRuleCount(own);
+  }
+
+  /** Records that a decision is about to be made. */
+  void deciding() {
+    if (isRecording() && wanted && deciding == null) {
+      deciding = checkpoint();
+    }
+  }
+
+  /** Records the start of a step. Any decision in progress is discarded. */
+  void recordStepStart(List<Event> events) {
+    if (controller.decides()) {
+      undecided();
+    }
+    this.events = events;
+    startedMs = self.wallMs();
+    decisions.clear();
+  }
+
+  /**
+   * Records that a decision failed. Its step cannot be replayed, so recording restarts at the next
+   * decision.
+   */
+  void undecided() {
+    deciding = null;
+    wanted = true;
+    begun = 0;
+  }
+
+  /** Records a completed decision and finishes its step. */
+  void decided(Decision decision, Effects effects) {
+    Effect.Decided effect = effects.decisions().get(0);
+    if (isRecording()) {
+      decisions.add(
+          new Recording.Decided(
+              effect.transition(),
+              effect.causes(),
+              effect.summary(),
+              GraphXml.write(decision.graph())));
+    }
+    stepped();
+  }
+
+  /** Records a step, unless it is waiting for a decision. */
+  void stepped() {
+    if (controller.decides()) {
+      return;
+    }
+    SegmentBegun beginning = deciding;
+    deciding = null;
+    if (!isRecording()) {
+      lines.clear();
+      wanted = false;
+      last++; // skip a number so that a returning client detects the gap
+      return;
+    }
+    if (beginning != null) {
+      // The checkpoint already includes the changes that this step made before the decision.
+      addSegmentStart(beginning.withDecisionCauses(decisions.get(0).causes()));
+      add(new StepTaken(startedMs, List.of(), decisions));
+    } else if (begun > 0 && (!events.isEmpty() || !decisions.isEmpty())) {
+      add(new StepTaken(startedMs, events, decisions));
+    }
+  }
+
+  private void addSegmentStart(SegmentBegun beginning) {
+    wanted = false;
+    add(beginning);
+    begun = last;
+  }
+
+  private void add(Recording what) {
+    lines.add(new Line(++last, self.wallMs(), what));
+    while (lines.size() > MAX_LINES || lines.peek().atMs() < self.wallMs() - RETENTION_MS) {
+      lines.remove();
+    }
+  }
+
+  /**
+   * Returns the lines recorded since a client's previous request.
+   *
+   * @param ofTerm the term from the previous response; 0 if there was none
+   * @param after the number of the last line in that response
+   */
+  public Reply.Recorded page(long ofTerm, long after, boolean settled) {
+    if (!isRecording()) {
+      lines.clear();
+    }
+    askedMs = self.nowMs();
+    long from = after;
+    if (ofTerm != term || after > last || after < last - lines.size()) {
+      if (!isKept(begun)) {
+        requestNewSegment();
+      }
+      if (!isKept(begun)) {
+        return new Reply.Recorded(self.name(), 0, 0, List.of(), false);
+      }
+      from = begun - 1;
+    }
+    return page(from, settled);
+  }
+
+  private boolean isKept(long number) {
+    return number > last - lines.size() && number > 0;
+  }
+
+  /**
+   * Starts a new segment: immediately if the controller is idle, otherwise at the next decision.
+   */
+  private void requestNewSegment() {
+    if (controller.idle()) {
+      addSegmentStart(checkpoint());
+    } else {
+      wanted = true;
+    }
+  }
+
+  private Reply.Recorded page(long after, boolean settled) {
+    List<Recording> page = new ArrayList<>();
+    long to = after;
+    int heavy = 0;
+    for (Line line : lines) {
+      if (line.number() > after && page.size() < MAX_PAGE_LINES && heavy < MAX_PAGE_DECISIONS) {
+        page.add(line.what());
+        to = line.number();
+        heavy +=
+            line.what() instanceof StepTaken step ? step.decisions().size() : MAX_PAGE_DECISIONS;
+      }
+    }
+    return new Reply.Recorded(self.name(), term, to, page, settled && to == last);
+  }
+}

@@ -1,0 +1,75 @@
+package io.rulemaker.membership.leader.executors;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The executors that were up under earlier leaders and have not registered with this leader yet.
+ * They may become visible slightly later than the members, so they are fenced only if they do not
+ * appear within a grace period, or appear and then disappear.
+ */
+public final class AwaitedExecutors {
+  /** The timer that ends the grace period. */
+  public static final String TIMER = "awaited executors";
+
+  private final Set<String> names;
+  private final Set<String> seen = new HashSet<>();
+  private boolean overdue;
+
+  /** Waits for these executors. */
+  public AwaitedExecutors(Collection<String> names) {
+    this.names = new TreeSet<>(names);
+  }
+
+  public Set<String> names() {
+    return new TreeSet<>(names);
+  }
+
+  public boolean any() {
+    return !names.isEmpty();
+  }
+
+  /** Returns whether any of these executors is awaited. */
+  boolean anyOf(Collection<String> some) {
+    return some.stream().anyMatch(names::contains);
+  }
+
+  public boolean has(String name) {
+    return names.contains(name);
+  }
+
+  /**
+   * Removes an executor that has registered or is known to be down; returns whether it was awaited.
+   */
+  public boolean remove(String name) {
+    return names.remove(name);
+  }
+
+  /**
+   * Ends the grace period, after which absent executors count as lost. Returns false if it had
+   * already ended.
+   */
+  public boolean onTimeout() {
+    boolean first = !overdue;
+    overdue = true;
+    return first;
+  }
+
+  /** Removes and returns the executors that are considered lost. */
+  public List<String> drainLost(Collection<String> connected) {
+    List<String> lost = new ArrayList<>();
+    for (String name : names) {
+      if (connected.contains(name)) {
+        seen.add(name);
+      } else if (overdue || seen.contains(name)) {
+        lost.add(name);
+      }
+    }
+    names.removeAll(lost);
+    return lost;
+  }
+}

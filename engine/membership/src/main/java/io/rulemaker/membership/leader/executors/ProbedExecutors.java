@@ -1,0 +1,94 @@
+package io.rulemaker.membership.leader.executors;
+
+import io.rulemaker.controller.Controller;
+import io.rulemaker.membership.MemberMessage;
+import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.core.Outbox;
+import io.rulemaker.membership.status.StatusPublisher;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.transition.TransitionRun.Outcome;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Notifies an executor once it has been probed for every resource that may run on it. From then on
+ * it can derive what is running from its own actions, and may shut down without a leader if nothing
+ * is.
+ *
+ * <p>This is the case once a transition that was computed while the node was online has completed,
+ * since it included all missing probes. A new instance needs another decision, because its first
+ * report makes the leader discard the node's history.
+ */
+public final class ProbedExecutors {
+  private static final String TIMER = "probed executors";
+
+  private final LocalNode self;
+  private final Outbox out;
+  private final long term;
+  private final Controller controller;
+  private final RegisteredExecutors registered;
+  private final StatusPublisher publisher;
+
+  /** The instances that have been notified, by node. */
+  private final Map<String, String> notified = new HashMap<>();
+
+  private boolean complete;
+
+  public ProbedExecutors(
+      LocalNode self,
+      Outbox out,
+      long term,
+      Controller controller,
+      RegisteredExecutors registered,
+      StatusPublisher publisher) {
+    this.self = self;
+    this.out = out;
+    this.term = term;
+    this.controller = controller;
+    this.registered = registered;
+    this.publisher = publisher;
+  }
+
+  /** Records that a transition has started. */
+  public void begun() {
+    complete = false;
+  }
+
+  /**
+   * Records that a transition has ended. Executors are notified later, because another transition
+   * may start in the same step.
+   */
+  public void ended(Outcome outcome) {
+    complete = outcome == Outcome.COMPLETE;
+    notified.keySet().retainAll(registered.names());
+    if (complete && !unnotified().isEmpty()) {
+      out.timer(TIMER, self.leaseMs() / 8);
+    }
+  }
+
+  private List<String> unnotified() {
+    return registered.names().stream()
+        .filter(node -> !registered.instance(node).equals(notified.get(node)))
+        .toList();
+  }
+
+  /** Handles a timer; ignores one that belongs to another class. */
+  public void handleTimer(String name) {
+    if (name.equals(TIMER) && complete && controller.idle()) {
+      unnotified().stream().filter(this::isProbed).forEach(this::notifyProbed);
+    }
+  }
+
+  private boolean isProbed(String name) {
+    Node node = controller.decision().cluster().nodes.named(name);
+    boolean forgotten = publisher.lastProcessedReport(name, registered.instance(name)) > 0;
+    return forgotten && node != null && node.online() && !node.unclean();
+  }
+
+  private void notifyProbed(String node) {
+    String instance = registered.instance(node);
+    notified.put(node, instance);
+    out.send(node, new MemberMessage.ExecutorProbed(term, instance));
+  }
+}

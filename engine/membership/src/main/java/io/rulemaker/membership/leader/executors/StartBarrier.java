@@ -1,0 +1,106 @@
+package io.rulemaker.membership.leader.executors;
+
+import io.rulemaker.controller.Effect.PerformOperation;
+import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.core.MemberView;
+import io.rulemaker.membership.executor.ConnectionAgent;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Delays a new leader's start actions until the state of the executors is known. The previous
+ * leader may be isolated from the members for up to a lease without detecting it, and start a
+ * resource on an executor that it can still reach; no member would see this. An executor that has
+ * accepted the new leader rejects actions from the old one and reports what it has done. Therefore
+ * nothing is started anywhere until every executor that was up has accepted the new leader, or is
+ * unreachable and will be fenced.
+ *
+ * <p>If all members were restarted, none has a record of what the executors are running. Each
+ * resource then waits until it has been probed on all of them.
+ *
+ * <p>An executor that is connected but does not accept the leader, because its disk is full or its
+ * process hangs, must not block the cluster. The leader therefore waits at most five leases for
+ * reports, and an unprobed executor that does not register within that time is considered lost.
+ */
+public final class StartBarrier {
+  /** How long a leader waits for connected executors to register, in leases. */
+  public static final int REGISTRATION_TIMEOUT_LEASES = 5;
+
+  private final LocalNode self;
+  private final MemberView view;
+  private final AwaitedExecutors awaited;
+  private final UnprobedExecutors unprobed;
+  private final long untilMs;
+  private final Map<String, Long> toReport = new HashMap<>();
+  private final List<PerformOperation> held = new ArrayList<>();
+
+  public StartBarrier(
+      LocalNode self, MemberView view, UnprobedExecutors unprobed, RegisteredExecutors registered) {
+    this.self = self;
+    this.view = view;
+    this.unprobed = unprobed;
+    this.awaited = registered.awaited();
+    this.untilMs = self.nowMs() + REGISTRATION_TIMEOUT_LEASES * self.leaseMs();
+  }
+
+  /** Records that an executor has registered and has reports up to the given number. */
+  public void recordRegistration(String executor, long reported) {
+    toReport.put(executor, reported);
+  }
+
+  /** Records that an executor's report has been processed. */
+  public void recordReport(String executor, long number) {
+    toReport.computeIfPresent(executor, (name, last) -> number >= last ? null : last);
+  }
+
+  /** Stops waiting for an unreachable executor; fencing will stop whatever it runs. */
+  public void lost(String executor) {
+    toReport.remove(executor);
+  }
+
+  /** Defers an action if it is too early to dispatch it; returns whether it was deferred. */
+  public boolean deferIfEarly(PerformOperation action) {
+    boolean early = isActivating(action) && (!isOver() || isUnseen(action));
+    if (early) {
+      held.add(action);
+    }
+    return early;
+  }
+
+  /**
+   * Returns whether an action could make a resource active twice. Connection resources cannot be.
+   */
+  private static boolean isActivating(PerformOperation action) {
+    return action.request().type().isActivating()
+        && !ConnectionAgent.isFor(action.request().agent());
+  }
+
+  private boolean isUnseen(PerformOperation action) {
+    // A fence device may run on several nodes, and is needed to fence the unreachable ones.
+    boolean device = action.request().agent().isFenceDevice();
+    return !device && unprobed.mayRun(action.request().resource());
+  }
+
+  private boolean isOver() {
+    return self.nowMs() >= untilMs || (toReport.isEmpty() && !awaited.anyOf(view.executors()));
+  }
+
+  /** Removes and returns the deferred actions that may be dispatched now. */
+  public List<PerformOperation> release() {
+    if (!isOver()) {
+      return List.of();
+    }
+    List<PerformOperation> due = held.stream().filter(action -> !isUnseen(action)).toList();
+    held.removeAll(due);
+    return due;
+  }
+
+  /** Removes and returns all deferred actions. */
+  public List<PerformOperation> drainAll() {
+    List<PerformOperation> actions = List.copyOf(held);
+    held.clear();
+    return actions;
+  }
+}

@@ -1,0 +1,99 @@
+package io.rulemaker.membership.leader.executors;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.ExecutionStatus;
+import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.leader.control.LeaderController;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The executors that were up but whose resources are unknown, because all members were restarted.
+ * Any resource may be running on such an executor until it has been probed there.
+ */
+public final class UnprobedExecutors {
+  /** How long the probes on one executor may take, in leases. */
+  private static final int PROBE_TIMEOUT_LEASES = 5;
+
+  private final LocalNode self;
+  private final LeaderController control;
+
+  /** The deadline for probing each executor, in ms; unlimited until the executor registers. */
+  private final Map<String, Long> untilMs = new HashMap<>();
+
+  public UnprobedExecutors(LocalNode self, LeaderController control) {
+    this.self = self;
+    this.control = control;
+  }
+
+  /** Adds an executor that was up, unless the status shows what it is running. */
+  public void wasUp(String node) {
+    if (isUnknown(node)) {
+      untilMs.put(node, Long.MAX_VALUE);
+    }
+  }
+
+  /** Records that an executor has registered, which starts its probing deadline. */
+  public void recordRegistration(String node) {
+    untilMs.replace(node, self.nowMs() + PROBE_TIMEOUT_LEASES * self.leaseMs());
+  }
+
+  /** Forgets a disconnected executor; fencing will stop whatever it runs. */
+  public void lost(String node) {
+    untilMs.remove(node);
+  }
+
+  /** Returns whether starts are waiting for an executor to be probed. */
+  public boolean isProbeAwaited(String node) {
+    return untilMs.containsKey(node);
+  }
+
+  /**
+   * Returns whether an executor's resources are unknown because it has not been probed since it
+   * joined.
+   */
+  public boolean isUnknown(String node) {
+    return states()
+        .filter(state -> node.equals(state.get("uname")))
+        .flatMap(UnprobedExecutors::histories)
+        .noneMatch(history -> history.child("lrm_rsc_op") != null);
+  }
+
+  /**
+   * Returns whether a resource may be running on one of these executors because it has not been
+   * probed there yet.
+   */
+  boolean mayRun(String resource) {
+    untilMs.values().removeIf(until -> self.nowMs() >= until);
+    if (untilMs.isEmpty()) {
+      return false;
+    }
+    Set<String> open = new HashSet<>(untilMs.keySet());
+    states()
+        .filter(state -> untilMs.containsKey(state.get("uname")))
+        .takeWhile(
+            state -> histories(state).anyMatch(one -> resource.equals(one.id()) && hasResult(one)))
+        .forEach(state -> open.remove(state.get("uname")));
+    return !open.isEmpty();
+  }
+
+  private Stream<Element> states() {
+    return control.cib().child("status").children("node_state").stream();
+  }
+
+  private static Stream<Element> histories(Element state) {
+    return state.children("lrm").stream()
+        .flatMap(lrm -> lrm.children("lrm_resources").stream())
+        .flatMap(histories -> histories.children().stream());
+  }
+
+  /** Returns whether a history contains a completed operation; it also lists pending ones. */
+  private static boolean hasResult(Element history) {
+    String pending = Integer.toString(ExecutionStatus.PENDING.code);
+    return history.children("lrm_rsc_op").stream()
+        .anyMatch(operation -> !pending.equals(operation.get("op-status")));
+  }
+}

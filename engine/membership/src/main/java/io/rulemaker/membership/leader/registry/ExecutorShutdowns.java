@@ -1,0 +1,170 @@
+package io.rulemaker.membership.leader.registry;
+
+import io.rulemaker.cib.value.ExecutionStatus;
+import io.rulemaker.cib.value.ExitCode;
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.cib.value.TransitionKey;
+import io.rulemaker.controller.Effect;
+import io.rulemaker.controller.Event;
+import io.rulemaker.controller.Event.OperationFinished;
+import io.rulemaker.membership.core.MemberView;
+import io.rulemaker.membership.core.Outbox;
+import io.rulemaker.membership.executor.ConnectionAgent;
+import io.rulemaker.membership.leader.control.LeaderController;
+import io.rulemaker.membership.leader.executors.UnprobedExecutors;
+import io.rulemaker.membership.lease.Term;
+import io.rulemaker.scheduler.Decision;
+import io.rulemaker.scheduler.model.Resource;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Handles the graceful shutdown of executors: their resources are moved first, then their
+ * connections are stopped. This starts only once the executor has been probed and its connection is
+ * running. Otherwise its resources would be started elsewhere while still running there, or it
+ * would be fenced because nothing can be stopped on it.
+ */
+public final class ExecutorShutdowns {
+  private final Outbox out;
+  private final MemberView view;
+  private final Term term;
+  private final LeaderController control;
+  private final NodeRegistry registry;
+  private final UnprobedExecutors unprobed;
+
+  /** The executors that are shutting down, each with the last decision made before its request. */
+  private final Map<String, Decision> leaving = new HashMap<>();
+
+  /** The executors whose shutdown is deferred until their resources can be moved. */
+  private final Set<String> deferredShutdowns = new HashSet<>();
+
+  private final Set<String> releasedExecutors = new HashSet<>();
+
+  public ExecutorShutdowns(
+      Outbox out,
+      MemberView view,
+      Term term,
+      LeaderController control,
+      NodeRegistry registry,
+      UnprobedExecutors unprobed) {
+    this.out = out;
+    this.view = view;
+    this.term = term;
+    this.control = control;
+    this.registry = registry;
+    this.unprobed = unprobed;
+  }
+
+  /**
+   * Handles an executor's registration, resuming any shutdown it requested from an earlier leader.
+   */
+  public void recordRegistration(String node) {
+    if (control.nodesShuttingDown().contains(node)) {
+      term.whenLeaseValid(() -> recordLeaving(node));
+    }
+  }
+
+  /**
+   * Forgets an executor that is no longer registered; returns whether it was permitted to leave.
+   */
+  public boolean forget(String node) {
+    leaving.remove(node);
+    deferredShutdowns.remove(node);
+    return releasedExecutors.remove(node);
+  }
+
+  /** Defers the shutdown of an executor unless it can begin now; returns whether it is deferred. */
+  public boolean deferUnlessReady(String node) {
+    boolean defer = !isReady(node);
+    if (defer) {
+      deferredShutdowns.add(node);
+    }
+    return defer;
+  }
+
+  public List<String> deferred() {
+    return List.copyOf(deferredShutdowns);
+  }
+
+  /** Ends the deferral of a shutdown if it can begin now; returns whether it can. */
+  public boolean resumeIfReady(String node) {
+    boolean ready = isReady(node);
+    if (ready) {
+      deferredShutdowns.remove(node);
+    }
+    return ready;
+  }
+
+  /**
+   * Returns whether an executor's resources can be moved: it has been probed and its connection is
+   * running, or the controller is idle.
+   */
+  private boolean isReady(String node) {
+    return control.controller().idle() || !unprobed.isUnknown(node) && isConnected(node);
+  }
+
+  private boolean isConnected(String node) {
+    Resource connection =
+        control.controller().decision() == null
+            ? null
+            : control.controller().decision().cluster().resourcesById.get(node);
+    return connection != null && !connection.seen.activeOn.isEmpty();
+  }
+
+  public void recordLeaving(String node) {
+    leaving.put(node, control.controller().decision());
+  }
+
+  /** Permits executors to leave once their connections are stopped. */
+  public void releaseStopped() {
+    if (leaving.isEmpty()
+        || !control.controller().idle()
+        || control.controller().decision() == null) {
+      return;
+    }
+    for (String node : List.copyOf(leaving.keySet())) {
+      if (leaving.get(node) == control.controller().decision()) {
+        continue; // this decision predates the shutdown request
+      }
+      if (!isConnected(node)) {
+        connectionStopped(node);
+      }
+    }
+  }
+
+  /**
+   * Handles an operation result. If it stopped the connection of an executor that is shutting down,
+   * that executor may leave. Without fencing, a lost executor counts as down from then on, which
+   * triggers a decision; with fencing, the completed fencing triggers it.
+   */
+  public Optional<Event> ended(Event event) {
+    if (!(event instanceof OperationFinished done)
+        || !ConnectionAgent.isFor(done.request().agent())
+        || !done.request().is(Task.STOP)
+        || done.result().status() != ExecutionStatus.DONE
+        || done.result().exitCode() != ExitCode.OK) {
+      return Optional.empty();
+    }
+    String node = done.request().resource();
+    if (!connectionStopped(node) && !view.executors().contains(node) && !control.fences()) {
+      registry.recordExecutorDown(node);
+      return Optional.of(new Event.RemoteLeft(node));
+    }
+    return Optional.empty();
+  }
+
+  /** Handles a stopped connection; returns whether its executor was shutting down. */
+  private boolean connectionStopped(String node) {
+    if (!leaving.containsKey(node)) {
+      return false;
+    }
+    leaving.remove(node);
+    releasedExecutors.add(node);
+    out.send(node, new Effect.LetLeave(new TransitionKey(0, 0, 0, ""), term.number(), node));
+    return true;
+  }
+}

@@ -1,0 +1,74 @@
+package io.rulemaker.membership.leader.registry;
+
+import io.rulemaker.membership.MemberMessage;
+import io.rulemaker.membership.Timers;
+import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.core.Outbox;
+import io.rulemaker.membership.lease.CommittedCib;
+import io.rulemaker.membership.lease.Term;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The followers, including the leader's own node, that have sent a {@code LeaveRequest}: they run
+ * no resources and accept no further actions. Each may exit once the CIB no longer lists it as up,
+ * so that no leader fences it.
+ */
+public final class LeaveRequestTracker {
+  private final LocalNode self;
+  private final Outbox out;
+  private final Term term;
+  private final CommittedCib committed;
+  private final Set<String> nodes = new HashSet<>();
+  private boolean canExit;
+
+  public LeaveRequestTracker(LocalNode self, Outbox out, Term term, CommittedCib committed) {
+    this.self = self;
+    this.out = out;
+    this.term = term;
+    this.committed = committed;
+  }
+
+  public void add(String node) {
+    if (nodes.add(node) && node.equals(self.name())) {
+      out.timer(Timers.LEAVE_REQUEST, 2 * self.leaseMs()); // in case the change cannot be persisted
+    }
+  }
+
+  /**
+   * Returns whether a node has sent a {@code LeaveRequest}, so it neither counts as lost nor has to
+   * be listed in the CIB.
+   */
+  public boolean has(String node) {
+    return nodes.contains(node);
+  }
+
+  /** Forgets a node that has exited or restarted. */
+  public void forget(String node) {
+    nodes.remove(node);
+  }
+
+  /** Returns whether the leader's own node may exit. */
+  public boolean canExit() {
+    return canExit;
+  }
+
+  /**
+   * Dismisses the nodes that the CIB no longer lists, or all of them if the CIB cannot be changed.
+   */
+  public void releaseUnlisted(boolean soleWriter, boolean replicationIdle) {
+    boolean possible = term.quorate() && soleWriter;
+    for (String node : List.copyOf(nodes)) {
+      if (possible && !(replicationIdle && !committed.activeNodes().contains(node))) {
+        continue;
+      }
+      if (node.equals(self.name())) {
+        canExit = true;
+      } else {
+        String instance = term.followers().instance(node);
+        out.send(node, new MemberMessage.LeaveResponse(term.number(), instance));
+      }
+    }
+  }
+}

@@ -1,0 +1,137 @@
+package io.rulemaker.membership.leader.registry;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.PossiblyActiveNodes;
+import io.rulemaker.membership.core.MemberView;
+import io.rulemaker.membership.core.Quorum;
+import io.rulemaker.membership.leader.control.LeaderController;
+import io.rulemaker.membership.leader.executors.RegisteredExecutors;
+import io.rulemaker.membership.lease.CommittedCib;
+import io.rulemaker.membership.lease.Term;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Tracks the nodes that may be running resources. The persisted CIB lists each of them ({@link
+ * PossiblyActiveNodes}) from before its first action until it is known to be down. The next leader
+ * obtains that CIB from a member of the quorum, so it learns of these nodes even if all members
+ * with a status for them have failed.
+ */
+public final class NodeRegistry {
+  private final MemberView view;
+  private final Quorum quorum;
+  private final Term term;
+  private final CommittedCib committed;
+  private final LeaderController control;
+  private final RegisteredExecutors registered;
+  private final RegistrationBarrier barrier;
+  private final LeaveRequestTracker leaveRequests;
+  private final Set<String> executorsDown = new HashSet<>();
+
+  /** The nodes lost before this term, until the controller has been informed of them. */
+  private List<String> previouslyLostNodes;
+
+  public NodeRegistry(
+      MemberView view,
+      Quorum quorum,
+      Term term,
+      CommittedCib committed,
+      LeaderController control,
+      RegisteredExecutors registered,
+      RegistrationBarrier barrier,
+      LeaveRequestTracker leaveRequests,
+      List<String> previouslyLostNodes) {
+    this.view = view;
+    this.quorum = quorum;
+    this.term = term;
+    this.committed = committed;
+    this.control = control;
+    this.registered = registered;
+    this.barrier = barrier;
+    this.leaveRequests = leaveRequests;
+    this.previouslyLostNodes = previouslyLostNodes;
+  }
+
+  /** Returns the barrier that defers actions for nodes that the CIB does not list yet. */
+  public RegistrationBarrier barrier() {
+    return barrier;
+  }
+
+  /** Returns the tracker of departing nodes, which no longer have to be listed. */
+  public LeaveRequestTracker leaveRequests() {
+    return leaveRequests;
+  }
+
+  /** Records that the controller has been informed of all lost nodes. */
+  public void recordStarted() {
+    previouslyLostNodes = List.of();
+  }
+
+  /** Returns the nodes that the CIB must currently list. */
+  public Set<String> nodesToRegister() {
+    Set<String> names = new TreeSet<>(term.followers().names());
+    for (Element state : control.cib().child("status").children("node_state")) {
+      String name = state.get("uname");
+      if (view.isMember(name) && "member".equals(state.get("expected"))) {
+        names.add(name);
+      }
+    }
+    names.addAll(previouslyLostNodes);
+    names.removeIf(leaveRequests::has);
+    names.addAll(registered.names());
+    for (String name : committed.activeNodes()) {
+      boolean clear = view.isMember(name) || names.contains(name) || executorsDown.contains(name);
+      if (!clear && isConfigured(name)) {
+        names.add(name);
+      }
+    }
+    return names;
+  }
+
+  private boolean isConfigured(String executor) {
+    Element nodes = control.cib().getOrCreateChild("configuration").getOrCreateChild("nodes");
+    return nodes.children("node").stream().anyMatch(node -> executor.equals(node.get("uname")));
+  }
+
+  /** Returns whether all members that are not followers are known to be down. */
+  public boolean othersAreDown() {
+    Set<String> others = new HashSet<>(quorum.counter().established());
+    others.removeAll(term.followers().names());
+    for (Element state : control.cib().child("status").children("node_state")) {
+      if ("down".equals(state.get("expected"))) {
+        others.remove(state.get("uname"));
+      }
+    }
+    return others.isEmpty();
+  }
+
+  /**
+   * Returns whether a node may be running resources: it is a member, or an executor that has been
+   * connected and is not known to be down. A configured connection is not sufficient, because that
+   * machine may belong to another cluster.
+   */
+  public boolean mayRunResources(String name) {
+    return view.isMember(name) || registered.has(name) || committed.activeNodes().contains(name);
+  }
+
+  /**
+   * Discards the deferred actions and the {@code LeaveRequest} of an instance that is no longer
+   * running.
+   */
+  public void forget(String node) {
+    barrier.forget(node);
+    leaveRequests.forget(node);
+  }
+
+  /** Records that an executor is known to be running nothing. */
+  public void recordExecutorDown(String node) {
+    executorsDown.add(node);
+    barrier.forget(node);
+  }
+
+  public void recordExecutorRegistered(String node) {
+    executorsDown.remove(node);
+  }
+}

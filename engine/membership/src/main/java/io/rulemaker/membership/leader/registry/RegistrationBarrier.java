@@ -1,0 +1,87 @@
+package io.rulemaker.membership.leader.registry;
+
+import io.rulemaker.controller.Effect.PerformOperation;
+import io.rulemaker.membership.core.MemberView;
+import io.rulemaker.membership.leader.control.LeaderController;
+import io.rulemaker.membership.leader.executors.RegisteredExecutors;
+import io.rulemaker.membership.lease.Term;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/**
+ * Defers each action until the persisted CIB lists its node ({@link NodeRegistry}). Otherwise the
+ * next leader could be unaware that the node may be running resources, and fail to fence it.
+ */
+public final class RegistrationBarrier {
+  private final MemberView view;
+  private final Term term;
+  private final LeaderController control;
+  private final RegisteredExecutors registered;
+  private final Map<String, List<PerformOperation>> deferred = new LinkedHashMap<>();
+
+  public enum Verdict {
+    DISPATCH,
+    DEFERRED,
+    REJECT
+  }
+
+  public RegistrationBarrier(
+      MemberView view, Term term, LeaderController control, RegisteredExecutors registered) {
+    this.view = view;
+    this.term = term;
+    this.control = control;
+    this.registered = registered;
+  }
+
+  /**
+   * Checks an action for a node that the CIB does not list. Without a quorum to record the node, an
+   * action that starts something is rejected, unless {@code no-quorum-policy=ignore}.
+   */
+  public Verdict checkUnlisted(PerformOperation action, String node) {
+    if (!term.quorate()) {
+      boolean starts = action.request().type().isActivating();
+      return starts && !"ignore".equals(control.noQuorumPolicy())
+          ? Verdict.REJECT
+          : Verdict.DISPATCH;
+    }
+    if (!view.isMember(node) && registered.isAbsent(node)) {
+      return Verdict.DISPATCH; // it is listed, and gets the action, when it registers
+    }
+    deferred.computeIfAbsent(node, name -> new ArrayList<>()).add(action);
+    return Verdict.DEFERRED;
+  }
+
+  /** Removes and returns the actions whose nodes are now listed. */
+  public List<PerformOperation> release(Predicate<String> isListed) {
+    List<PerformOperation> actions = new ArrayList<>();
+    for (String node : List.copyOf(deferred.keySet())) {
+      if (isListed.test(node) && !term.guard().isLeaseInDoubt()) {
+        actions.addAll(deferred.remove(node));
+      }
+    }
+    return actions;
+  }
+
+  /** Removes and returns all deferred actions. */
+  public List<PerformOperation> drainAll() {
+    List<PerformOperation> actions = deferred.values().stream().flatMap(List::stream).toList();
+    deferred.clear();
+    return actions;
+  }
+
+  public Set<String> executorsWithDeferredActions() {
+    Set<String> names = new TreeSet<>(deferred.keySet());
+    names.removeIf(view::isMember);
+    return names;
+  }
+
+  /** Drops the deferred actions for a node, which are no longer awaited. */
+  public void forget(String node) {
+    deferred.remove(node);
+  }
+}

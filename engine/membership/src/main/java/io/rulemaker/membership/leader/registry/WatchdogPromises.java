@@ -1,0 +1,177 @@
+package io.rulemaker.membership.leader.registry;
+
+import io.rulemaker.controller.Event;
+import io.rulemaker.controller.WatchdogPromise;
+import io.rulemaker.membership.MemberMessage.HeartbeatResponse;
+import io.rulemaker.membership.Timers;
+import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.core.MemberView;
+import io.rulemaker.membership.core.Outbox;
+import io.rulemaker.membership.core.Quorum;
+import io.rulemaker.membership.core.Watchdogs;
+import io.rulemaker.membership.leader.control.LeaderController;
+import io.rulemaker.membership.lease.CommittedCib;
+import io.rulemaker.membership.lease.Term;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Records each member's promise to self-fence ({@link Watchdogs}) in the status, where the
+ * controller reads it, and in the persisted CIB, where it survives a restart of all other members.
+ * Methods that change a promise return the event that updates the status.
+ */
+public final class WatchdogPromises {
+  private final LocalNode self;
+  private final Outbox out;
+  private final MemberView view;
+  private final Quorum quorum;
+  private final Watchdogs watchdog;
+  private final Term term;
+  private final CommittedCib committed;
+  private final LeaderController control;
+
+  /** The members without a promise that have already been reported to the operator. */
+  private final Set<String> without = new HashSet<>();
+
+  /**
+   * The latest promise of each member. Unlike the status, this retains the promises of fenced
+   * members.
+   */
+  private final Map<String, WatchdogPromise> latest;
+
+  public WatchdogPromises(
+      LocalNode self,
+      Outbox out,
+      MemberView view,
+      Quorum quorum,
+      Watchdogs watchdog,
+      Term term,
+      CommittedCib committed,
+      LeaderController control) {
+    this.self = self;
+    this.out = out;
+    this.view = view;
+    this.quorum = quorum;
+    this.watchdog = watchdog;
+    this.term = term;
+    this.committed = committed;
+    this.control = control;
+    this.latest = WatchdogPromise.readAll(committed.cib());
+  }
+
+  /** Returns the events that restore the stored promises to a new leader's status. */
+  public List<Event> restore() {
+    List<Event> events = new ArrayList<>();
+    latest.forEach(
+        (node, stored) -> {
+          WatchdogPromise promise = stored.extendedToLease(self.leaseMs());
+          boolean covered =
+              control
+                  .controller()
+                  .watchdogPromise(node)
+                  .filter(known -> known.waitMs() >= promise.waitMs())
+                  .isPresent();
+          if (!covered && view.isMember(node) && !watchdog.canBothBeQuorate()) {
+            events.add(
+                new Event.AttributeChanged(node, WatchdogPromise.ATTRIBUTE, promise.value(), true));
+          }
+        });
+    return events;
+  }
+
+  /** Returns the promises that the next CIB must store, by node name. */
+  public Map<String, WatchdogPromise> promisesToPersist() {
+    if (control.controller().ignoresWatchdogs()) {
+      latest.clear();
+    }
+    latest.keySet().retainAll(quorum.members().names());
+    return Map.copyOf(latest);
+  }
+
+  public Optional<Event> recordResponse(String node, HeartbeatResponse response) {
+    // A response to an older heartbeat does not show that the follower uses the current lease.
+    boolean current = response.sentMs() > self.lease().changedMs() || response.watchdogMs() == 0;
+    return current ? promised(node, response.watchdogMs()) : Optional.empty();
+  }
+
+  public Optional<Event> recordOwn() {
+    return promised(self.name(), watchdog.promisedMs());
+  }
+
+  /**
+   * Extends all promises to cover the lease that the leader announces.
+   *
+   * @return the members for which the caller must call {@link #extendInStatus}
+   */
+  public Collection<String> extendToLease() {
+    latest.replaceAll((node, promise) -> promise.extendedToLease(self.leaseMs()));
+    return control.hasStarted() && !term.guard().isLeaseInDoubt()
+        ? quorum.members().names()
+        : List.of();
+  }
+
+  public Optional<Event> extendInStatus(String node) {
+    Optional<WatchdogPromise> known =
+        control.controller().watchdogPromise(node).or(() -> lastKnown(node));
+    return update(node, known.map(promise -> promise.extendedToLease(self.leaseMs())));
+  }
+
+  /** Releases the members from self-fencing once no leader can rely on it any more. */
+  public void releaseIfUnused() {
+    boolean released =
+        committed.version().writtenIn() == term.number()
+            && control.hasStarted()
+            && control.controller().ignoresWatchdogs();
+    watchdog.released(released);
+    term.heartbeats().releaseWatchdogs(released);
+  }
+
+  /** A member may fail after it has rejoined and before it has repeated its promise. */
+  private Optional<WatchdogPromise> lastKnown(String node) {
+    return Optional.ofNullable(watchdog.canBothBeQuorate() ? null : latest.get(node));
+  }
+
+  /** Collects the promises of new followers now, before their first resources start. */
+  public void collectFromNewFollowers() {
+    if (watchdog.isReliedUpon()) {
+      out.timer(Timers.HEARTBEAT, 1);
+    }
+  }
+
+  private Optional<Event> promised(String node, long deviceMs) {
+    if (!term.followers().isIntroduced(node) || term.guard().isLeaseInDoubt()) {
+      return Optional.empty();
+    }
+    if (deviceMs > 0) {
+      without.remove(node);
+    } else if (watchdog.isReliedUpon() && without.add(node)) {
+      control.note(
+          watchdog.canBothBeQuorate()
+              ? "stonith-watchdog-timeout has no effect with two_node, because both nodes would"
+                  + " have quorum: add a witness, a third member, or a fence device"
+              : "["
+                  + node
+                  + "] has no armed watchdog, so stonith-watchdog-timeout cannot fence it:"
+                  + " set 'watchdog' in its node.yaml, or configure a fence device");
+    }
+    WatchdogPromise promise = deviceMs > 0 ? new WatchdogPromise(deviceMs, self.leaseMs()) : null;
+    latest.compute(node, (name, previous) -> promise);
+    return update(node, Optional.ofNullable(promise));
+  }
+
+  private Optional<Event> update(String node, Optional<WatchdogPromise> promise) {
+    // A node that is now lost may have been released earlier.
+    Optional<WatchdogPromise> wanted =
+        control.controller().ignoresWatchdogs() ? Optional.empty() : promise;
+    if (wanted.equals(control.controller().watchdogPromise(node))) {
+      return Optional.empty();
+    }
+    String value = wanted.map(WatchdogPromise::value).orElse(null);
+    return Optional.of(new Event.AttributeChanged(node, WatchdogPromise.ATTRIBUTE, value, true));
+  }
+}

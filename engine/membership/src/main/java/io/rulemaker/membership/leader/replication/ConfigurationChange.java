@@ -1,0 +1,72 @@
+package io.rulemaker.membership.leader.replication;
+
+import io.rulemaker.cib.CibVersion;
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.Event;
+import io.rulemaker.controller.Members;
+import io.rulemaker.controller.Voters;
+import io.rulemaker.membership.Command;
+import io.rulemaker.membership.Reply;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+
+/** A pending configuration change. It has no client if the leader initiated it. */
+final class ConfigurationChange {
+  /** The origin of changes that the leader initiates. */
+  static final String LEADER = "rulemaker";
+
+  final String expected;
+  Element configuration;
+  final String what;
+  final String origin;
+
+  /**
+   * Receives the reply; null if the leader initiated the change or the client has already been
+   * answered.
+   */
+  Consumer<Reply> client;
+
+  /** The requesting user, if ACLs may apply; otherwise null. */
+  Command.OnBehalfOf asker;
+
+  /** See {@link Command.ChangeConfiguration#written}. */
+  String written;
+
+  /** See {@link Command.ChangeConfiguration#undoAfterMs}. */
+  long undoAfterMs;
+
+  /** The policies that all members confirmed they can use; null if no check has been made. */
+  Element agreed;
+
+  /** The voters after this change is committed; null if unchanged. */
+  Voters voters;
+
+  /** The update that this change makes to the member list; null if none. */
+  UnaryOperator<Members> members;
+
+  /** The ticket change committed together with this change; null if none. */
+  Event.TicketChanged ticket;
+
+  /**
+   * The uncommitted version that this change supersedes, which some members may have persisted;
+   * null if none.
+   */
+  CibVersion insteadOf;
+
+  /** The CIB with this change applied; set by {@link DocumentBuilder}. */
+  Element cib;
+
+  ConfigurationChange(
+      String expected, Element configuration, String what, String origin, Consumer<Reply> client) {
+    this.expected = expected;
+    this.configuration = configuration;
+    this.what = what;
+    this.origin = origin;
+    this.client = client;
+  }
+
+  /** Creates a leader-initiated change. A null configuration leaves the configuration unchanged. */
+  ConfigurationChange(Element configuration, String what) {
+    this(null, configuration, what, LEADER, null);
+  }
+}

@@ -1,0 +1,166 @@
+package io.rulemaker.membership.leader.replication;
+
+import io.rulemaker.cib.CibVersion;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Require;
+import io.rulemaker.controller.Members;
+import io.rulemaker.controller.PossiblyActiveNodes;
+import io.rulemaker.controller.UnconfirmedChange;
+import io.rulemaker.controller.Voters;
+import io.rulemaker.controller.WatchdogPromise;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.membership.Reply.Kind;
+import io.rulemaker.membership.configuration.Access;
+import io.rulemaker.membership.configuration.CibValidator;
+import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.core.Quorum;
+import io.rulemaker.membership.leader.control.LeaderController;
+import io.rulemaker.membership.leader.control.PolicySetSelector;
+import io.rulemaker.membership.leader.executors.RegisteredExecutors;
+import io.rulemaker.membership.leader.registry.NodeRegistry;
+import io.rulemaker.membership.leader.registry.WatchdogPromises;
+import io.rulemaker.membership.lease.Term;
+import io.rulemaker.scheduler.config.TimeoutCheck;
+import io.rulemaker.scheduler.policy.ConfiguredPolicies;
+import java.time.Instant;
+import java.util.Optional;
+
+/** Builds the next CIB from a change, or rejects the change. */
+public record DocumentBuilder(
+    LocalNode self,
+    Quorum quorum,
+    Term term,
+    LeaderController control,
+    RegisteredExecutors registered,
+    NodeRegistry registry,
+    WatchdogPromises promises,
+    PolicySetSelector policies) {
+  private static final String NOTHING = "nothing was changed: ";
+
+  /**
+   * Sets {@link ConfigurationChange#cib}.
+   *
+   * @param active the committed CIB; not modified
+   * @return the rejection if the change cannot be made; otherwise empty
+   */
+  Optional<Reply> build(ConfigurationChange change, Element active) {
+    CibVersion version = CibVersion.of(active);
+    String written = active.get(CibVersion.WRITTEN);
+    if (change.expected != null
+        && (!change.expected.equals(version.configuration())
+            || (change.written != null && !change.written.equals(written)))) {
+      return refused(
+          Kind.CONFLICT,
+          "the configuration was changed concurrently: the current version is ["
+              + version.configuration()
+              + "] of ["
+              + written
+              + "], but the change is based on ["
+              + change.expected
+              + "]"
+              + (change.written == null ? "" : " of [" + change.written + "]")
+              + "; read it and try again");
+    }
+    if (change.asker != null) {
+      try {
+        change.configuration =
+            Access.of(change.asker, active, self.wallMs()).completed(change.configuration);
+      } catch (Access.CommandDeniedException e) {
+        return Optional.of(e.reply());
+      }
+    }
+    Optional<UnconfirmedChange> unconfirmed = UnconfirmedChange.of(active);
+    if (change.undoAfterMs != 0 && change.undoAfterMs > 0 == unconfirmed.isPresent()) {
+      return refused(
+          Kind.INVALID,
+          unconfirmed.isEmpty()
+              ? "no change is awaiting confirmation"
+              : "the change to version ["
+                  + unconfirmed.get().after()
+                  + "] is not confirmed yet; confirm it or undo it first");
+    }
+    change.cib = active.copy();
+    try {
+      writeMembers(change, active);
+    } catch (Require.InvalidFieldException e) {
+      return refused(Kind.INVALID, NOTHING + e.getMessage());
+    }
+    PossiblyActiveNodes.write(change.cib, registry.nodesToRegister());
+    WatchdogPromise.writeAll(change.cib, promises.promisesToPersist());
+    policies.known().writeTo(change.cib);
+    if (change.undoAfterMs != 0) {
+      UnconfirmedChange.remove(change.cib);
+    }
+    if (change.configuration == null) {
+      version
+          .afterStatusChange()
+          .writeTo(change.cib); // a newer version, but clients see the same CIB epoch
+      return Optional.empty();
+    }
+    writeConfiguration(change, version);
+    return change.client == null
+        ? Optional.empty()
+        : CibValidator.problem(change.cib)
+            .or(() -> newTimeoutError(change.cib, active))
+            .flatMap(reason -> refused(Kind.INVALID, NOTHING + reason));
+  }
+
+  /** An error that the active configuration already has must not block other repairs. */
+  private Optional<String> newTimeoutError(Element cib, Element active) {
+    long minMs = self.settings().minLeaseMs();
+    return TimeoutCheck.errors(cib, minMs).stream()
+        .filter(error -> !TimeoutCheck.errors(active, minMs).contains(error))
+        .findFirst();
+  }
+
+  private static Optional<Reply> refused(Kind kind, String reason) {
+    return Optional.of(new Reply.Refused(kind, reason));
+  }
+
+  private void writeConfiguration(ConfigurationChange change, CibVersion version) {
+    Element former = change.cib.child("configuration");
+    former.detach();
+    Element configuration = change.cib.insert(0, change.configuration.copy());
+    ConfiguredPolicies.keep(former, configuration);
+    addLeaderEntries(configuration);
+    CibVersion next =
+        change.insteadOf == null
+            ? version.afterConfigurationChange()
+            : change.insteadOf.afterStatusChange();
+    next.writeTo(change.cib);
+    if (change.undoAfterMs > 0) {
+      new UnconfirmedChange(
+              version.configuration(), next.configuration(), self.wallMs() + change.undoAfterMs)
+          .writeTo(change.cib);
+    }
+    change
+        .cib
+        .set(CibVersion.WRITTEN, Instant.ofEpochMilli(self.wallMs()).toString())
+        .set("update-client", change.origin)
+        .set("update-reason", change.what);
+  }
+
+  /**
+   * Writes the member list and the voters. The list is stored only once membership has been changed
+   * for the first time.
+   */
+  private void writeMembers(ConfigurationChange change, Element active) {
+    Voters voters = change.voters == null ? quorum.votersOf(active) : change.voters;
+    Members members = quorum.membersOf(active);
+    if (change.members != null) {
+      members = change.members.apply(members);
+    }
+    if (change.members != null || Members.of(active).isPresent()) {
+      members.withVotersPromoted(voters).writeTo(change.cib);
+      voters.writeTo(change.cib);
+    } else if (change.voters != null) {
+      voters.writeTo(change.cib);
+    }
+  }
+
+  /** Adds the entries that the leader itself maintains to a configuration. */
+  void addLeaderEntries(Element configuration) {
+    Housekeeping.complete(
+        configuration, term.followers().names(), registered.names(), control, self);
+  }
+}

@@ -1,0 +1,130 @@
+package io.rulemaker.membership.leader.replication;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.leader.control.LeaderController;
+import io.rulemaker.scheduler.config.ClusterProperties;
+import io.rulemaker.scheduler.config.FailureTimeout;
+import io.rulemaker.scheduler.config.WatchdogOptions;
+import io.rulemaker.scheduler.model.LocalTime;
+import java.time.ZoneId;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * Maintains the configuration entries that the leader writes itself (L-4): the nodes, and the
+ * properties that describe the cluster.
+ */
+public final class Housekeeping {
+  private static final String SET = "cib-bootstrap-options";
+
+  /** The version that tools display as {@code dc-version}. */
+  private static final String VERSION = "rulemaker-1.0";
+
+  /** How often a member checks that an executor is connected; the check is very cheap. */
+  private static final String CONNECTION_MONITOR_INTERVAL = "1s";
+
+  private Housekeeping() {}
+
+  /** Adds missing members, executors and properties. */
+  static void complete(
+      Element configuration,
+      Collection<String> members,
+      Collection<String> executors,
+      LeaderController control,
+      LocalNode self) {
+    ClusterProperties options = self.options(control.cib());
+    // There are no promises before the status exists, and none during maintenance.
+    boolean armed =
+        control.hasStarted() && !new WatchdogOptions(options::value).inMaintenance()
+            ? members.stream()
+                .anyMatch(node -> control.controller().watchdogPromise(node).isPresent())
+            : options.flag("have-watchdog", false);
+    complete(configuration, members, armed, self.settings().cluster());
+    FailureTimeout own = new FailureTimeout(self.settings().leaseMs());
+    if (!own.equals(FailureTimeout.DEFAULT)) {
+      // Otherwise the timeout would change with the leader.
+      property(configuration, FailureTimeout.PROPERTY, own.toString(), false);
+    }
+    executors.forEach(executor -> addExecutor(configuration, executor));
+  }
+
+  /**
+   * Adds missing members and properties.
+   *
+   * @param watchdogs whether members are reset by their watchdogs
+   */
+  public static void complete(
+      Element configuration, Collection<String> members, boolean watchdogs, String cluster) {
+    Element nodes = configuration.getOrCreateChild("nodes");
+    for (String member : members) {
+      boolean known =
+          nodes.children("node").stream().anyMatch(node -> member.equals(node.get("uname")));
+      if (!known) {
+        nodes.add(new Element("node").set("id", member).set("uname", member));
+      }
+    }
+    Map<String, String> wanted = new LinkedHashMap<>();
+    wanted.put("dc-version", VERSION);
+    wanted.put("cluster-infrastructure", "rulemaker");
+    wanted.put("have-watchdog", Boolean.toString(watchdogs));
+    wanted.forEach((name, value) -> property(configuration, name, value, true));
+    property(configuration, "cluster-name", cluster, false);
+    // Record the time zone, so that all leaders and later simulations use the same local time.
+    String zone = ZoneId.systemDefault().getId();
+    property(configuration, LocalTime.OPTION, zone, false);
+  }
+
+  /** Adds an executor as a remote node, with a connection resource of the same name (BR-33). */
+  private static void addExecutor(Element configuration, String name) {
+    boolean[] taken = new boolean[1];
+    Element resources = configuration.getOrCreateChild("resources");
+    resources.walk(element -> taken[0] |= name.equals(element.id()));
+    Element nodes = configuration.getOrCreateChild("nodes");
+    if (taken[0] || nodes.children("node").stream().anyMatch(node -> hasNodeName(node, name))) {
+      return;
+    }
+    nodes.add(new Element("node").set("id", name).set("uname", name).set("type", "remote"));
+    Element connection =
+        resources.add(
+            new Element("primitive")
+                .set("id", name)
+                .set("class", "ocf")
+                .set("provider", "pacemaker")
+                .set("type", "remote"));
+    Element operations = connection.add(new Element("operations"));
+    operations.add(
+        new Element("op")
+            .set("id", name + "-monitor-" + CONNECTION_MONITOR_INTERVAL)
+            .set("name", "monitor")
+            .set("interval", CONNECTION_MONITOR_INTERVAL));
+  }
+
+  private static boolean hasNodeName(Element node, String name) {
+    return name.equals(node.get("uname"));
+  }
+
+  private static void property(Element configuration, String name, String value, boolean replace) {
+    Element options = configuration.getOrCreateChild("crm_config");
+    for (Element set : options.children("cluster_property_set")) {
+      for (Element pair : set.children("nvpair")) {
+        if (name.equals(pair.get("name"))) {
+          if (replace) {
+            pair.set("value", value);
+          }
+          return;
+        }
+      }
+    }
+    Element own = null;
+    for (Element set : options.children("cluster_property_set")) {
+      own = SET.equals(set.id()) ? set : own;
+    }
+    if (own == null) {
+      own = options.add(new Element("cluster_property_set").set("id", SET));
+    }
+    own.add(
+        new Element("nvpair").set("id", SET + "-" + name).set("name", name).set("value", value));
+  }
+}

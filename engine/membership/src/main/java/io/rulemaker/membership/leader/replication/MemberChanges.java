@@ -1,0 +1,184 @@
+package io.rulemaker.membership.leader.replication;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.Event;
+import io.rulemaker.controller.Members;
+import io.rulemaker.controller.Members.State;
+import io.rulemaker.controller.Voters;
+import io.rulemaker.membership.Command;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.membership.Reply.Kind;
+import io.rulemaker.membership.core.MemberView;
+import io.rulemaker.membership.core.Quorum;
+import io.rulemaker.membership.leader.control.LeaderController;
+import io.rulemaker.membership.leader.executors.RegisteredExecutors;
+import io.rulemaker.membership.leader.registry.NodeRegistry;
+import io.rulemaker.membership.lease.CommittedCib;
+import io.rulemaker.membership.lease.Term;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/**
+ * Adds and removes members while the cluster is running. A new member first becomes a follower and
+ * then gets its vote ({@link VoterChanges}). A removed member first loses its vote, shuts down
+ * gracefully, and is taken off the list once it is known to be running nothing. Changes in progress
+ * are recorded in the configuration, so that the next leader can resume them.
+ */
+public final class MemberChanges {
+  private final MemberView view;
+  private final Quorum quorum;
+  private final Term term;
+  private final CommittedCib committed;
+  private final LeaderController control;
+  private final Replication replication;
+  private final NodeRegistry registry;
+  private final RegisteredExecutors registered;
+
+  public MemberChanges(
+      MemberView view,
+      Quorum quorum,
+      Term term,
+      CommittedCib committed,
+      LeaderController control,
+      Replication replication,
+      NodeRegistry registry,
+      RegisteredExecutors registered) {
+    this.view = view;
+    this.quorum = quorum;
+    this.term = term;
+    this.committed = committed;
+    this.control = control;
+    this.replication = replication;
+    this.registry = registry;
+    this.registered = registered;
+  }
+
+  /** Adds members or changes their addresses. */
+  public void add(List<Command.MemberAddress> places, Consumer<Reply> client) {
+    Map<String, List<String>> wanted = new TreeMap<>();
+    for (Command.MemberAddress place : places) {
+      String name = place.node();
+      wanted.put(name, place.addresses());
+      if (!view.isMember(name) && isExecutor(name)) {
+        client.accept(
+            new Reply.Refused(
+                Kind.INVALID,
+                "[" + name + "] is an executor; shut it down, or give the member another name"));
+        return;
+      }
+    }
+    replication.changeMembers(
+        members -> members.with(wanted), "members are " + wanted.keySet(), client);
+  }
+
+  /**
+   * Returns whether a name belongs to an executor that may be running resources. Being listed as a
+   * node is not sufficient: a host that was added as a member and became a follower may be running
+   * resources even though that change was lost, and it can be added again.
+   */
+  private boolean isExecutor(String name) {
+    Element nodes = control.cib().getOrCreateChild("configuration").getOrCreateChild("nodes");
+    boolean remote =
+        nodes.children("node").stream()
+            .anyMatch(node -> name.equals(node.get("uname")) && "remote".equals(node.get("type")));
+    return registered.has(name) || (remote && registry.mayRunResources(name));
+  }
+
+  /** Starts removing a member, and replies to the client once the removal has started. */
+  public void remove(String name, Consumer<Reply> client) {
+    String obstacle =
+        term.quorate() ? obstacle(name) : null; // without quorum, the change is rejected anyway
+    if (obstacle != null) {
+      client.accept(new Reply.Refused(Kind.INVALID, obstacle));
+      return;
+    }
+    String what = "member " + name + " is being removed";
+    if (removals().contains(name)) {
+      client.accept(new Reply.Done(what));
+      return;
+    }
+    replication.changeMembers(
+        members -> members.all().containsKey(name) ? members.withMemberRemoving(name) : members,
+        what,
+        client);
+  }
+
+  private String obstacle(String name) {
+    Members members = quorum.members();
+    if (!members.all().containsKey(name)) {
+      return "[" + name + "] is not one of the members " + members.names();
+    }
+    for (String other : members.names(State.REMOVED)) {
+      if (!other.equals(name)) {
+        return "[" + other + "] is being removed; try again when that is done";
+      }
+    }
+    if (isStateUncertain(name)) {
+      return "cannot verify that ["
+          + name
+          + "] is down, so it may be running resources; power it off, then run 'rulemaker fence"
+          + " confirm "
+          + name
+          + "'";
+    }
+    Set<String> rest = new TreeSet<>(quorum.voters().members());
+    rest.remove(name);
+    Set<String> connected = new TreeSet<>(term.votesOf(term.followers().names()));
+    connected.remove(name);
+    return quorum.counter().enough(connected, new Voters(rest, null))
+        ? null
+        : "without ["
+            + name
+            + "] the connected members "
+            + connected
+            + " would have no quorum; reconnect or remove the lost members first";
+  }
+
+  private boolean isStateUncertain(String name) {
+    return !term.followers().has(name) && committed.activeNodes().contains(name);
+  }
+
+  /** Returns whether a member is being removed, is running nothing and is not a follower. */
+  boolean isDown(String name) {
+    return removals().contains(name) && !term.followers().has(name) && !isStateUncertain(name);
+  }
+
+  /**
+   * Returns whether a removed member only remains to be taken off the list and must not rejoin.
+   * While its vote is still expected, the other members may need it.
+   */
+  public boolean isRemovalFinal(String name) {
+    return isDown(name) && !quorum.voters().memberNames().contains(name);
+  }
+
+  /** Returns the members that are being removed. */
+  public Collection<String> removals() {
+    return quorum.members().names(State.REMOVED);
+  }
+
+  /**
+   * Advances the removal of a member; call only when no voter change is in progress.
+   *
+   * @return the shutdown request for the controller, which is repeated if the member restarts
+   */
+  public Optional<Event> advanceRemoval(String name) {
+    if (quorum.voters().memberNames().contains(name)) {
+      return Optional.empty(); // its vote is still expected
+    }
+    if (term.followers().isIntroduced(name) && !control.nodesShuttingDown().contains(name)) {
+      return Optional.of(new Event.ShutdownRequested(name));
+    }
+    if (!term.followers().has(name) && !isStateUncertain(name)) {
+      String what = "member " + name + " was removed";
+      replication.changeMembers(
+          all -> all.all().size() > 1 ? all.without(name) : all, what, reply -> {});
+    }
+    return Optional.empty();
+  }
+}

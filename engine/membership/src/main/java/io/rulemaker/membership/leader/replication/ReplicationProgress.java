@@ -1,0 +1,146 @@
+package io.rulemaker.membership.leader.replication;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.port.MemberDocument;
+import io.rulemaker.membership.ConfigurationVersion;
+import io.rulemaker.membership.MemberMessage.Replicate;
+import io.rulemaker.membership.core.Disk;
+import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.core.Outbox;
+import io.rulemaker.membership.leader.control.LeaderController;
+import io.rulemaker.membership.lease.Followers;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Replicates the leader's newest CIB to the disks of its followers and to its own. The CIB is
+ * resent to each follower until that follower has persisted it.
+ */
+public final class ReplicationProgress {
+  private final LocalNode self;
+  private final Outbox out;
+  private final Disk disk;
+  private final long term;
+  private final Followers followers;
+  private final LeaderController control;
+
+  private Replicate newest;
+
+  /** Whether the newest document is committed, so that no response is awaited. */
+  private boolean committed;
+
+  /** Whether the local disk has stored the uncommitted CIB since the last poll. */
+  private boolean localAcknowledgement;
+
+  private long numbers;
+  private long sentMs;
+  private final Set<String> storedBy = new HashSet<>();
+
+  /** The nodes that failed to persist a CIB. */
+  private final Set<String> failing = new HashSet<>();
+
+  public ReplicationProgress(
+      LocalNode self,
+      Outbox out,
+      Disk disk,
+      long term,
+      Followers followers,
+      LeaderController control) {
+    this.self = self;
+    this.out = out;
+    this.disk = disk;
+    this.term = term;
+    this.followers = followers;
+    this.control = control;
+  }
+
+  /** Persists a new CIB locally and sends it to all followers. */
+  public void send(Element cib) {
+    newest = new Replicate(term, ++numbers, term, cib);
+    committed = false;
+    sentMs = self.nowMs();
+    storedBy.clear();
+    store();
+    out.sendAll(followers.others(), newest);
+  }
+
+  /** Records the committed CIB as the newest one; no other is being replicated. */
+  void recordCommitted(MemberDocument document) {
+    newest = new Replicate(term, ++numbers, document.writtenIn(), document.cib());
+    committed = true;
+    storedBy.clear();
+  }
+
+  /** Returns the nodes that have acknowledged persisting the newest CIB. */
+  public Set<String> storedBy() {
+    return storedBy;
+  }
+
+  /** Returns the nodes whose last attempt to persist a CIB failed. */
+  Set<String> failing() {
+    return failing;
+  }
+
+  private void store() {
+    Replicate copy = newest;
+    disk.store(
+        copy.cibTerm(),
+        copy.cib(),
+        problem -> localAcknowledgement |= storedBy(self.name(), copy.number(), problem));
+  }
+
+  /** Returns whether the local disk has stored the uncommitted CIB since the last call. */
+  public boolean pollLocalAcknowledgement() {
+    boolean stored = localAcknowledgement;
+    localAcknowledgement = false;
+    return stored;
+  }
+
+  /** Records the result of a node's write; returns whether it has stored the uncommitted CIB. */
+  public boolean storedBy(String node, long number, String problem) {
+    if (problem != null) {
+      if (failing.add(node)) {
+        control.note(node + " could not store the configuration: " + problem);
+      }
+      return false;
+    }
+    failing.remove(node);
+    if (!committed && newest.number() == number) {
+      storedBy.add(node);
+      return true;
+    }
+    return false;
+  }
+
+  /** Resends the CIB to followers that failed to persist it or did not respond. */
+  public void resend() {
+    failing.retainAll(followers.names());
+    if (!committed && self.nowMs() - sentMs >= self.leaseMs()) {
+      // A node that was not yet a follower when the message arrived has dropped it.
+      sentMs = self.nowMs();
+      for (String node : followers.others()) {
+        if (!storedBy.contains(node) && !failing.contains(node)) {
+          out.send(node, newest);
+        }
+      }
+    }
+    for (String node : List.copyOf(failing)) {
+      if (node.equals(self.name())) {
+        store();
+      } else {
+        out.send(node, newest);
+      }
+    }
+  }
+
+  /**
+   * Sends the newest CIB to a new follower, unless it is committed and the follower already has it.
+   */
+  public void sendCibIfStale(String node, ConfigurationVersion stored) {
+    MemberDocument document = new MemberDocument(0, newest.cibTerm(), newest.cib());
+    if (!committed || stored.compareTo(ConfigurationVersion.of(document)) != 0) {
+      out.send(node, newest);
+    }
+  }
+}

@@ -1,0 +1,128 @@
+package io.rulemaker.membership.leader.replication;
+
+import io.rulemaker.controller.Members;
+import io.rulemaker.controller.Voters;
+import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.core.Quorum;
+import io.rulemaker.membership.core.WitnessVote;
+import io.rulemaker.membership.leader.control.LeaderController;
+import io.rulemaker.membership.lease.Term;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Changes the voters when members join, leave or are removed (L-33). Each change has two steps,
+ * which are replicated like configuration changes. Until a quorum has the first step, a partition
+ * needs a quorum of both the old and the new voters.
+ */
+public final class VoterChanges {
+  private final LocalNode self;
+  private final Quorum quorum;
+  private final WitnessVote witness;
+  private final Term term;
+  private final LeaderController control;
+  private final Replication replication;
+  private final MemberChanges memberChanges;
+  private List<String> present = List.of();
+
+  private long sinceMs;
+
+  public VoterChanges(
+      LocalNode self,
+      Quorum quorum,
+      WitnessVote witness,
+      Term term,
+      LeaderController control,
+      Replication replication,
+      MemberChanges memberChanges) {
+    this.self = self;
+    this.quorum = quorum;
+    this.witness = witness;
+    this.term = term;
+    this.control = control;
+    this.replication = replication;
+    this.memberChanges = memberChanges;
+  }
+
+  /**
+   * Starts the next step, if one is due; call periodically and after each change.
+   *
+   * @return whether a configuration change is in progress, after which this is called again
+   */
+  public boolean advance() {
+    List<String> now = term.followers().names();
+    if (!now.equals(present)) {
+      present = now;
+      sinceMs = self.nowMs();
+    }
+    if (!term.hasConfirmedQuorum()) {
+      return false;
+    }
+    if (!replication.idle()) {
+      return true;
+    }
+    Voters wanted = wanted();
+    if (wanted != null) {
+      replication.changeVoters(wanted);
+    }
+    return wanted != null;
+  }
+
+  /** Returns the voters for the next step, or null if there is nothing to change. */
+  private Voters wanted() {
+    Voters voters = quorum.voters();
+    if (voters.before() != null) {
+      return voters.settled();
+    }
+    Set<String> wanted =
+        new TreeSet<>(
+            quorum.counter().wanted(present, control.nodesShuttingDown(), self.nowMs() - sinceMs));
+    wanted.removeAll(quorum.members().names(Members.State.REMOVED));
+    boolean more = quorum.counter().usesTwoNodeQuorum() && wanted.size() > 2;
+    if (more) {
+      Set<String> others = quorum.counter().established();
+      others.removeIf(memberChanges::isDown); // such a member must see another one before it acts
+      if (!present.containsAll(others)) {
+        return null; // an absent member would assume that it has quorum alone
+      }
+    }
+    if (wanted.size() % 2 == 0) { // an odd number of voters needs no witness for a majority
+      Set<String> witnesses = witnesses(voters);
+      boolean two = quorum.members().twoNode() && wanted.size() == 2;
+      if (two && witnesses.isEmpty() && !voters.memberNames().equals(wanted) && isPromised()) {
+        return null; // both would have quorum alone, and no watchdog would reset either
+      }
+      wanted.addAll(witnesses);
+    }
+    if (wanted.isEmpty() || wanted.equals(voters.members())) {
+      return null;
+    }
+    Voters changed = voters.beginChangeTo(wanted);
+    // A change that the connected members cannot commit would block all other changes.
+    return quorum.counter().enough(term.votesOf(present), changed) ? changed : null;
+  }
+
+  /**
+   * Returns the witness that should be a voter. It changes only while all members are connected,
+   * because an absent member could still rely on the previous witness. It is also not removed while
+   * a member promises to self-fence, which two members cannot do without a witness.
+   */
+  private Set<String> witnesses(Voters voters) {
+    Set<String> before = new TreeSet<>(voters.members());
+    before.removeIf(name -> !Voters.isWitness(name));
+    Set<String> members = quorum.counter().established();
+    if (before.isEmpty()) { // no member relies on an earlier witness
+      members.removeAll(quorum.members().names(Members.State.REMOVED));
+    }
+    Set<String> wanted = witness.voters(before);
+    return present.containsAll(members) && !(wanted.isEmpty() && isPromised()) ? wanted : before;
+  }
+
+  private boolean isPromised() {
+    Set<String> all = new TreeSet<>(quorum.counter().established());
+    all.addAll(term.followers().names());
+    all.removeAll(quorum.members().names(Members.State.REMOVED));
+    return all.stream().anyMatch(node -> control.controller().watchdogPromise(node).isPresent());
+  }
+}

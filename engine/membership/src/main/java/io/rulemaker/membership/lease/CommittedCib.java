@@ -1,0 +1,38 @@
+package io.rulemaker.membership.lease;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.PossiblyActiveNodes;
+import io.rulemaker.controller.port.MemberDocument;
+import io.rulemaker.membership.ConfigurationVersion;
+import java.util.Set;
+
+/** The newest configuration that a leader has committed or inherited. */
+public final class CommittedCib {
+  private MemberDocument document;
+
+  public CommittedCib(MemberDocument inherited) {
+    this.document = inherited;
+  }
+
+  public void set(MemberDocument committed) {
+    document = committed;
+  }
+
+  public MemberDocument document() {
+    return document;
+  }
+
+  /** Returns the CIB, without status; callers must not modify it. */
+  public Element cib() {
+    return document.cib();
+  }
+
+  public ConfigurationVersion version() {
+    return ConfigurationVersion.of(document);
+  }
+
+  /** Returns the nodes that it lists as possibly running resources. */
+  public Set<String> activeNodes() {
+    return PossiblyActiveNodes.of(document.cib());
+  }
+}

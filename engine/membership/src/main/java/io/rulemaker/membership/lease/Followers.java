@@ -1,0 +1,129 @@
+package io.rulemaker.membership.lease;
+
+import io.rulemaker.membership.MemberMessage.HeartbeatResponse;
+import io.rulemaker.membership.core.LocalNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * A leader's followers and the time of each one's last response. The leader counts as its own
+ * follower.
+ */
+public final class Followers {
+  /**
+   * The send time of a request that may be arbitrarily old, so that its response grants no lease.
+   */
+  public static final long LONG_AGO_MS = Long.MIN_VALUE;
+
+  private final LocalNode self;
+  private final Map<String, Follower> all = new TreeMap<>();
+
+  private static final class Follower {
+    final String instance;
+
+    final long addedMs;
+
+    /** The send time of the last request that the follower answered, on the leader's clock. */
+    long answeredMs;
+
+    /** Whether the controller has been informed of this follower. */
+    boolean introduced;
+
+    Follower(String instance, long addedMs, long answeredMs) {
+      this.instance = instance;
+      this.addedMs = addedMs;
+      this.answeredMs = answeredMs;
+    }
+  }
+
+  public Followers(LocalNode self) {
+    this.self = self;
+  }
+
+  /**
+   * Adds a follower. Its lease does not start now, because its vote may have been delayed and it
+   * may have voted for another leader since.
+   *
+   * @param askedMs a time no later than when this leader requested that vote
+   */
+  public void add(String node, String instance, long askedMs) {
+    all.put(node, new Follower(instance, self.nowMs(), askedMs));
+  }
+
+  public void remove(String node) {
+    all.remove(node);
+  }
+
+  public boolean has(String node) {
+    return all.containsKey(node);
+  }
+
+  /** Returns the follower instance on a node, or null if the node is not a follower. */
+  public String instance(String node) {
+    Follower follower = all.get(node);
+    return follower == null ? null : follower.instance;
+  }
+
+  /** Returns the instances of all followers, including the leader, by node name. */
+  public Map<String, String> instances() {
+    Map<String, String> instances = new TreeMap<>();
+    all.forEach((node, follower) -> instances.put(node, follower.instance));
+    return instances;
+  }
+
+  /** Records that the controller has been informed of a follower. */
+  public void markIntroduced(String node) {
+    all.get(node).introduced = true;
+  }
+
+  /** Returns whether the controller has been informed of the follower instance on a node. */
+  public boolean isIntroduced(String node) {
+    Follower follower = all.get(node);
+    return follower != null && follower.introduced;
+  }
+
+  /** Returns the names of all followers, including the leader. */
+  public List<String> names() {
+    return List.copyOf(all.keySet());
+  }
+
+  /** Returns the names of all followers except the leader. */
+  public List<String> others() {
+    List<String> others = new ArrayList<>(all.keySet());
+    others.remove(self.name());
+    return others;
+  }
+
+  public void recordResponse(String node, HeartbeatResponse response) {
+    Follower follower = all.get(node);
+    if (follower != null && follower.instance.equals(response.instance())) {
+      follower.answeredMs = Math.max(follower.answeredMs, response.sentMs());
+    }
+  }
+
+  List<String> respondedAfterJoinOf(String node) {
+    return respondedSince(all.get(node).addedMs + 1);
+  }
+
+  /** Returns the leader and the followers that answered a request sent at or after this time. */
+  List<String> respondedSince(long sinceMs) {
+    List<String> names = new ArrayList<>();
+    all.forEach(
+        (name, follower) -> {
+          if (name.equals(self.name()) || follower.answeredMs >= sinceMs) {
+            names.add(name);
+          }
+        });
+    return names;
+  }
+
+  /** Returns the followers that joined before this time and have answered no later request. */
+  List<String> silentSince(long sinceMs) {
+    List<String> silent = new ArrayList<>(all.keySet());
+    silent.removeAll(respondedSince(sinceMs));
+    silent.removeIf(name -> all.get(name).addedMs >= sinceMs);
+    return silent;
+  }
+}

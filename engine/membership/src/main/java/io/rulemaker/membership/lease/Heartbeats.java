@@ -1,0 +1,123 @@
+package io.rulemaker.membership.lease;
+
+import io.rulemaker.membership.MemberMessage.Heartbeat;
+import io.rulemaker.membership.MemberMessage.VoteRequest;
+import io.rulemaker.membership.Timers;
+import io.rulemaker.membership.core.Disk;
+import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.core.MemberView;
+import io.rulemaker.membership.core.Outbox;
+import io.rulemaker.membership.core.Quorum;
+import io.rulemaker.membership.core.WitnessVote;
+import io.rulemaker.membership.fencing.FencingCoordinator;
+import io.rulemaker.membership.status.StatusReplica;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Sends a leader's heartbeats, and vote requests to the members that are not its followers. */
+public final class Heartbeats {
+  private final LocalNode self;
+  private final Outbox out;
+  private final Disk disk;
+  private final MemberView view;
+  private final Quorum quorum;
+  private final WitnessVote witness;
+  private final StatusReplica replica;
+  private final long term;
+  private final Followers followers;
+  private final CommittedCib committed;
+  private final FencingCoordinator fencings;
+  private final Map<String, Long> voteRequestedAtMs = new HashMap<>();
+  private long lastSentMs;
+  private boolean watchdogsReleased;
+
+  public Heartbeats(
+      LocalNode self,
+      Outbox out,
+      Disk disk,
+      MemberView view,
+      Quorum quorum,
+      WitnessVote witness,
+      StatusReplica replica,
+      long term,
+      Followers followers,
+      CommittedCib committed,
+      FencingCoordinator fencings) {
+    this.self = self;
+    this.out = out;
+    this.disk = disk;
+    this.view = view;
+    this.quorum = quorum;
+    this.witness = witness;
+    this.replica = replica;
+    this.term = term;
+    this.followers = followers;
+    this.committed = committed;
+    this.fencings = fencings;
+    this.lastSentMs = self.nowMs();
+  }
+
+  /** Broadcasts a heartbeat, and requests the votes of the witness and of new members. */
+  void broadcast(boolean quorate) {
+    lastSentMs = self.nowMs();
+    out.broadcast(create(quorate));
+    if (disk.promised() > term) {
+      return; // votes for this term would be lost to the re-election that is in progress
+    }
+    witness.requestVote(term);
+    view.members().stream().filter(node -> !followers.has(node)).forEach(this::requestVote);
+  }
+
+  public Heartbeat create(boolean quorate) {
+    return new Heartbeat(
+        term,
+        self.nowMs(),
+        followers.names(),
+        quorate,
+        quorum.counter().sawAll(),
+        committed.version(),
+        replica.term() == term ? replica.number() : 0,
+        fencings.targets(),
+        self.leaseMs(),
+        watchdogsReleased);
+  }
+
+  /** Sets whether heartbeats release the followers from self-fencing, and announces a change. */
+  public void releaseWatchdogs(boolean released) {
+    if (released != watchdogsReleased) {
+      watchdogsReleased = released;
+      out.timer(Timers.HEARTBEAT, 0);
+    }
+  }
+
+  /** Requests the vote of a member immediately, unless this instance of it is a follower. */
+  public void invite(String node, String instance) {
+    if (!instance.equals(followers.instance(node))) {
+      voteRequestedAtMs.remove(node);
+      requestVote(node);
+    }
+  }
+
+  /** Sends a vote request to a member, at most once per quarter of a lease. */
+  private void requestVote(String node) {
+    long lastMs = voteRequestedAtMs.getOrDefault(node, Long.MIN_VALUE / 2);
+    if (self.nowMs() - lastMs >= self.leaseMs() / 4 || self.nowMs() < lastMs) {
+      voteRequestedAtMs.put(node, self.nowMs());
+      out.send(node, new VoteRequest(term, committed.version(), replica.term(), replica.number()));
+    }
+  }
+
+  /**
+   * Returns the followers that have not responded for one and a half leases. Returns none if the
+   * leader itself sent no heartbeat for a lease because its process was paused, or if the lease has
+   * just changed, since the last responses may date from a longer one.
+   */
+  public List<String> unresponsiveFollowers() {
+    long sinceMs = self.nowMs() - self.leaseMs() * 3 / 2;
+    boolean paused = lastSentMs < self.nowMs() - self.leaseMs();
+    return paused || self.lease().changedMs() > sinceMs
+        ? List.of()
+        : followers.silentSince(sinceMs);
+  }
+}

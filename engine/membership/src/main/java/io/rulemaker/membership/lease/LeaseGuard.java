@@ -1,0 +1,108 @@
+package io.rulemaker.membership.lease;
+
+import io.rulemaker.controller.Event;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Defers a leader's work while its lease is in doubt, because another member may have become
+ * leader. {@link Term} decides when that is.
+ *
+ * <p>The same work is deferred while a decision is being computed, because the decision reads the
+ * status, which must not change in the meantime. Heartbeats, follower tracking and CIB replication
+ * do not wait for a decision.
+ */
+public final class LeaseGuard {
+  private final Deque<Runnable> deferredWork = new ArrayDeque<>();
+  private final List<Event> deferredEvents = new ArrayList<>();
+  private boolean suspended;
+  private boolean frozen;
+  private boolean deciding;
+
+  /** Applies the requested decision; null until the decision has arrived. */
+  private Runnable applyDecision;
+
+  public boolean isLeaseInDoubt() {
+    return suspended || frozen;
+  }
+
+  /** Returns whether the leader is waiting for a quorum to confirm its lease. */
+  boolean isSuspended() {
+    return suspended;
+  }
+
+  public void setSuspended(boolean suspended) {
+    this.suspended = suspended;
+  }
+
+  /**
+   * Defers all work until this leadership ends, even if followers respond. Used when the member has
+   * started an election in a new term, which executors may already have accepted.
+   */
+  public void freeze() {
+    frozen = true;
+  }
+
+  public boolean hasNoDeferredWork() {
+    return deferredWork.isEmpty() && deferredEvents.isEmpty();
+  }
+
+  public void beginDecision() {
+    deciding = true;
+    applyDecision = null;
+  }
+
+  /** Records how {@link #catchUp} continues, now that the decision has arrived or failed. */
+  public void endDecision(Runnable continuation) {
+    applyDecision = continuation;
+  }
+
+  void runOrDefer(Runnable work) {
+    if (isLeaseInDoubt() || deciding) {
+      deferredWork.add(work);
+    } else {
+      work.run();
+    }
+  }
+
+  /** Queues events about lost nodes ahead of all other deferred work. */
+  public void enqueueFirst(List<Event> events) {
+    deferredEvents.addAll(events);
+  }
+
+  /**
+   * Runs the deferred work unless a decision is being computed; the lease must be valid. Events
+   * about lost nodes come first and invalidate any decision that arrived in the meantime, because
+   * it assumed those nodes were up.
+   *
+   * @param run receives the deferred events
+   * @return whether all deferred work has been done
+   */
+  public boolean catchUp(Consumer<List<Event>> run) {
+    if (deciding && applyDecision == null) {
+      return false;
+    }
+    Runnable continuation = applyDecision;
+    deciding = false;
+    applyDecision = null;
+    if (!deferredEvents.isEmpty()) {
+      List<Event> events = List.copyOf(deferredEvents);
+      deferredEvents.clear();
+      run.accept(events);
+    } else if (continuation != null) {
+      continuation.run();
+    }
+    while (!isLeaseInDoubt() && !deciding && !deferredWork.isEmpty()) {
+      deferredWork.remove().run();
+    }
+    return hasNoDeferredWork();
+  }
+
+  void discardDeferredWork() {
+    deferredWork.clear();
+    deferredEvents.clear();
+  }
+}

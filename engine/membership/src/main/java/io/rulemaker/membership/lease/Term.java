@@ -1,0 +1,201 @@
+package io.rulemaker.membership.lease;
+
+import io.rulemaker.membership.MemberMessage.Heartbeat;
+import io.rulemaker.membership.Timers;
+import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.core.MemberView;
+import io.rulemaker.membership.core.Outbox;
+import io.rulemaker.membership.core.Quorum;
+import io.rulemaker.membership.core.WitnessVote;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+
+/** A leader's term: its followers, whether they are a quorum, and whether its lease is valid. */
+public final class Term {
+  private final LocalNode self;
+  private final Outbox out;
+  private final MemberView view;
+  private final Quorum quorum;
+  private final WitnessVote witness;
+  private final long number;
+  private final Followers followers;
+  private final Heartbeats heartbeats;
+  private final LeaseGuard guard = new LeaseGuard();
+  private boolean quorate;
+  private boolean hadQuorum;
+  private boolean ended;
+
+  /** Responses to heartbeats sent before this time do not confirm the lease. */
+  private long revalidatedMs = Long.MIN_VALUE;
+
+  public Term(
+      LocalNode self,
+      Outbox out,
+      MemberView view,
+      Quorum quorum,
+      WitnessVote witness,
+      long number,
+      Followers followers,
+      Heartbeats heartbeats) {
+    this.self = self;
+    this.out = out;
+    this.view = view;
+    this.quorum = quorum;
+    this.witness = witness;
+    this.number = number;
+    this.followers = followers;
+    this.heartbeats = heartbeats;
+  }
+
+  public long number() {
+    return number;
+  }
+
+  public Followers followers() {
+    return followers;
+  }
+
+  public Heartbeats heartbeats() {
+    return heartbeats;
+  }
+
+  public LeaseGuard guard() {
+    return guard;
+  }
+
+  /** Returns the last known instance on a node, or null if none is known. */
+  public String instance(String node) {
+    String following = followers.instance(node);
+    return following != null ? following : view.instanceOf(node);
+  }
+
+  /** Returns the given members, plus the witness if this leader holds its vote. */
+  public Set<String> votesOf(Collection<String> members) {
+    return witness.with(members, number);
+  }
+
+  /** Recomputes quorum after the followers or voters have changed; returns whether it was lost. */
+  public boolean count() {
+    boolean before = quorate;
+    quorate = quorum.count(votesOf(followers.names()));
+    hadQuorum |= quorate;
+    return before && !quorate;
+  }
+
+  /** Returns whether the followers formed a quorum at the last call to {@link #count}. */
+  public boolean quorate() {
+    return quorate;
+  }
+
+  /** Returns whether the followers form a quorum and a quorum has responded within the lease. */
+  public boolean hasConfirmedQuorum() {
+    return quorate && !guard.isLeaseInDoubt();
+  }
+
+  /** Returns whether the followers were a quorum at any time in this term. */
+  public boolean hadQuorum() {
+    return hadQuorum;
+  }
+
+  /** Returns whether a quorum has answered a heartbeat that was sent after a follower joined. */
+  public boolean hasQuorumRespondedSinceJoin(String node) {
+    return quorum.isQuorum(votesOf(followers.respondedAfterJoinOf(node)));
+  }
+
+  /**
+   * Returns whether this leader must step down because of another leader's heartbeat. A leader with
+   * quorum wins over one without. If both have quorum, the later term wins, since some members have
+   * left the earlier one. If neither has, more followers win, and the term breaks a tie.
+   */
+  public boolean isOutrankedBy(Heartbeat other) {
+    if (other.quorate() != hasConfirmedQuorum()) {
+      return other.quorate();
+    }
+    int lead = other.followers().size() - followers.names().size();
+    return quorate || lead == 0 ? other.term() > number : lead > 0;
+  }
+
+  public void broadcastHeartbeat() {
+    heartbeats.broadcast(hasConfirmedQuorum());
+  }
+
+  /** Runs a callback now, or once the lease is confirmed and no decision is being computed. */
+  public void whenLeaseValid(Runnable work) {
+    if (!ended) {
+      guard.runOrDefer(work);
+    }
+  }
+
+  /** Defers work and sends a heartbeat unless a quorum has responded within the lease. */
+  public void checkLease() {
+    if (quorate && !ended) {
+      suspendUnlessConfirmed(witness.address() != null ? self.leaseMs() : self.leaseMs() / 2);
+    }
+  }
+
+  /**
+   * Defers work until a quorum has answered a new heartbeat, or for one lease in a minority. A
+   * leader whose own link has failed loses its followers one by one. It must neither fence the
+   * first with the votes of the others, nor stop the resources of the last for lack of quorum.
+   */
+  public void revalidateLease() {
+    revalidatedMs = self.nowMs();
+    witness.requireReconfirmation();
+    suspendUnlessConfirmed(self.leaseMs());
+  }
+
+  private void suspendUnlessConfirmed(long timeoutMs) {
+    if (!guard.isLeaseInDoubt() && !isConfirmed()) {
+      guard.setSuspended(true);
+      broadcastHeartbeat();
+      out.timer(Timers.CONFIRM_LEASE, timeoutMs);
+    }
+  }
+
+  /** Ends the suspension if a response has confirmed the lease; returns whether it did. */
+  public boolean resumeIfConfirmed() {
+    boolean resume = guard.isSuspended() && isConfirmed();
+    if (resume) {
+      guard.setSuspended(false);
+      broadcastHeartbeat();
+    }
+    return resume;
+  }
+
+  /** Ends the suspension of a minority, which needs no lease; returns whether it did. */
+  public boolean resumeIfMinority() {
+    boolean resume = guard.isSuspended() && !quorate;
+    if (resume) {
+      guard.setSuspended(false);
+    }
+    return resume;
+  }
+
+  /** Returns whether this leader is still waiting for a quorum to respond. */
+  public boolean isLeaseUnconfirmed() {
+    return guard.isSuspended() && !hasQuorumResponded();
+  }
+
+  private boolean isConfirmed() {
+    return quorate ? hasQuorumResponded() : followers.others().isEmpty();
+  }
+
+  private boolean hasQuorumResponded() {
+    List<String> members =
+        followers.respondedSince(Math.max(revalidatedMs, self.nowMs() - self.leaseMs()));
+    return quorum.isQuorum(members)
+        || (witness.isReconfirmed() && quorum.isQuorum(votesOf(members)));
+  }
+
+  public boolean isActive() {
+    return !ended;
+  }
+
+  /** Ends the term and discards all deferred work. */
+  public void end() {
+    ended = true;
+    guard.discardDeferredWork();
+    out.cancel(Timers.CONFIRM_LEASE);
+  }
+}

@@ -1,0 +1,229 @@
+package io.rulemaker.membership.status;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.report.ResilienceSummary;
+import io.rulemaker.membership.MemberInput;
+import io.rulemaker.membership.MemberMessage.NodeChange;
+import io.rulemaker.membership.MemberMessage.ReportAck;
+import io.rulemaker.membership.MemberMessage.StatusSnapshot;
+import io.rulemaker.membership.MemberMessage.StatusUpdate;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.membership.status.StatusReplica.NodeEntry;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Computes the status changes made by a controller step, so that only the delta is sent. The
+ * leader's own replica mirrors what the followers have.
+ */
+public final class StatusPublisher {
+  private static final List<String> ROOT =
+      List.of("admin_epoch", "epoch", "num_updates", "dc-uuid", "have-quorum", "crm_feature_set");
+
+  private final StatusReplica replica;
+  private final long term;
+  private final Map<String, ReportAck> acknowledgements = new LinkedHashMap<>();
+  private final List<String> notes = new ArrayList<>();
+  private Element root = new Element("root");
+  private boolean processedReportsChanged;
+  private List<Reply.Fencing> fencings;
+  private Reply.Findings findings;
+
+  public StatusPublisher(StatusReplica replica, long term) {
+    this.replica = replica;
+    this.term = term;
+  }
+
+  /**
+   * Records that a report was processed. Its sender may discard it once this has been replicated to
+   * the other members.
+   */
+  public void acknowledge(ReportAck report) {
+    if (report.number() > lastProcessedReport(report.node(), report.instance())) {
+      acknowledgements.put(report.node(), report);
+      processedReportsChanged = true;
+    }
+  }
+
+  /** Returns the number of the last processed report of an instance, or 0 if there is none. */
+  public long lastProcessedReport(String node, String instance) {
+    ReportAck last = acknowledgements.get(node);
+    return last != null && last.instance().equals(instance) ? last.number() : 0;
+  }
+
+  public void note(String text) {
+    notes.add(text);
+  }
+
+  public void fencings(List<Reply.Fencing> newest) {
+    fencings = newest;
+  }
+
+  /** Records a decision made by policies in shadow mode. */
+  public void shadow(MemberInput.ShadowDecided news, long nowMs) {
+    Reply.Findings known = known();
+    findings = known.with(Reply.Shadow.after(known.shadow(), news, nowMs));
+  }
+
+  /** Records the predicted impact of each failure. */
+  public void survival(ResilienceSummary news) {
+    findings = known().with(news);
+  }
+
+  private Reply.Findings known() {
+    return findings == null ? replica.findings() : findings;
+  }
+
+  /**
+   * Starts a new term and returns the full status to send to the followers.
+   *
+   * @param before the previous status, which records when each node's state was last confirmed
+   */
+  public StatusSnapshot begin(Element cib, StatusSnapshot before, boolean settled) {
+    replica.replace(
+        new StatusSnapshot(
+            term,
+            0,
+            before.root(),
+            before.nodes(),
+            null,
+            List.of(),
+            before.notes(),
+            before.fencings(),
+            false,
+            before.findings()));
+    List<Element> states = cib.child("status").children("node_state");
+    List<String> removed = new ArrayList<>(replica.nodeNames());
+    states.forEach(state -> removed.remove(state.get("uname")));
+    remember(compare(cib, states, removed, settled));
+    return replica.copy();
+  }
+
+  private void remember(StatusUpdate update) {
+    root = update.root();
+    notes.clear();
+    fencings = null;
+    findings = null;
+    processedReportsChanged = false;
+    replica.apply(update);
+  }
+
+  /**
+   * Returns the changes since the last call, or null if there are none.
+   *
+   * @param touched the node states that may have changed
+   * @param removed the nodes whose state was removed
+   */
+  public StatusUpdate changes(
+      Element cib, Collection<Element> touched, List<String> removed, boolean settled) {
+    StatusUpdate update = compare(cib, touched, removed, settled);
+    boolean nothing =
+        update.nodes().isEmpty()
+            && update.removedNodes().isEmpty()
+            && update.tickets() == null
+            && update.notes().isEmpty()
+            && update.fencings() == null
+            && update.findings() == null
+            && !processedReportsChanged
+            && settled == replica.settled()
+            && update.root().contentEquals(root);
+    if (nothing) {
+      return null;
+    }
+    remember(update);
+    return update;
+  }
+
+  private StatusUpdate compare(
+      Element cib, Collection<Element> touched, List<String> removed, boolean settled) {
+    Element rootNow = new Element("root");
+    ROOT.forEach(name -> rootNow.set(name, cib.get(name)));
+    List<NodeChange> nodes = new ArrayList<>();
+    for (Element state : touched) {
+      NodeChange change = compare(state);
+      if (change != null) {
+        nodes.add(change);
+      }
+    }
+    Element tickets = cib.child("status").child("tickets");
+    boolean sameTickets =
+        tickets == null || (replica.tickets() != null && replica.tickets().contentEquals(tickets));
+    return new StatusUpdate(
+        term,
+        replica.number() + 1,
+        rootNow,
+        nodes,
+        removed.stream().filter(name -> replica.node(name) != null).toList(),
+        sameTickets ? null : tickets.copy(),
+        List.copyOf(acknowledgements.values()),
+        List.copyOf(notes),
+        fencings,
+        settled,
+        findings);
+  }
+
+  private NodeChange compare(Element state) {
+    if (!state.has("uname")) {
+      return null;
+    }
+    NodeEntry known = replica.node(state.get("uname"));
+    Element head = state.copyWithoutChildren();
+    Element attributes = state.child("transient_attributes");
+    Map<String, Element> now = historiesOf(state);
+    List<Element> changed = new ArrayList<>();
+    List<String> forgotten = new ArrayList<>();
+    now.forEach(
+        (id, history) -> {
+          Element old = known == null ? null : known.histories.get(id);
+          if (old == null || !old.contentEquals(history)) {
+            changed.add(history.copy());
+          }
+        });
+    if (known != null) {
+      known.histories.keySet().stream().filter(id -> !now.containsKey(id)).forEach(forgotten::add);
+    }
+    boolean sameHead = known != null && known.head != null && known.head.contentEquals(head);
+    boolean sameAttributes = known != null && same(known.attributes, attributes);
+    if (sameHead && sameAttributes && changed.isEmpty() && forgotten.isEmpty()) {
+      return null;
+    }
+    boolean certain = known == null || known.head == null || becameCertain(known.head, head);
+    return new NodeChange(
+        head,
+        attributes == null ? null : attributes.copy(),
+        changed,
+        forgotten,
+        certain ? term : known.confirmedTerm,
+        certain ? replica.number() + 1 : known.confirmedNumber);
+  }
+
+  /**
+   * Returns whether a node has just been confirmed to be up or down. Merely being unreachable is
+   * not a confirmation: when a new leader compares copies, an older confirmed state takes
+   * precedence.
+   */
+  private static boolean becameCertain(Element before, Element now) {
+    boolean member = "member".equals(now.get("join")) && !"member".equals(before.get("join"));
+    boolean down = "down".equals(now.get("expected")) && !"down".equals(before.get("expected"));
+    return member || down;
+  }
+
+  private static boolean same(Element one, Element other) {
+    return one == null || other == null ? one == other : one.contentEquals(other);
+  }
+
+  private static Map<String, Element> historiesOf(Element state) {
+    Map<String, Element> histories = new LinkedHashMap<>();
+    Element lrm = state.child("lrm");
+    Element resources = lrm == null ? null : lrm.child("lrm_resources");
+    if (resources != null) {
+      for (Element history : resources.children("lrm_resource")) {
+        histories.put(history.id(), history);
+      }
+    }
+    return histories;
+  }
+}

@@ -1,0 +1,222 @@
+package io.rulemaker.membership.status;
+
+import io.rulemaker.cib.CibVersion;
+import io.rulemaker.cib.Element;
+import io.rulemaker.membership.MemberMessage.NodeChange;
+import io.rulemaker.membership.MemberMessage.NodeSnapshot;
+import io.rulemaker.membership.MemberMessage.ReportAck;
+import io.rulemaker.membership.MemberMessage.StatusSnapshot;
+import io.rulemaker.membership.MemberMessage.StatusUpdate;
+import io.rulemaker.membership.Reply;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A member's copy of the leader's status, used to answer clients and to initialize a new leader.
+ * Its elements are shared with messages, so they are replaced rather than modified.
+ */
+public final class StatusReplica {
+  private static final int NOTES = 50;
+
+  private final Map<String, NodeEntry> nodes = new LinkedHashMap<>();
+  private final Deque<String> notes = new ArrayDeque<>();
+  private long term;
+  private long number;
+  private Element root = new Element("root");
+  private Element tickets;
+  private List<ReportAck> acknowledgements = List.of();
+  private List<Reply.Fencing> fencings = List.of();
+  private boolean settled;
+  private Reply.Findings findings = Reply.Findings.NONE;
+
+  /** The status of one node. */
+  public static final class NodeEntry {
+    final Map<String, Element> histories = new LinkedHashMap<>();
+    Element head;
+    Element attributes;
+    long confirmedTerm;
+    long confirmedNumber;
+
+    /** Returns the node's {@code node_state} without children, or null if there is none. */
+    public Element head() {
+      return head;
+    }
+
+    /** Returns the node's transient attributes, or null if there are none. */
+    public Element attributes() {
+      return attributes;
+    }
+
+    /** Returns the term in which the node was last confirmed to be up or down. */
+    public long confirmedTerm() {
+      return confirmedTerm;
+    }
+
+    /** Returns the number of the update in that term that carried the confirmation. */
+    public long confirmedNumber() {
+      return confirmedNumber;
+    }
+
+    public NodeSnapshot copy() {
+      return new NodeSnapshot(
+          head, attributes, List.copyOf(histories.values()), confirmedTerm, confirmedNumber);
+    }
+  }
+
+  public long term() {
+    return term;
+  }
+
+  public long number() {
+    return number;
+  }
+
+  public boolean settled() {
+    return settled;
+  }
+
+  public List<String> notes() {
+    return List.copyOf(notes);
+  }
+
+  public List<Reply.Fencing> fencings() {
+    return fencings;
+  }
+
+  /** Returns the results of the leader's background analysis. */
+  public Reply.Findings findings() {
+    return findings;
+  }
+
+  public List<ReportAck> acknowledgements() {
+    return acknowledgements;
+  }
+
+  Element tickets() {
+    return tickets;
+  }
+
+  /** Returns the status of a node, or null if there is none. */
+  public NodeEntry node(String name) {
+    return nodes.get(name);
+  }
+
+  NodeEntry getOrCreateNode(String name) {
+    return nodes.computeIfAbsent(name, n -> new NodeEntry());
+  }
+
+  public Collection<String> nodeNames() {
+    return nodes.keySet();
+  }
+
+  /** Replaces the whole copy. */
+  public void replace(StatusSnapshot copy) {
+    nodes.clear();
+    notes.clear();
+    term = copy.term();
+    number = copy.number();
+    root = copy.root();
+    tickets = copy.tickets();
+    acknowledgements = copy.acknowledgements();
+    fencings = copy.fencings();
+    settled = copy.settled();
+    findings = copy.findings();
+    notes.addAll(copy.notes());
+    for (NodeSnapshot node : copy.nodes()) {
+      NodeEntry entry = getOrCreateNode(node.name());
+      entry.head = node.head();
+      entry.attributes = node.attributes();
+      entry.confirmedTerm = node.confirmedTerm();
+      entry.confirmedNumber = node.confirmedNumber();
+      node.histories().forEach(history -> entry.histories.put(history.id(), history));
+    }
+  }
+
+  /** Returns whether an update is the next in sequence and can be applied. */
+  public boolean isNext(StatusUpdate update) {
+    return update.term() == term && update.number() == number + 1;
+  }
+
+  public void apply(StatusUpdate update) {
+    term = update.term();
+    number = update.number();
+    root = update.root();
+    acknowledgements = update.acknowledgements();
+    settled = update.settled();
+    if (update.tickets() != null) {
+      tickets = update.tickets();
+    }
+    if (update.findings() != null) {
+      findings = update.findings();
+    }
+    if (update.fencings() != null) {
+      fencings = update.fencings();
+    }
+    for (String note : update.notes()) {
+      notes.add(note);
+      if (notes.size() > NOTES) {
+        notes.remove();
+      }
+    }
+    update.removedNodes().forEach(nodes::remove);
+    update.nodes().forEach(this::apply);
+  }
+
+  private void apply(NodeChange change) {
+    NodeEntry entry = getOrCreateNode(change.head().get("uname"));
+    entry.head = change.head();
+    entry.attributes = change.attributes();
+    entry.confirmedTerm = change.confirmedTerm();
+    entry.confirmedNumber = change.confirmedNumber();
+    change.removedHistories().forEach(entry.histories::remove);
+    change.histories().forEach(history -> entry.histories.put(history.id(), history));
+  }
+
+  /** Returns a full snapshot of the status for use in a message. */
+  public StatusSnapshot copy() {
+    return new StatusSnapshot(
+        term,
+        number,
+        root,
+        nodes.values().stream().map(NodeEntry::copy).toList(),
+        tickets,
+        acknowledgements,
+        List.copyOf(notes),
+        fencings,
+        settled,
+        findings);
+  }
+
+  /** Adds the status to a CIB that has none. */
+  public void writeInto(Element cib) {
+    CibVersion stored = CibVersion.of(cib);
+    root.forEachAttribute(cib::set);
+    CibVersion known = CibVersion.of(cib);
+    if (stored.adminEpoch() != known.adminEpoch() || stored.epoch() != known.epoch()) {
+      stored.writeTo(cib); // otherwise an old configuration would appear to be the newest
+    }
+    Element status = cib.getOrCreateChild("status");
+    nodes.values().forEach(entry -> status.add(stateOf(entry.copy())));
+    if (tickets != null) {
+      status.add(tickets.copy());
+    }
+  }
+
+  /** Builds the complete {@code node_state} element of a node. */
+  public static Element stateOf(NodeSnapshot node) {
+    Element state = node.head().copy();
+    if (node.attributes() != null) {
+      state.add(node.attributes().copy());
+    }
+    if (!node.histories().isEmpty()) {
+      Element lrm = state.add(new Element("lrm").set("id", node.head().id()));
+      Element resources = lrm.add(new Element("lrm_resources"));
+      node.histories().forEach(history -> resources.add(history.copy()));
+    }
+    return state;
+  }
+}

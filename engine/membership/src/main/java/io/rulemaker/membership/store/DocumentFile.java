@@ -1,0 +1,106 @@
+package io.rulemaker.membership.store;
+
+import io.rulemaker.cib.CibException;
+import io.rulemaker.cib.CibReader;
+import io.rulemaker.cib.CibWriter;
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.port.MemberDocument;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
+import java.util.HexFormat;
+
+/**
+ * The on-disk format of a member's persistent state. The first line holds the digest of the rest of
+ * the file. The second holds the promised epoch, the epoch in which the configuration was written,
+ * and the recovering flag. The configuration, if any, follows as XML.
+ */
+public final class DocumentFile {
+  private static final String MAGIC = "rulemaker-document 1 sha256 ";
+  private static final String RECOVERING = "recovering";
+
+  private DocumentFile() {}
+
+  /** Thrown if a file is corrupt or truncated. The message is a single line for the operator. */
+  public static final class CorruptFileException extends Exception {
+    private static final long serialVersionUID = 1L;
+
+    CorruptFileException(String message, Throwable cause) {
+      super(message, cause);
+    }
+  }
+
+  /** Serializes a member's state to file content. */
+  public static byte[] write(MemberDocument document) {
+    String body =
+        "promised "
+            + document.promised()
+            + " written-in "
+            + document.writtenIn()
+            + (document.recovering() ? " " + RECOVERING : "")
+            + "\n";
+    if (document.cib() != null) {
+      body += CibWriter.write(document.cib());
+    }
+    byte[] content = body.getBytes(StandardCharsets.UTF_8);
+    byte[] head = (MAGIC + digest(content) + "\n").getBytes(StandardCharsets.UTF_8);
+    ByteArrayOutputStream file = new ByteArrayOutputStream(head.length + content.length);
+    file.writeBytes(head);
+    file.writeBytes(content);
+    return file.toByteArray();
+  }
+
+  /**
+   * Parses the content of a file.
+   *
+   * @throws CorruptFileException if it is incomplete, was modified, or has an unknown format
+   */
+  public static MemberDocument read(byte[] file) throws CorruptFileException {
+    int headEnd = lineEnd(file, 0);
+    String head = new String(file, 0, headEnd, StandardCharsets.UTF_8);
+    if (!head.startsWith(MAGIC)) {
+      throw new CorruptFileException("the file does not begin with [" + MAGIC.strip() + "]", null);
+    }
+    byte[] content = Arrays.copyOfRange(file, headEnd + 1, file.length);
+    if (!head.substring(MAGIC.length()).equals(digest(content))) {
+      throw new CorruptFileException("checksum mismatch", null);
+    }
+    int lineEnd = lineEnd(content, 0);
+    String[] words = new String(content, 0, lineEnd, StandardCharsets.UTF_8).split(" ");
+    byte[] xml = Arrays.copyOfRange(content, lineEnd + 1, content.length);
+    try {
+      Element cib =
+          xml.length == 0
+              ? null
+              : CibReader.read(new ByteArrayInputStream(xml), "the stored configuration");
+      return new MemberDocument(
+          Long.parseLong(words[1]),
+          Long.parseLong(words[3]),
+          cib,
+          words.length > 4 && words[4].equals(RECOVERING));
+    } catch (CibException | RuntimeException e) {
+      throw new CorruptFileException(
+          "unsupported format, possibly written by another version: " + e.getMessage(), e);
+    }
+  }
+
+  private static int lineEnd(byte[] bytes, int from) throws CorruptFileException {
+    for (int i = from; i < bytes.length; i++) {
+      if (bytes[i] == '\n') {
+        return i;
+      }
+    }
+    throw new CorruptFileException("the file is truncated", null);
+  }
+
+  private static String digest(byte[] content) {
+    try {
+      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content));
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("SHA-256 is not available in this Java runtime", e);
+    }
+  }
+}

@@ -1,0 +1,187 @@
+package io.rulemaker.membership.store;
+
+import io.rulemaker.cib.CibVersion;
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.port.ConfigurationStore;
+import io.rulemaker.controller.port.MemberDocument;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.scheduler.policy.ConfiguredPolicies;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Stores a member's persistent state as files in a directory (L-10). Each version is a new file
+ * that is written completely, including its digest, before it gets its final name, so a power
+ * failure never corrupts earlier versions. The file name also contains the promised epoch, which
+ * therefore survives even if the content becomes unreadable. Must be used by only one process and
+ * one thread at a time.
+ */
+public final class FileConfigurationStore implements ConfigurationStore {
+  /** The number of versions to retain. */
+  public static final int KEPT = 100;
+
+  private static final int FILES_RETAINED_WHEN_FULL = 10;
+
+  private static final Pattern NAME = Pattern.compile("cib-(\\d{1,18})-(\\d{1,18})\\.xml");
+
+  private final StoreDirectory directory;
+  private final Consumer<String> warnings;
+  private long newest = -1;
+
+  /** A version on disk. */
+  private record Version(long number, long promised, String file) {}
+
+  /**
+   * Creates a store.
+   *
+   * @param warnings receives a one-line warning for each corrupt version
+   */
+  public FileConfigurationStore(StoreDirectory directory, Consumer<String> warnings) {
+    this.directory = directory;
+    this.warnings = warnings;
+  }
+
+  @Override
+  public Optional<MemberDocument> load() throws StoreException {
+    List<Version> versions = versions();
+    if (versions.isEmpty()) {
+      return Optional.empty();
+    }
+    long promised = versions.stream().mapToLong(Version::promised).max().orElseThrow();
+    for (Version version : versions) {
+      try {
+        MemberDocument document = DocumentFile.read(directory.read(version.file()));
+        boolean rolledBack = version != versions.get(0);
+        if (rolledBack) {
+          warnings.accept(
+              "loaded the configuration from the older version [" + path(version) + "]");
+        }
+        return Optional.of(
+            new MemberDocument(
+                Math.max(promised, document.promised()),
+                document.writtenIn(),
+                document.cib(),
+                document.recovering() || rolledBack));
+      } catch (DocumentFile.CorruptFileException | IOException e) {
+        warnings.accept("version [" + path(version) + "] is corrupt: " + e.getMessage());
+      }
+    }
+    throw new StoreException(
+        "all ["
+            + versions.size()
+            + "] versions of the configuration in ["
+            + directory
+            + "] are corrupt; if the other members are healthy, remove the directory and"
+            + " restart the service",
+        null);
+  }
+
+  @Override
+  public void store(MemberDocument document) throws StoreException {
+    try {
+      prepare();
+      long number = ++newest; // never reused, even if the write fails
+
+      String file = "cib-" + number + "-" + document.promised() + ".xml";
+      byte[] content = DocumentFile.write(document);
+      try {
+        directory.write(file, content);
+      } catch (IOException e) {
+        // The disk may be full; the new version matters more than old ones.
+        removeOld(FILES_RETAINED_WHEN_FULL);
+        directory.write(file, content);
+      }
+      if (number % 10 == 0) {
+        removeOld(KEPT);
+      }
+    } catch (IOException e) {
+      throw new StoreException(
+          "cannot persist the configuration in [" + directory + "]: " + reason(e), e);
+    }
+  }
+
+  /**
+   * Returns the stored versions of the configuration, newest first. Thread-safe.
+   *
+   * @param wanted the version to return, including its configuration; null to list all versions
+   * @throws StoreException if the directory cannot be read
+   */
+  public List<Reply.StoredVersion> history(String wanted) throws StoreException {
+    Map<String, Reply.StoredVersion> found = new LinkedHashMap<>();
+    for (Version version : versions()) {
+      try {
+        Element cib = DocumentFile.read(directory.read(version.file())).cib();
+        CibVersion number = cib == null ? null : CibVersion.of(cib);
+        String name = number == null ? null : number.configuration();
+        if (name != null && (wanted == null || wanted.equals(name))) {
+          found.putIfAbsent(
+              name,
+              new Reply.StoredVersion(
+                  name,
+                  cib.get("cib-last-written", "unknown"),
+                  cib.get("update-client", "unknown"),
+                  cib.get("update-reason", "unknown"),
+                  ConfiguredPolicies.of(cib),
+                  wanted == null ? null : cib.child("configuration")));
+          if (wanted != null) {
+            break;
+          }
+        }
+      } catch (DocumentFile.CorruptFileException | IOException e) {
+        continue; // deleted concurrently, or corrupt; the service reports corruption at startup
+      }
+    }
+    return List.copyOf(found.values());
+  }
+
+  private String path(Version version) {
+    return directory + "/" + version.file();
+  }
+
+  private static String reason(IOException e) {
+    return e.getClass() == IOException.class
+        ? e.getMessage()
+        : e.getClass().getSimpleName() + ": " + e.getMessage();
+  }
+
+  private void prepare() throws StoreException {
+    if (newest >= 0) {
+      return;
+    }
+    List<Version> versions = versions();
+    newest = versions.isEmpty() ? 0 : versions.get(0).number();
+  }
+
+  private void removeOld(int kept) throws IOException, StoreException {
+    List<Version> versions = versions();
+    for (Version version : versions.subList(Math.min(kept, versions.size()), versions.size())) {
+      directory.delete(version.file());
+    }
+  }
+
+  /** Returns all versions, including corrupt ones, newest first. */
+  private List<Version> versions() throws StoreException {
+    List<Version> versions = new ArrayList<>();
+    try {
+      for (String file : directory.list()) {
+        Matcher name = NAME.matcher(file);
+        if (name.matches()) {
+          versions.add(
+              new Version(Long.parseLong(name.group(1)), Long.parseLong(name.group(2)), file));
+        }
+      }
+    } catch (IOException e) {
+      throw new StoreException("cannot read directory [" + directory + "]: " + reason(e), e);
+    }
+    versions.sort(Comparator.comparingLong(Version::number).reversed());
+    return versions;
+  }
+}

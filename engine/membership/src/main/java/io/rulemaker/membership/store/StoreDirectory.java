@@ -1,0 +1,25 @@
+package io.rulemaker.membership.store;
+
+import java.io.IOException;
+import java.util.List;
+
+/**
+ * The directory that holds the files of a {@link FileConfigurationStore}: on a real disk in the
+ * node service, in memory in the simulator. {@code toString} returns its path, for messages.
+ */
+public interface StoreDirectory {
+  /** Returns the file names in any order; empty if the directory does not exist yet. */
+  List<String> list() throws IOException;
+
+  /** Returns the content of a file. */
+  byte[] read(String name) throws IOException;
+
+  /**
+   * Writes a file atomically and durably: after a power loss it is either complete or absent, and
+   * it is complete once this method has returned. Creates the directory if necessary.
+   */
+  void write(String name, byte[] content) throws IOException;
+
+  /** Deletes a file if it exists. */
+  void delete(String name) throws IOException;
+}

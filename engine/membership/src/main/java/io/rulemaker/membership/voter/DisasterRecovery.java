@@ -1,0 +1,125 @@
+package io.rulemaker.membership.voter;
+
+import io.rulemaker.membership.ConfigurationVersion;
+import io.rulemaker.membership.MemberMessage;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.membership.core.Disk;
+import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.core.MemberView;
+import io.rulemaker.membership.core.Outbox;
+import io.rulemaker.membership.core.Quorum;
+import io.rulemaker.membership.core.WitnessVote;
+import io.rulemaker.membership.leader.Leadership;
+import io.rulemaker.membership.voter.MemberState.Follower;
+import io.rulemaker.membership.voter.MemberState.Voted;
+import java.util.function.Consumer;
+
+/**
+ * Executes the operator's decision to continue from this member's configuration, even though it may
+ * lack acknowledged changes. The CIB is persisted again in a much higher term, so that it
+ * supersedes the lost history, which a witness or an absent member may still hold.
+ */
+record DisasterRecovery(
+    LocalNode self,
+    Outbox out,
+    Disk disk,
+    MemberView view,
+    Quorum quorum,
+    WitnessVote witness,
+    QuorumState state,
+    Role role) {
+  /** The number of terms to skip: enough for a million elections since the backup. */
+  private static final long SKIPPED_TERMS = 1L << 26;
+
+  /**
+   * Recovers the cluster unless that is unnecessary or cannot succeed, and replies to the client.
+   */
+  void run(Consumer<Reply> client) {
+    Reply refusal = refusal();
+    if (refusal != null) {
+      client.accept(refusal);
+      return;
+    }
+    role.resign("an operator requested disaster recovery");
+    view.observeTerm(view.highestTerm() + SKIPPED_TERMS);
+    long term = quorum.nextTerm();
+    disk.promise(term, problem -> {});
+    disk.store(term, disk.durable().cib(), problem -> {});
+    disk.endRecovery(problem -> client.accept(stored(term, problem)));
+  }
+
+  private Reply stored(long term, String problem) {
+    if (problem != null) {
+      return new Reply.Refused(
+          Reply.Kind.INVALID,
+          "Cannot persist the recovery: " + problem + ". Fix the data directory and try again.");
+    }
+    for (String member : view.others()) {
+      MemberMessage.Recovering announcement = role.recovery().announcementOf(member);
+      if (announcement != null) {
+        out.send(
+            member,
+            new MemberMessage.Readmit(term, announcement.instance(), ConfigurationVersion.OLDEST));
+      }
+    }
+    // The operator has confirmed that the absent members are down.
+    quorum.counter().recordAllMembersSeen();
+    role.seekLeader();
+    return new Reply.Done("Recovered from the configuration of " + self.name());
+  }
+
+  private Reply refusal() {
+    Leadership leading = state.leadership();
+    Follower following = state.follower();
+    if (leading != null ? leading.term().quorate() : following != null && following.quorate()) {
+      return invalid("the cluster has quorum, and restored members catch up automatically.");
+    }
+    if (following != null) {
+      return invalid("run the command on " + following.leader() + ", which leads this partition.");
+    }
+    if (state.current() instanceof Voted || state.election() != null || disk.isBusy()) {
+      return temporary("an election is in progress.");
+    }
+    if (!quorum.includesSelf()
+        || view.isIsolated()
+        || !quorum.isQuorumAfterRecovery(witness.withKnownWitness(view.members()))) {
+      return new Reply.Refused(
+          Reply.Kind.NO_QUORUM,
+          "Cannot recover: the connected members "
+              + view.members()
+              + " are too few for a quorum. Restore and start more members first.");
+    }
+    if (witness.isHeldByAnother()) {
+      return temporary("another member holds the vote of the witness, so it may be running.");
+    }
+    return rejectIfNewerCibExists(leading);
+  }
+
+  /**
+   * Returns a rejection unless this member is known to have the newest CIB of all connected
+   * members.
+   */
+  private Reply rejectIfNewerCibExists(Leadership leading) {
+    for (String member : view.others()) {
+      if (leading != null && leading.term().followers().has(member)) {
+        continue; // a leader's CIB is at least as new as those of its followers
+      }
+      MemberMessage.Recovering announcement = role.recovery().announcementOf(member);
+      if (announcement == null) {
+        return temporary("the configuration of " + member + " is not known yet.");
+      }
+      if (announcement.version().compareTo(disk.version()) > 0) {
+        return invalid("run the command on " + member + ", which has a newer configuration.");
+      }
+    }
+    return null;
+  }
+
+  private static Reply invalid(String reason) {
+    return new Reply.Refused(Reply.Kind.INVALID, "Cannot recover: " + reason);
+  }
+
+  private static Reply temporary(String reason) {
+    return new Reply.Refused(Reply.Kind.NO_LEADER, "Cannot recover now: " + reason + " Try again.");
+  }
+}

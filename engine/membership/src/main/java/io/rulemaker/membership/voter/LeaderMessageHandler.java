@@ -1,0 +1,214 @@
+package io.rulemaker.membership.voter;
+
+import io.rulemaker.cib.value.ExecutionStatus;
+import io.rulemaker.cib.value.ExitCode;
+import io.rulemaker.controller.Effect;
+import io.rulemaker.controller.Event;
+import io.rulemaker.controller.port.Message;
+import io.rulemaker.controller.port.OperationResult;
+import io.rulemaker.membership.MemberMessage;
+import io.rulemaker.membership.Timers;
+import io.rulemaker.membership.core.Disk;
+import io.rulemaker.membership.core.LocalActions;
+import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.core.LocalPolicies;
+import io.rulemaker.membership.core.Outbox;
+import io.rulemaker.membership.core.Quorum;
+import io.rulemaker.membership.core.Reports;
+import io.rulemaker.membership.core.Watchdogs;
+import io.rulemaker.membership.core.WitnessVote;
+import io.rulemaker.membership.status.StatusReplica;
+import io.rulemaker.membership.voter.MemberState.Follower;
+import io.rulemaker.scheduler.config.FailureTimeout;
+
+/**
+ * Handles the messages that a follower receives from its leader: it responds to heartbeats, keeps
+ * copies of the configuration and the status, executes actions, and shuts down when instructed.
+ */
+final class LeaderMessageHandler {
+  private final LocalNode self;
+  private final Outbox out;
+  private final Disk disk;
+  private final Quorum quorum;
+  private final WitnessVote witness;
+  private final Watchdogs watchdog;
+  private final StatusReplica replica;
+  private final Reports localReports;
+  private final LocalActions localActions;
+  private final LocalPolicies localPolicies;
+  private final ReplicaLagMonitor lagMonitor;
+  private boolean departing;
+
+  /** The newest configuration received from a leader; null before the first. */
+  private MemberMessage.Replicate newestReplicate;
+
+  LeaderMessageHandler(
+      LocalNode self,
+      Outbox out,
+      Disk disk,
+      Quorum quorum,
+      WitnessVote witness,
+      Watchdogs watchdog,
+      StatusReplica replica,
+      Reports localReports,
+      LocalActions localActions,
+      LocalPolicies localPolicies) {
+    this.self = self;
+    this.out = out;
+    this.disk = disk;
+    this.quorum = quorum;
+    this.witness = witness;
+    this.watchdog = watchdog;
+    this.replica = replica;
+    this.localReports = localReports;
+    this.localActions = localActions;
+    this.localPolicies = localPolicies;
+    this.lagMonitor = new ReplicaLagMonitor(self, out, disk, replica);
+  }
+
+  /** Cancels any departure, because the member that received this one's vote is unaware of it. */
+  void cancelDeparture() {
+    departing = false;
+    out.cancel(Timers.LEAVE_REQUEST);
+  }
+
+  /**
+   * Returns whether this node has announced that it runs no resources and accepts no further
+   * actions. This remains binding even if the leader is lost: the next leader neither waits for
+   * this node nor fences it.
+   */
+  boolean isDeparting() {
+    return departing;
+  }
+
+  /** Responds to a heartbeat that lists this member as a follower; returns the new lease. */
+  Follower handleHeartbeat(String leader, MemberMessage.Heartbeat heartbeat) {
+    self.lease().use(new FailureTimeout(heartbeat.leaseMs()), self.nowMs());
+    boolean fenced = heartbeat.fencingTargets().contains(self.name());
+    watchdog.released(heartbeat.watchdogsReleased() && !fenced);
+    out.timer(Timers.LEASE, self.leaseMs() + 1);
+    if (heartbeat.allMembersSeen() && disk.version().compareTo(heartbeat.version()) >= 0) {
+      // Requires the newest configuration: with quorum on its own, this member would otherwise
+      // continue from a stale one.
+      quorum.counter().recordAllMembersSeen();
+    }
+    out.send(
+        leader,
+        new MemberMessage.HeartbeatResponse(
+            heartbeat.term(),
+            heartbeat.sentMs(),
+            self.instance(),
+            watchdog.promisedMs(),
+            localPolicies.loaded().problem(),
+            disk.isRecovering()));
+    witness.poll();
+    lagMonitor.compare(leader, heartbeat);
+    if (departing) {
+      sendLeaveRequest(leader, heartbeat.term()); // repeated until the leader dismisses this node
+    }
+    localReports
+        .dueForResend(self.nowMs(), self.leaseMs() / 2)
+        .forEach(report -> out.send(leader, report));
+    return new Follower(
+        leader, heartbeat.term(), self.nowMs() + self.leaseMs(), heartbeat.quorate(), fenced);
+  }
+
+  /**
+   * Handles an action, replication or other message from the leader.
+   *
+   * @param following the state of this member; null if it is not a follower
+   * @return whether the leader has dismissed this node, so that it may exit
+   */
+  boolean handle(Follower following, String sender, Message message) {
+    if (following == null || !sender.equals(following.leader())) {
+      rejectAction(message);
+      return false;
+    }
+    long term = following.term();
+    if (message instanceof MemberMessage.FullStatus full && full.status().term() == term) {
+      replaceStatus(full.status());
+    } else if (message instanceof MemberMessage.StatusUpdate update && update.term() == term) {
+      updateStatus(sender, update);
+    } else if (message instanceof MemberMessage.Replicate copy && copy.term() == term) {
+      store(sender, copy);
+    } else if (message instanceof MemberMessage.CheckPolicies request && request.term() == term) {
+      localPolicies.check(
+          request.policies(),
+          problem ->
+              out.send(
+                  sender,
+                  new MemberMessage.CheckPoliciesResponse(term, request.number(), problem)));
+    } else if (message instanceof Effect.PerformOperation action && action.term() == term) {
+      if (!departing) {
+        localActions.perform(action);
+      }
+    } else if (message instanceof Effect.FenceNode action && action.term() == term) {
+      localActions.fence(action, null);
+    } else if (message instanceof Effect.LetLeave permission && permission.term() == term) {
+      if (!departing) {
+        departing = true;
+        out.timer(Timers.LEAVE_REQUEST, 2 * self.leaseMs());
+      }
+      sendLeaveRequest(sender, term);
+    } else if (message instanceof MemberMessage.LeaveResponse response && response.term() == term) {
+      return departing && response.instance().equals(self.instance());
+    }
+    return false;
+  }
+
+  /**
+   * Rejects an action from the leader that this member voted for but is not currently following.
+   * That leader would otherwise wait until the action times out. It receives the rejection as soon
+   * as this member follows it again.
+   */
+  private void rejectAction(Message message) {
+    if (message instanceof Effect.PerformOperation action && action.term() == disk.promised()) {
+      OperationResult result =
+          OperationResult.failed(
+              ExitCode.ERROR,
+              ExecutionStatus.INVALID,
+              "this node had lost contact with the leader");
+      Event refusal =
+          new Event.OperationFinished(action.key(), action.node(), action.request(), result);
+      localReports.add(refusal, null, self.nowMs());
+    }
+  }
+
+  private void sendLeaveRequest(String leader, long term) {
+    out.send(leader, new MemberMessage.LeaveRequest(term, self.instance()));
+  }
+
+  /** Stores a configuration, unless the message is a delayed duplicate that would roll one back. */
+  private void store(String leader, MemberMessage.Replicate copy) {
+    if (newestReplicate != null
+        && copy.term() == newestReplicate.term()
+        && copy.number() < newestReplicate.number()) {
+      return;
+    }
+    newestReplicate = copy;
+    disk.store(
+        copy.cibTerm(),
+        copy.cib(),
+        problem -> {
+          quorum.adopt(disk.durable());
+          out.send(
+              leader, new MemberMessage.ReplicateResponse(copy.term(), copy.number(), problem));
+        });
+  }
+
+  private void replaceStatus(MemberMessage.StatusSnapshot status) {
+    if (status.term() != replica.term() || status.number() >= replica.number()) {
+      replica.replace(status);
+      localReports.acknowledged(replica.acknowledgements());
+    }
+  }
+
+  private void updateStatus(String leader, MemberMessage.StatusUpdate update) {
+    if (replica.isNext(update)) {
+      replica.apply(update);
+      localReports.acknowledged(update.acknowledgements());
+    } else if (update.term() != replica.term() || update.number() > replica.number() + 1) {
+      out.send(leader, new MemberMessage.Resync(update.term()));
+    }
+  }
+}

@@ -1,0 +1,54 @@
+package io.rulemaker.membership.voter;
+
+import io.rulemaker.membership.election.Election;
+import io.rulemaker.membership.leader.Leadership;
+
+/** The state of a member in the election protocol. {@link QuorumState} lists the transitions. */
+sealed interface MemberState {
+  /** Has no leader, and waits for its turn to campaign or for a vote request. */
+  record Unattached() implements MemberState {}
+
+  /** Requests votes for itself. */
+  record Candidate(Election election) implements MemberState {}
+
+  /**
+   * Has voted for another member, and waits for a heartbeat that lists it as a follower.
+   *
+   * @param incumbent the previous state, if the candidate is the quorate leader that this member
+   *     followed until it voted; otherwise null
+   */
+  record Voted(String candidate, Follower incumbent) implements MemberState {}
+
+  /**
+   * Accepts the actions and updates of a leader.
+   *
+   * @param untilMs the monotonic time at which the lease expires unless a heartbeat renews it
+   * @param quorate whether the leader has quorum, according to its last heartbeat
+   * @param fenced whether this member is being fenced, according to that heartbeat
+   */
+  record Follower(String leader, long term, long untilMs, boolean quorate, boolean fenced)
+      implements MemberState {}
+
+  /** Leads the members that voted for it, whether or not they are a quorum. */
+  record Leader(Leadership leadership) implements MemberState {}
+
+  /** Campaigns in a new term while it sends heartbeats in the old one. Dispatches no actions. */
+  record Reelecting(Leadership leadership, Election election) implements MemberState {}
+
+  /** Returns the leadership of a {@link Leader} or {@link Reelecting} member; otherwise null. */
+  default Leadership leadership() {
+    return null;
+  }
+
+  /** Returns the election of a {@link Candidate} or {@link Reelecting} member; otherwise null. */
+  default Election election() {
+    return null;
+  }
+
+  /** Returns the member that a {@link Voted} or {@link Follower} member voted for; or null. */
+  default String votedFor() {
+    return this instanceof Follower follower
+        ? follower.leader()
+        : this instanceof Voted voted ? voted.candidate() : null;
+  }
+}

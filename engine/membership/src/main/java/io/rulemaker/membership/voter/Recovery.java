@@ -1,0 +1,149 @@
+package io.rulemaker.membership.voter;
+
+import io.rulemaker.membership.ConfigurationVersion;
+import io.rulemaker.membership.MemberMessage;
+import io.rulemaker.membership.Timers;
+import io.rulemaker.membership.core.Disk;
+import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.core.MemberView;
+import io.rulemaker.membership.core.Outbox;
+import io.rulemaker.membership.core.Quorum;
+import io.rulemaker.membership.core.WitnessVote;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Keeps a member out of elections while its disk may lack promises or committed changes, because it
+ * was empty or restored from a backup. Together with an outdated member, it could otherwise form a
+ * quorum that erases acknowledged changes.
+ *
+ * <p>A recovering member follows a leader and runs resources, but it does not campaign and its vote
+ * is not counted. It regains its vote when a leader readmits it, when the cluster turns out to be
+ * new, or through {@link DisasterRecovery}.
+ */
+final class Recovery {
+  /** Number of leases after which an announcement that was not repeated is ignored. */
+  private static final int ANNOUNCEMENT_LEASES = 3;
+
+  private final LocalNode self;
+  private final Outbox out;
+  private final Disk disk;
+  private final MemberView view;
+  private final Quorum quorum;
+  private final WitnessVote witness;
+  private final Runnable whenRecovered;
+  private final Map<String, Announcement> announcements = new HashMap<>();
+
+  private record Announcement(MemberMessage.Recovering message, long receivedMs) {}
+
+  /**
+   * Creates the recovery state of a member.
+   *
+   * @param whenRecovered called when this member has its vote again
+   */
+  Recovery(
+      LocalNode self,
+      Outbox out,
+      Disk disk,
+      MemberView view,
+      Quorum quorum,
+      WitnessVote witness,
+      Runnable whenRecovered) {
+    this.self = self;
+    this.out = out;
+    this.disk = disk;
+    this.view = view;
+    this.quorum = quorum;
+    this.witness = witness;
+    this.whenRecovered = whenRecovered;
+  }
+
+  /** Announces, once per lease, that this member is recovering. */
+  void announce() {
+    if (disk.isRecovering()) {
+      out.sendAll(view.others(), new MemberMessage.Recovering(self.instance(), disk.version()));
+      out.timer(Timers.RECOVERY, self.leaseMs());
+      witness.poll();
+      bootstrapIfAllDisksEmpty();
+    }
+  }
+
+  /** Processes the announcement of another member. */
+  void handleAnnouncement(String sender, MemberMessage.Recovering message) {
+    announcements.put(sender, new Announcement(message, self.nowMs()));
+    bootstrapIfAllDisksEmpty();
+  }
+
+  /** Returns another member's recent announcement, or null if it is not known to be recovering. */
+  MemberMessage.Recovering announcementOf(String member) {
+    Announcement last = announcements.get(member);
+    boolean recent =
+        last != null && self.nowMs() - last.receivedMs() <= ANNOUNCEMENT_LEASES * self.leaseMs();
+    return recent ? last.message() : null;
+  }
+
+  /** Returns the connected members that are recovering, including this one. */
+  List<String> members() {
+    return view.members().stream()
+        .filter(
+            name -> name.equals(self.name()) ? disk.isRecovering() : announcementOf(name) != null)
+        .toList();
+  }
+
+  /**
+   * Processes a vote request. Ends recovery if no leader has ever written the CIB of either member,
+   * which means that the cluster is new.
+   */
+  void handleVoteRequest(MemberMessage.VoteRequest request) {
+    if (isNew(request.version()) && isNew(ConfigurationVersion.of(disk.latest()))) {
+      end();
+    }
+  }
+
+  /** Processes the permission to vote again. */
+  void handleReadmission(MemberMessage.Readmit message) {
+    view.observeTerm(message.term());
+    if (message.instance().equals(self.instance())
+        && disk.version().compareTo(message.version()) >= 0) {
+      end();
+    }
+  }
+
+  /**
+   * Bootstraps a new cluster if all members have empty disks. A majority is not enough, because the
+   * others may hold the cluster's history.
+   */
+  private void bootstrapIfAllDisksEmpty() {
+    if (quorum.includesSelf()
+        && isNew(disk.version())
+        && quorum.counter().established().stream().allMatch(this::hasEmptyDisk)) {
+      end();
+    }
+  }
+
+  private boolean hasEmptyDisk(String member) {
+    MemberMessage.Recovering announcement = announcementOf(member);
+    return member.equals(self.name()) || (announcement != null && isNew(announcement.version()));
+  }
+
+  private static boolean isNew(ConfigurationVersion version) {
+    return version.writtenIn() == 0;
+  }
+
+  private void end() {
+    boolean writing = disk.isBusy() && !disk.latest().recovering();
+    if (!disk.isRecovering() || writing) {
+      return;
+    }
+    disk.endRecovery(
+        problem -> {
+          if (problem == null) {
+            if (!isNew(disk.version())) {
+              out.note("This member has caught up and votes again");
+            }
+            whenRecovered.run();
+          }
+        });
+  }
+}

@@ -1,0 +1,185 @@
+package io.rulemaker.membership.voter;
+
+import io.rulemaker.membership.MemberMessage;
+import io.rulemaker.membership.MemberMessage.Heartbeat;
+import io.rulemaker.membership.MemberMessage.VoteRequest;
+import io.rulemaker.membership.MemberMessage.VoteResponse;
+import io.rulemaker.membership.Timers;
+import io.rulemaker.membership.core.Disk;
+import io.rulemaker.membership.core.LocalActions;
+import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.core.MemberView;
+import io.rulemaker.membership.core.Outbox;
+import io.rulemaker.membership.core.Quorum;
+import io.rulemaker.membership.core.Reports;
+import io.rulemaker.membership.status.StatusReplica;
+import io.rulemaker.membership.voter.MemberState.Follower;
+import io.rulemaker.membership.voter.MemberState.Voted;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The rules by which a member grants its vote. It responds only after persisting the vote, so it
+ * rejects lower terms even after a restart.
+ */
+final class VoteRequestHandler {
+  private final LocalNode self;
+  private final Outbox out;
+  private final Disk disk;
+  private final MemberView view;
+  private final Quorum quorum;
+  private final StatusReplica replica;
+  private final Reports localReports;
+  private final LocalActions localActions;
+  private final QuorumState state;
+
+  /** The last heartbeat of each leader, by node name. */
+  private final Map<String, Heartbeat> heartbeats = new HashMap<>();
+
+  private long leaderLostMs = Long.MIN_VALUE;
+
+  VoteRequestHandler(
+      LocalNode self,
+      Outbox out,
+      Disk disk,
+      MemberView view,
+      Quorum quorum,
+      StatusReplica replica,
+      Reports localReports,
+      LocalActions localActions,
+      QuorumState state) {
+    this.self = self;
+    this.out = out;
+    this.disk = disk;
+    this.view = view;
+    this.quorum = quorum;
+    this.replica = replica;
+    this.localReports = localReports;
+    this.localActions = localActions;
+    this.state = state;
+  }
+
+  void recordHeartbeat(String leader, Heartbeat heartbeat) {
+    heartbeats.put(leader, heartbeat);
+  }
+
+  void recordLeaderLoss() {
+    leaderLostMs = self.nowMs();
+  }
+
+  /** Rejects a vote request if a rule forbids the vote; returns whether it did. */
+  boolean rejectIfForbidden(String candidate, VoteRequest request) {
+    Follower supported = supportedLeader();
+    String reason;
+    if (request.term() < disk.promised()) {
+      reason = "this member has voted in a higher term";
+    } else if (leadsQuorum()) {
+      reason = "this member leads a quorum";
+    } else if (supported != null && !supported.leader().equals(candidate)) {
+      reason = "this member follows another leader";
+    } else if (isPrematureMinority(candidate, request)) {
+      reason = "a quorum is connected";
+    } else {
+      return false;
+    }
+    String leader = supported == null ? null : supported.leader();
+    reject(candidate, request, state.leadership() != null ? self.name() : leader, reason);
+    return true;
+  }
+
+  /** A leader keeps its claim to a quorum while that quorum re-elects it. */
+  private boolean leadsQuorum() {
+    return state.leadership() != null
+        && (state.leadership().term().hasConfirmedQuorum()
+            || (state.election() != null && state.election().defendsQuorum()));
+  }
+
+  /**
+   * Returns the leader whose rivals this member rejects, or null. The lease of a leader continues
+   * during its re-election, so that a flapping member cannot take over then.
+   */
+  private Follower supportedLeader() {
+    if (state.current() instanceof Voted voted && voted.incumbent() != null) {
+      Follower incumbent = voted.incumbent();
+      boolean valid =
+          self.nowMs() <= incumbent.untilMs() && view.members().contains(incumbent.leader());
+      return valid ? incumbent : null;
+    }
+    return state.follower();
+  }
+
+  /**
+   * Returns whether a request comes from the leader of a minority, which would stop this member's
+   * resources, while the connected quorum has had no time to replace its leader.
+   */
+  private boolean isPrematureMinority(String candidate, VoteRequest request) {
+    Heartbeat heartbeat = heartbeats.get(candidate);
+    if (heartbeat == null
+        || heartbeat.term() != request.term()
+        || heartbeat.quorate()
+        || leaderLostMs < self.nowMs() - self.leaseMs()) {
+      return false;
+    }
+    Set<String> joined = new HashSet<>(heartbeat.followers());
+    joined.add(self.name());
+    return !quorum.isQuorum(joined) && quorum.isConnected();
+  }
+
+  /** Returns the state that this member enters by voting for a candidate. */
+  Voted stateAfterVoting(String candidate) {
+    Follower supported = supportedLeader();
+    boolean reelects =
+        supported != null && supported.quorate() && supported.leader().equals(candidate);
+    return new Voted(candidate, reelects ? supported : null);
+  }
+
+  /** Persists the vote and then grants it, unless this member has voted in a higher term since. */
+  void grant(String candidate, VoteRequest request) {
+    if (request.term() == disk.durable().promised()) {
+      out.send(candidate, response(request));
+      return;
+    }
+    out.send(candidate, new MemberMessage.VotePending(request.term()));
+    disk.vote(
+        request.term(),
+        problem -> {
+          if (problem != null) {
+            reject(candidate, request, null, problem);
+          } else if (disk.promised() == request.term()) {
+            out.send(candidate, response(request));
+            out.timer(Timers.ELECTION, 2 * self.leaseMs());
+          }
+        });
+  }
+
+  private void reject(String candidate, VoteRequest request, String leader, String reason) {
+    out.send(
+        candidate,
+        new MemberMessage.VoteRejection(request.term(), disk.promised(), leader, reason));
+  }
+
+  /** Builds the response, which includes any state that the candidate may lack. */
+  private VoteResponse response(VoteRequest request) {
+    boolean newer = disk.version().compareTo(request.version()) > 0;
+    boolean statusKnown =
+        replica.term() == 0
+            || (replica.term() == request.statusTerm()
+                && replica.number() <= request.statusNumber());
+    return new VoteResponse(
+        request.term(),
+        self.instance(),
+        quorum.counter().sawAll(),
+        self.isLeaving(),
+        disk.version(),
+        newer ? disk.durable().cib() : null,
+        disk.durable().writtenIn(),
+        replica.term(),
+        statusKnown ? null : replica.copy(),
+        localReports.acknowledged(),
+        localReports.unacknowledged(),
+        localActions.pendingKeys(),
+        disk.isRecovering());
+  }
+}

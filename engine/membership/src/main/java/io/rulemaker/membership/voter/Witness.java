@@ -1,0 +1,118 @@
+package io.rulemaker.membership.voter;
+
+import io.rulemaker.cib.value.Require;
+import io.rulemaker.membership.ConfigurationVersion;
+import io.rulemaker.membership.WitnessMessage.Refusal;
+import io.rulemaker.membership.WitnessMessage.WitnessVoteRequest;
+import io.rulemaker.membership.WitnessMessage.WitnessVoteResponse;
+import io.rulemaker.membership.core.TermFilter;
+import java.util.function.Consumer;
+
+/**
+ * The witness's vote in one cluster, which only one member can hold at a time. Like a voting
+ * member, the witness rejects terms lower than the highest one in which it has voted. It also
+ * rejects members whose configuration is older than the last one committed with its vote; it stores
+ * only the version of that configuration. Performs no I/O: the caller supplies the time and
+ * persists the ballot.
+ */
+public final class Witness {
+  private WitnessState ballot;
+  private long heldUntilMs;
+
+  /**
+   * The persistent state of a witness.
+   *
+   * @param witness the identity of the witness; a witness that lost its disk generates a new one
+   * @param epoch the highest term in which the vote was granted
+   * @param holder the member that last held the vote; null if none has
+   * @param leaseMs the maximum time for which the holder may still rely on the vote, in ms
+   * @param kept the version of the last configuration committed with this vote
+   */
+  public record WitnessState(
+      String witness, long epoch, String holder, long leaseMs, ConfigurationVersion kept) {
+    public WitnessState {
+      Require.name(witness, "witness");
+      Require.epoch(epoch, "epoch");
+      Require.nonNegative(leaseMs, "leaseMs");
+      Require.present(kept, "kept");
+    }
+
+    /** Returns the ballot of a witness that has never voted. */
+    public static WitnessState blank(String witness) {
+      return new WitnessState(witness, 0, null, 0, new ConfigurationVersion(0, 0, 0, 0));
+    }
+  }
+
+  /**
+   * Creates a witness from its persisted ballot. The holder may still rely on the vote, so no other
+   * member gets it until a full lease has passed.
+   *
+   * @param nowMs monotonic time in ms, from the same clock as in {@link #response}
+   */
+  public Witness(WitnessState ballot, long nowMs) {
+    this.ballot = ballot;
+    this.heldUntilMs = nowMs + ballot.leaseMs();
+  }
+
+  /**
+   * Responds to a member's vote request.
+   *
+   * @param disk persists a ballot; if it throws, the exception propagates and the vote is not
+   *     granted
+   */
+  public WitnessVoteResponse response(
+      WitnessVoteRequest request, long nowMs, Consumer<WitnessState> disk) {
+    Refusal refusal = refusal(request, nowMs);
+    if (refusal == null) {
+      // The holder may miss this response and rely on an earlier, longer lease.
+      boolean shortens = request.leaseMs() > 0 && nowMs + request.leaseMs() < heldUntilMs;
+      boolean keepsLease = shortens || request.leaseMs() == 0;
+      WitnessState next = given(request, keepsLease ? ballot.leaseMs() : request.leaseMs());
+      if (!next.equals(ballot)) {
+        disk.accept(next);
+        ballot = next;
+      }
+      heldUntilMs = shortens ? heldUntilMs : nowMs + request.leaseMs();
+    }
+    return new WitnessVoteResponse(
+        ballot.witness(),
+        request.term(),
+        request.sentMs(),
+        refusal,
+        ballot.epoch(),
+        ballot.holder(),
+        Math.max(0, heldUntilMs - nowMs),
+        ballot.kept());
+  }
+
+  private WitnessState given(WitnessVoteRequest request, long leaseMs) {
+    boolean newer =
+        request.minVersion() != null && request.minVersion().compareTo(ballot.kept()) > 0;
+    return new WitnessState(
+        ballot.witness(),
+        request.term(),
+        request.node(),
+        leaseMs,
+        newer ? request.minVersion() : ballot.kept());
+  }
+
+  /** Returns the persisted ballot. */
+  public WitnessState ballot() {
+    return ballot;
+  }
+
+  private Refusal refusal(WitnessVoteRequest request, long nowMs) {
+    if (TermFilter.highestTermIn(request) > TermFilter.voterLimit(ballot.epoch())) {
+      return Refusal.IMPLAUSIBLE;
+    }
+    if (!request.node().equals(ballot.holder()) && nowMs < heldUntilMs) {
+      return Refusal.HELD;
+    }
+    if (request.version().compareTo(ballot.kept()) < 0) {
+      return Refusal.OUTDATED;
+    }
+    return request.term() == WitnessVoteRequest.POLL || request.term() < ballot.epoch()
+        ? Refusal.STALE_TERM
+        : null;
+  }
+}

@@ -1,0 +1,180 @@
+package io.rulemaker.membership;
+
+import io.rulemaker.cib.value.AgentId;
+import io.rulemaker.cib.value.TransitionKey;
+import io.rulemaker.controller.Effect;
+import io.rulemaker.controller.Effect.PerformOperation;
+import io.rulemaker.controller.Event;
+import io.rulemaker.controller.QuorumCounter;
+import io.rulemaker.controller.port.ClusterView;
+import io.rulemaker.controller.port.Message;
+import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.controller.port.OperationResult;
+import io.rulemaker.membership.executor.ExecutorNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Drives a single executor, x, step by step. The test acts as its leader (a), its agents and its
+ * disk.
+ */
+final class LoneExecutor {
+  static final long EPOCH = 65;
+  private static final long TIMEOUT_MS = 60_000;
+  private static final String INSTANCE = "x#1";
+
+  /**
+   * The actions that the executor has requested and the test has not consumed yet, oldest first.
+   */
+  final List<PerformOperation> orders = new ArrayList<>();
+
+  /** The messages that the executor has sent, oldest first. */
+  final List<Message> sent = new ArrayList<>();
+
+  /** The executor's shutdown output; null while it is still running. */
+  MemberOutput.Leave left;
+
+  private final ExecutorNode node =
+      new ExecutorNode(
+          new MemberSettings(
+              "x",
+              "test",
+              new QuorumCounter.Settings(Set.of("a"), false, false, false, null),
+              1_000,
+              INSTANCE),
+          TIMEOUT_MS,
+          null);
+
+  /** Whether the executor requested a probe of the resources started on its node. */
+  boolean looksForStarted;
+
+  private long nowMs = 1_000_000;
+  private long views;
+  private int actions;
+
+  /**
+   * Creates an executor that is registered with a leader.
+   *
+   * @param noQuorumPolicy the policy that the leader sends to it
+   */
+  LoneExecutor(String noQuorumPolicy) {
+    acceptsLeaderEpoch(EPOCH);
+    hears(
+        new MemberMessage.RegisterExecutorResponse(
+            EPOCH, node.instance(), 1, noQuorumPolicy, false, false));
+  }
+
+  /** Delivers a view and heartbeats from the leader in the given epoch. */
+  void acceptsLeaderEpoch(long epoch) {
+    step(new MemberInput.ViewChanged(new ClusterView(++views, List.of("a", "x"))));
+    MemberMessage.Heartbeat beat =
+        new MemberMessage.Heartbeat(
+            epoch,
+            0,
+            List.of("a"),
+            true,
+            true,
+            new ConfigurationVersion(0, 0, 0, 0),
+            0,
+            List.of(),
+            1_000,
+            false);
+    hears(beat);
+    hears(beat);
+  }
+
+  String instance() {
+    return node.instance();
+  }
+
+  /** Delivers the leader's confirmation that all resources have been probed. */
+  LoneExecutor probed() {
+    hears(new MemberMessage.ExecutorProbed(EPOCH, node.instance()));
+    return this;
+  }
+
+  void hears(Message message) {
+    step(new MemberInput.MessageReceived("a", message));
+  }
+
+  /** Dispatches an action from the leader and returns it, still pending. */
+  PerformOperation ordered(String task, String resource) {
+    OperationRequest request =
+        new OperationRequest(
+            resource,
+            new AgentId("ocf", "heartbeat", "Dummy"),
+            task,
+            0,
+            "x",
+            Map.of(),
+            Map.of(),
+            20_000,
+            0);
+    hears(new PerformOperation(new TransitionKey(++actions, 1, 0, "a"), EPOCH, "x", request));
+    return next();
+  }
+
+  /** Removes and returns the next requested action. */
+  PerformOperation next() {
+    return orders.remove(0);
+  }
+
+  void ended(PerformOperation order, int exitCode) {
+    ended(order, OperationResult.done(exitCode));
+  }
+
+  void ended(PerformOperation order, OperationResult result) {
+    step(
+        new MemberInput.LocalEvent(
+            new Event.OperationFinished(order.key(), order.node(), order.request(), result)));
+  }
+
+  /** Starts a resource successfully. */
+  LoneExecutor runs(String resource) {
+    ended(ordered("start", resource), 0);
+    return this;
+  }
+
+  /** Isolates the executor until it applies the no-quorum policy. */
+  LoneExecutor alone() {
+    step(new MemberInput.ViewChanged(new ClusterView(++views, List.of("x"))));
+    nowMs += TIMEOUT_MS;
+    step(new MemberInput.TimerFired("alone"));
+    return this;
+  }
+
+  void askedToLeave() {
+    step(new MemberInput.ClientRequest(1, new Command.Happen(new Event.ShutdownRequested("x"))));
+  }
+
+  void releasedExecutors() {
+    hears(new Effect.LetLeave(new TransitionKey(0, 0, 0, ""), EPOCH, "x"));
+  }
+
+  /** Returns the requested actions, each as {@code TASK RESOURCE}. */
+  List<String> wanted() {
+    return orders.stream()
+        .map(PerformOperation::request)
+        .map(each -> each.task() + " " + each.resource())
+        .toList();
+  }
+
+  private void step(MemberInput input) {
+    nowMs++;
+    for (MemberOutput output : node.step(input, nowMs)) {
+      if (output instanceof MemberOutput.Perform perform) {
+        orders.add(perform.action());
+      } else if (output instanceof MemberOutput.ProbeStarted) {
+        looksForStarted = true;
+      } else if (output instanceof MemberOutput.Send send) {
+        sent.add(send.message());
+      } else if (output instanceof MemberOutput.Leave leave) {
+        left = leave;
+      } else if (output instanceof MemberOutput.Store store) {
+        step(new MemberInput.Stored(store.writeId()));
+      }
+    }
+  }
+}

@@ -1,0 +1,79 @@
+package io.rulemaker.membership;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Verifies that a leader keeps sending heartbeats while a decision takes longer than a lease. */
+class StepHeartbeatsTest {
+  private final StepHeartbeats stepHeartbeats = new StepHeartbeats();
+
+  private static MemberMessage.Heartbeat beat(long epoch) {
+    return new MemberMessage.Heartbeat(
+        epoch,
+        1_000,
+        List.of("a", "b"),
+        true,
+        true,
+        new ConfigurationVersion(0, epoch, 1, 0),
+        7,
+        List.of("d"),
+        1_000,
+        false);
+  }
+
+  @Test
+  void sendsHeartbeatsDuringLongStep() {
+    stepHeartbeats.saw(new MemberOutput.Broadcast(beat(64)));
+    assertNull(stepHeartbeats.due(1_100), "it speaks for itself between steps");
+    stepHeartbeats.recordStepStart(1_200);
+    MemberMessage.Heartbeat said =
+        assertInstanceOf(MemberMessage.Heartbeat.class, stepHeartbeats.due(1_700));
+    assertEquals(64, said.term());
+    assertEquals(1_700, said.sentMs(), "an answer to it shows how things are now");
+    assertEquals(List.of("a", "b"), said.followers());
+    assertEquals(List.of("d"), said.fencingTargets());
+    stepHeartbeats.ended();
+    assertNull(stepHeartbeats.due(1_800));
+  }
+
+  @Test
+  void includesFollowerThatJoinedSinceLastBroadcast() {
+    stepHeartbeats.saw(new MemberOutput.Broadcast(beat(64)));
+    MemberMessage.Heartbeat toJoiner =
+        new MemberMessage.Heartbeat(
+            64,
+            1_100,
+            List.of("a", "b", "c"),
+            true,
+            true,
+            new ConfigurationVersion(0, 64, 1, 0),
+            7,
+            List.of(),
+            1_000,
+            false);
+    stepHeartbeats.saw(new MemberOutput.Send("c", toJoiner));
+    stepHeartbeats.recordStepStart(1_200);
+    assertEquals(
+        List.of("a", "b", "c"), ((MemberMessage.Heartbeat) stepHeartbeats.due(1_700)).followers());
+  }
+
+  @Test
+  void sendsNoHeartbeatsUnlessLeader() {
+    stepHeartbeats.recordStepStart(1_000);
+    assertNull(stepHeartbeats.due(1_500));
+    stepHeartbeats.saw(new MemberOutput.Broadcast(beat(64)));
+    stepHeartbeats.saw(new MemberOutput.CancelTimer(Timers.HEARTBEAT)); // the member steps down
+    assertNull(stepHeartbeats.due(1_500));
+  }
+
+  @Test
+  void stopsHeartbeatsWhenStepHangs() {
+    stepHeartbeats.saw(new MemberOutput.Broadcast(beat(64)));
+    stepHeartbeats.recordStepStart(1_000);
+    assertNull(stepHeartbeats.due(1_001 + StepHeartbeats.MAX_STEP_DURATION_MS));
+  }
+}

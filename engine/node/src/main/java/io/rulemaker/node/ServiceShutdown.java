@@ -1,0 +1,99 @@
+package io.rulemaker.node;
+
+import io.rulemaker.common.command.ExitCodes;
+import io.rulemaker.controller.Event;
+import io.rulemaker.membership.Command;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.node.runtime.MemberLoop;
+import io.rulemaker.node.runtime.NodeTimers;
+import io.rulemaker.node.runtime.ServiceManager;
+import io.rulemaker.node.safety.NodeWatchdog;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Shuts down the node service: first moves its resources away, then closes its components. */
+final class ServiceShutdown {
+  private static final Logger LOG = LoggerFactory.getLogger(ServiceShutdown.class);
+
+  /** How long the resources may take to stop before the node leaves anyway, in ms (L-2). */
+  private static final long ESCALATION_TIMEOUT_MS = TimeUnit.MINUTES.toMillis(20);
+
+  private static final long REQUEST_RETRY_INTERVAL_MS = 1_000;
+
+  /** Only one in this many rejected shutdown requests is logged. */
+  private static final int REJECTIONS_PER_LOG_LINE = 30;
+
+  private final ServiceManager manager;
+  private final NodeWatchdog watchdog;
+  private final AtomicBoolean ending = new AtomicBoolean();
+  private final CompletableFuture<Integer> end = new CompletableFuture<>();
+
+  ServiceShutdown(ServiceManager manager, NodeWatchdog watchdog) {
+    this.manager = manager;
+    this.watchdog = watchdog;
+  }
+
+  /**
+   * Requests that the cluster move this node's resources away, retrying until the request is
+   * accepted.
+   *
+   * @param late receives the reason if the resources do not stop in time and the node leaves anyway
+   */
+  void handOver(String node, MemberLoop loop, NodeTimers timers, Consumer<String> late) {
+    LOG.info("Shutdown requested; moving resources off this node first");
+    timers.after(ESCALATION_TIMEOUT_MS, () -> late.accept("its resources did not stop in time"));
+    ask(node, loop, timers, 1);
+  }
+
+  private static void ask(String node, MemberLoop loop, NodeTimers timers, int attempt) {
+    loop.ask(
+        new Command.Happen(new Event.ShutdownRequested(node)),
+        reply -> {
+          if (reply instanceof Reply.Refused refused) {
+            if (attempt % REJECTIONS_PER_LOG_LINE == 1) {
+              LOG.warn("Cannot leave the cluster yet, retrying: {}", refused.text());
+            }
+            timers.after(REQUEST_RETRY_INTERVAL_MS, () -> ask(node, loop, timers, attempt + 1));
+          }
+        });
+  }
+
+  /**
+   * Closes all components on a separate thread. Does nothing if shutdown has already begun.
+   *
+   * @param parts the components, closed in this order
+   */
+  void begin(int exitCode, List<AutoCloseable> parts) {
+    if (!ending.compareAndSet(false, true)) {
+      return;
+    }
+    manager.stopping();
+    Thread closing =
+        new Thread(
+            () -> {
+              parts.forEach(ServiceShutdown::close);
+              watchdog.stop(exitCode == ExitCodes.OK);
+              end.complete(exitCode);
+            },
+            "closing");
+    closing.start();
+  }
+
+  private static void close(AutoCloseable part) {
+    try {
+      part.close();
+    } catch (Exception e) { // declared by AutoCloseable
+      LOG.warn("Error during shutdown: {}", e.getMessage());
+    }
+  }
+
+  /** Waits until shutdown is complete and returns the exit code. */
+  int await() {
+    return end.join();
+  }
+}

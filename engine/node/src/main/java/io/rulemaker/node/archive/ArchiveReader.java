@@ -1,0 +1,40 @@
+package io.rulemaker.node.archive;
+
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.zip.GZIPInputStream;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+
+/** Reads archives written by {@link ArchiveWriter}. */
+public final class ArchiveReader {
+  private ArchiveReader() {}
+
+  /** A callback that receives the files of an archive. */
+  @FunctionalInterface
+  public interface EntryConsumer {
+    /**
+     * Receives one file.
+     *
+     * @param size the size in bytes
+     * @param changedMs the modification time in milliseconds since the Unix epoch
+     * @param content the file content; readable only during this call
+     */
+    void take(String name, long size, long changedMs, InputStream content) throws IOException;
+  }
+
+  /** Passes each file of an archive to the callback, in archive order. */
+  public static void read(Path archive, EntryConsumer files) throws IOException {
+    try (InputStream in = new BufferedInputStream(Files.newInputStream(archive));
+        TarArchiveInputStream tar = new TarArchiveInputStream(new GZIPInputStream(in))) {
+      for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
+        if (entry.isFile()) {
+          files.take(entry.getName(), entry.getSize(), entry.getModTime().getTime(), tar);
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,168 @@
+package io.rulemaker.node.channel;
+
+import io.rulemaker.membership.Command;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.transport.Envelope;
+import io.rulemaker.transport.WireFormat;
+import java.io.IOException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A client for the local cluster member's Unix socket. A frame is an {@link Envelope} in {@link
+ * WireFormat} followed by a newline; the envelope number correlates a reply with its request. Not
+ * thread-safe.
+ */
+public final class LiveClient implements AutoCloseable {
+  /** The default socket path of the node service. */
+  public static final Path SOCKET = Path.of("/run/rulemaker/node.sock");
+
+  /**
+   * The default reply timeout in milliseconds. It allows for a quorum of members writing to disk.
+   */
+  public static final long TIMEOUT_MS = 60_000;
+
+  /** The maximum size of a command or reply in bytes. */
+  public static final int FRAME_LIMIT_BYTES = 32 * 1024 * 1024;
+
+  private static final int CHUNK_BYTES = 1 << 16;
+
+  private final Path socket;
+  private final SocketChannel channel;
+  private final Selector selector;
+  private final WireFormat wire = new WireFormat();
+  private final FrameBuffer frames = new FrameBuffer(FRAME_LIMIT_BYTES);
+  private long asked;
+
+  private LiveClient(Path socket, SocketChannel channel, Selector selector) {
+    this.socket = socket;
+    this.channel = channel;
+    this.selector = selector;
+  }
+
+  /**
+   * Connects to a node service.
+   *
+   * @param socket the socket of the node service
+   * @throws IOException if the service is unreachable; the message is a single line for the user
+   */
+  public static LiveClient connect(Path socket) throws IOException {
+    SocketChannel channel = null;
+    try {
+      channel = SocketChannel.open(StandardProtocolFamily.UNIX);
+      channel.connect(UnixDomainSocketAddress.of(socket));
+      channel.configureBlocking(false);
+      Selector selector = Selector.open();
+      channel.register(selector, SelectionKey.OP_READ);
+      return new LiveClient(socket, channel, selector);
+    } catch (IOException | RuntimeException e) { // an overlong path throws a RuntimeException
+      if (channel != null) {
+        channel.close();
+      }
+      throw new IOException(unreachable(socket, e), e);
+    }
+  }
+
+  private static String unreachable(Path socket, Exception cause) {
+    String start = "cannot connect to the node service at [" + socket + "]: ";
+    if (!Files.exists(socket)) {
+      return start + "no such socket; is it running (systemctl status rulemaker)?";
+    }
+    if (cause instanceof AccessDeniedException || !Files.isWritable(socket)) {
+      return start + "permission denied; access requires root or membership in the socket's group";
+    }
+    return start + cause.getMessage() + "; is it running (systemctl status rulemaker)?";
+  }
+
+  /** Sends a command and waits up to {@link #TIMEOUT_MS} for the reply. */
+  public Reply ask(Command command) throws IOException {
+    return ask(command, TIMEOUT_MS);
+  }
+
+  /**
+   * Sends a command and waits for the reply.
+   *
+   * @param timeoutMs the timeout in milliseconds
+   * @throws IOException if no reply was received, in which case the command may or may not have
+   *     been executed; the message is a single line for the user
+   */
+  public Reply ask(Command command, long timeoutMs) throws IOException {
+    long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
+    long number = ++asked;
+    send(wire.write(new Envelope("client", number, command)), deadlineNanos);
+    while (true) {
+      Optional<Envelope> answer = read(receive(deadlineNanos));
+      if (answer.isPresent()
+          && answer.get().number() == number
+          && answer.get().message() instanceof Reply reply) {
+        return reply;
+      }
+    }
+  }
+
+  private Optional<Envelope> read(byte[] frame) throws IOException {
+    try {
+      return wire.read(frame);
+    } catch (WireFormat.WireException e) {
+      throw new IOException("node service at [" + socket + "]: " + e.getMessage(), e);
+    }
+  }
+
+  private void send(byte[] frame, long deadlineNanos) throws IOException {
+    ByteBuffer bytes = ByteBuffer.allocate(frame.length + 1).put(frame).put((byte) '\n').flip();
+    while (bytes.hasRemaining()) {
+      if (channel.write(bytes) == 0) {
+        await(SelectionKey.OP_WRITE, deadlineNanos);
+      }
+    }
+  }
+
+  private byte[] receive(long deadlineNanos) throws IOException {
+    ByteBuffer chunk = ByteBuffer.allocate(CHUNK_BYTES);
+    byte[] frame;
+    while ((frame = frames.next()) == null) {
+      await(SelectionKey.OP_READ, deadlineNanos);
+      int count = channel.read(chunk);
+      if (count < 0) {
+        throw new IOException(
+            "node service at ["
+                + socket
+                + "] closed the connection; see its log (journalctl -u rulemaker)");
+      }
+      try {
+        frames.take(chunk.flip());
+      } catch (FrameBuffer.FrameTooLongException e) {
+        throw new IOException("node service at [" + socket + "]: " + e.getMessage(), e);
+      }
+      chunk.clear();
+    }
+    return frame;
+  }
+
+  private void await(int operation, long deadlineNanos) throws IOException {
+    channel.keyFor(selector).interestOps(operation);
+    long leftMs = TimeUnit.NANOSECONDS.toMillis(deadlineNanos - System.nanoTime());
+    if (leftMs <= 0 || selector.select(leftMs) == 0) {
+      throw new IOException(
+          "node service at ["
+              + socket
+              + "] did not respond in time; the command may or may not have been executed");
+    }
+    selector.selectedKeys().clear();
+  }
+
+  @Override
+  public void close() throws IOException {
+    selector.close();
+    channel.close();
+  }
+}

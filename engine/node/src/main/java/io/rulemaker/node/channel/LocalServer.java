@@ -1,0 +1,284 @@
+package io.rulemaker.node.channel;
+
+import io.rulemaker.common.DaemonThread;
+import io.rulemaker.membership.Command;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.transport.Envelope;
+import io.rulemaker.transport.WireFormat;
+import java.io.IOException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.GroupPrincipal;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import jdk.net.ExtendedSocketOptions;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The node service's local socket server, accessible to root and one group. It receives commands
+ * and sends replies. A single thread serves all clients with non-blocking I/O. It disconnects
+ * clients that send invalid frames (after an error reply) or do not read, and rejects new
+ * connections above the limit.
+ */
+public final class LocalServer implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(LocalServer.class);
+
+  /**
+   * The maximum number of concurrent connections for root and, separately, for all other users
+   * combined.
+   */
+  static final int MAX_CLIENTS = 64;
+
+  /** The maximum number of concurrent connections for one non-root user. */
+  static final int MAX_CLIENTS_PER_USER = 16;
+
+  private static final String ROOT = "root";
+
+  private static final long CHECK_INTERVAL_MS = 1_000;
+
+  /**
+   * The limit on buffered request bytes for root's clients and, separately, for all other clients
+   * combined.
+   */
+  private static final long MAX_BUFFERED_BYTES = LiveClient.FRAME_LIMIT_BYTES;
+
+  private final Path path;
+  private final Function<String, ClientCommandHandler> handlerFactory;
+  private final String node;
+  private final WireFormat wire = new WireFormat();
+  private final Selector selector;
+  private final ServerSocketChannel server;
+  private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
+  private final DaemonThread thread;
+  private volatile boolean closed;
+
+  /** Handles a command and invokes the reply callback once, possibly on another thread. */
+  @FunctionalInterface
+  public interface ClientCommandHandler {
+    void ask(Command command, Consumer<Reply> answer);
+  }
+
+  /**
+   * Opens the socket.
+   *
+   * @param group the group that may connect in addition to root; null for root's own group
+   * @param handlerFactory returns the command handler for a system user name
+   * @throws IOException if the socket cannot be opened; the message is a single line for the
+   *     operator
+   */
+  public LocalServer(
+      Path path, String group, String node, Function<String, ClientCommandHandler> handlerFactory)
+      throws IOException {
+    this.path = path;
+    this.node = node;
+    this.handlerFactory = handlerFactory;
+    try {
+      removeAbandoned(path);
+      Files.createDirectories(path.toAbsolutePath().getParent());
+      this.server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
+      server.bind(UnixDomainSocketAddress.of(path));
+      Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-rw----"));
+      if (group != null) {
+        GroupPrincipal principal =
+            path.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByGroupName(group);
+        Files.getFileAttributeView(path, PosixFileAttributeView.class).setGroup(principal);
+      }
+      server.configureBlocking(false);
+      this.selector = Selector.open();
+      server.register(selector, SelectionKey.OP_ACCEPT);
+    } catch (IOException | RuntimeException e) { // an overlong path throws a RuntimeException
+      throw new IOException("cannot open socket [" + path + "]: " + e.getMessage(), e);
+    }
+    this.thread = new DaemonThread(this::serve, "local-socket");
+  }
+
+  /**
+   * Removes a stale socket file left by a killed service; fails if a service is still listening.
+   */
+  private static void removeAbandoned(Path path) throws IOException {
+    if (!Files.exists(path)) {
+      return;
+    }
+    try (SocketChannel probe = SocketChannel.open(StandardProtocolFamily.UNIX)) {
+      probe.connect(UnixDomainSocketAddress.of(path));
+    } catch (IOException e) {
+      Files.delete(path);
+      return;
+    }
+    throw new IOException("a node service is already running; stop it first");
+  }
+
+  /** Starts serving clients. */
+  public void start() {
+    thread.start();
+  }
+
+  private void serve() {
+    while (!closed) {
+      try {
+        selector.select(CHECK_INTERVAL_MS);
+        Runnable task;
+        while ((task = tasks.poll()) != null) {
+          task.run();
+        }
+        List<SelectionKey> ready = List.copyOf(selector.selectedKeys());
+        selector.selectedKeys().clear();
+        for (SelectionKey key : ready) {
+          serve(key);
+        }
+        closeStalledClients();
+      } catch (IOException e) {
+        LOG.error("I/O error on local socket [{}]: {}", path, e.getMessage());
+      } catch (RuntimeException | StackOverflowError e) { // keep serving the other clients
+        LOG.error("Internal error in the local socket server", e);
+      }
+    }
+  }
+
+  private void serve(SelectionKey key) throws IOException {
+    try {
+      if (key.isValid() && key.isAcceptable()) {
+        accept();
+      } else if (key.attachment() instanceof ClientConnection client) {
+        client.ready();
+      }
+    } catch (RuntimeException | StackOverflowError e) {
+      LOG.error("Internal error while serving a local client; closing its connection", e);
+      if (key.channel() != server) {
+        key.channel().close();
+      }
+    }
+  }
+
+  private void accept() throws IOException {
+    SocketChannel channel = server.accept();
+    if (channel == null) {
+      return;
+    }
+    try {
+      String user = channel.getOption(ExtendedSocketOptions.SO_PEERCRED).user().getName();
+      if (!canAcceptClient(user, clients().stream().map(ClientConnection::user).toList())) {
+        LOG.warn(
+            "Rejected a local connection from user [{}]: too many concurrent connections", user);
+        channel.close();
+        return;
+      }
+      channel.configureBlocking(false);
+      SelectionKey key = channel.register(selector, SelectionKey.OP_READ);
+      ClientCommandHandler asking = handlerFactory.apply(user);
+      key.attach(
+          new ClientConnection(
+              user,
+              channel,
+              key,
+              (client, frame) -> take(client, frame, asking),
+              () -> hasBufferCapacity(user)));
+    } catch (IOException | RuntimeException e) {
+      channel.close();
+      throw new IOException("cannot serve a local client: " + e.getMessage(), e);
+    }
+  }
+
+  /**
+   * Returns whether another client of a user may connect. No user can exhaust root's connection
+   * limit or the limit shared by all other users.
+   *
+   * @param connected the user of each connected client
+   */
+  static boolean canAcceptClient(String user, List<String> connected) {
+    long own = connected.stream().filter(user::equals).count();
+    if (user.equals(ROOT)) {
+      return own < MAX_CLIENTS;
+    }
+    long others = connected.stream().filter(each -> !each.equals(ROOT)).count();
+    return own < MAX_CLIENTS_PER_USER && others < MAX_CLIENTS;
+  }
+
+  private List<ClientConnection> clients() {
+    List<ClientConnection> clients = new ArrayList<>();
+    for (SelectionKey key : selector.keys()) {
+      if (key.isValid() && key.attachment() instanceof ClientConnection client) {
+        clients.add(client);
+      }
+    }
+    return clients;
+  }
+
+  private void take(ClientConnection client, byte[] frame, ClientCommandHandler asking) {
+    Optional<Envelope> envelope;
+    try {
+      envelope = wire.read(frame);
+    } catch (WireFormat.WireException e) {
+      client.refuse(bytes(e.number(), invalid(e.getMessage())));
+      return;
+    }
+    long number = envelope.map(Envelope::number).orElse(0L);
+    if (envelope.isEmpty() || !(envelope.get().message() instanceof Command command)) {
+      client.refuse(
+          bytes(number, invalid("unexpected message type; the client may be a different version")));
+      return;
+    }
+    try {
+      asking.ask(command, reply -> answer(client, number, reply));
+    } catch (RuntimeException e) {
+      LOG.error("Internal error while dispatching a local client's command", e);
+      answer(client, number, invalid("internal error, nothing was changed; see the log"));
+    }
+  }
+
+  private void answer(ClientConnection client, long number, Reply reply) {
+    byte[] bytes = bytes(number, reply);
+    tasks.add(() -> client.send(bytes));
+    selector.wakeup();
+  }
+
+  private boolean hasBufferCapacity(String user) {
+    long kept = 0;
+    for (ClientConnection client : clients()) {
+      if (client.user().equals(ROOT) == user.equals(ROOT)) {
+        kept += client.bufferedBytes();
+      }
+    }
+    return kept <= MAX_BUFFERED_BYTES;
+  }
+
+  private static Reply invalid(String text) {
+    return new Reply.Refused(Reply.Kind.INVALID, text);
+  }
+
+  private byte[] bytes(long number, Reply reply) {
+    return wire.write(new Envelope(node, number, reply));
+  }
+
+  private void closeStalledClients() {
+    long nowNanos = System.nanoTime();
+    clients().forEach(client -> client.closeIfStalled(nowNanos));
+  }
+
+  @Override
+  public void close() throws IOException {
+    closed = true;
+    selector.wakeup();
+    thread.await(TimeUnit.SECONDS.toMillis(5));
+    for (SelectionKey key : selector.keys()) {
+      key.channel().close();
+    }
+    selector.close();
+    Files.deleteIfExists(path);
+  }
+}

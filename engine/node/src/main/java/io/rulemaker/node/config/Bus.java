@@ -1,0 +1,88 @@
+package io.rulemaker.node.config;
+
+import io.rulemaker.transport.LinkSettings;
+import io.rulemaker.transport.MemberChannel;
+import io.rulemaker.transport.jgroups.JGroupsChannel;
+import io.rulemaker.transport.kafka.KafkaChannel;
+import io.rulemaker.transport.kafka.KafkaSettings;
+import java.util.Map;
+
+/** The bus that carries the messages between members. */
+public sealed interface Bus {
+  /** The name of the bus without brokers. */
+  String JGROUPS = "jgroups";
+
+  /** The name of the bus with Kafka brokers. */
+  String KAFKA = "kafka";
+
+  /** Creates a node's channel without opening it. */
+  MemberChannel channel(NodeConfig config);
+
+  /** Returns the default failure detection timeout in milliseconds. */
+  int lossDetectionMs();
+
+  /** Returns the minimum configurable failure detection timeout in milliseconds. */
+  int minFailureDetectionMs();
+
+  /** A bus with direct connections between members. */
+  record JGroups() implements Bus {
+    @Override
+    public MemberChannel channel(NodeConfig config) {
+      return new JGroupsChannel(
+          new LinkSettings(
+              config.node(),
+              config.cluster(),
+              config.addresses(),
+              config.members(),
+              config.key(),
+              config.lossDetectionMs()));
+    }
+
+    @Override
+    public int lossDetectionMs() {
+      return LinkSettings.DEFAULT_FAILURE_TIMEOUT_MS;
+    }
+
+    @Override
+    public int minFailureDetectionMs() {
+      return LinkSettings.MIN_FAILURE_TIMEOUT_MS;
+    }
+  }
+
+  /**
+   * A bus that connects members through Kafka brokers.
+   *
+   * @param bootstrap the bootstrap broker addresses, as {@code host:port,…}
+   * @param replication the replication factor of each topic
+   * @param properties additional Kafka client properties, such as those for TLS and SASL
+   */
+  record Kafka(String bootstrap, int replication, Map<String, String> properties) implements Bus {
+    public Kafka {
+      properties = Map.copyOf(properties);
+    }
+
+    @Override
+    public MemberChannel channel(NodeConfig config) {
+      return new KafkaChannel(
+          new KafkaSettings(
+              config.node(),
+              config.cluster(),
+              bootstrap,
+              properties,
+              replication,
+              config.key(),
+              config.lossDetectionMs(),
+              config.role().isExecutor()));
+    }
+
+    @Override
+    public int lossDetectionMs() {
+      return KafkaSettings.DEFAULT_FAILURE_TIMEOUT_MS;
+    }
+
+    @Override
+    public int minFailureDetectionMs() {
+      return KafkaSettings.MIN_FAILURE_TIMEOUT_MS;
+    }
+  }
+}

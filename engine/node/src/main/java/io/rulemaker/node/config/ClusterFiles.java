@@ -1,0 +1,187 @@
+package io.rulemaker.node.config;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.SchemaUpgrade;
+import io.rulemaker.common.DurableFile;
+import io.rulemaker.common.DurableFile.Access;
+import io.rulemaker.common.command.CommandFailure;
+import io.rulemaker.common.command.ExitCodes;
+import io.rulemaker.controller.port.ConfigurationStore.StoreException;
+import io.rulemaker.controller.port.MemberDocument;
+import io.rulemaker.membership.store.FileConfigurationStore;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Writes and checks the files that make a host a node of a cluster. */
+public final class ClusterFiles {
+  private ClusterFiles() {}
+
+  /** Returns the failure to report when this host already belongs to a cluster. */
+  public static CommandFailure exists(Path file) {
+    return new CommandFailure(
+        ExitCodes.EXISTS,
+        "["
+            + file
+            + "] already exists; remove the previous cluster with 'rulemaker cluster destroy'");
+  }
+
+  /** Returns the contents of a {@code node.yaml}, with optional settings commented out. */
+  public static String nodeYaml(
+      String node, String cluster, Map<String, String> members, Path data, Bus bus) {
+    String list =
+        members.entrySet().stream()
+            .map(member -> "  " + member.getKey() + ": " + addresses(member.getValue()) + "\n")
+            .collect(Collectors.joining());
+    String where =
+        "# The listen address of each member, or one address per network: [A:PORT, B:PORT].\n"
+            + "members:\n"
+            + list;
+    if (bus instanceof Bus.Kafka kafka) {
+      where = "members: " + List.copyOf(members.keySet()) + "\n" + busYaml(kafka);
+    }
+    String quorum = members.size() == 2 ? "quorum:\n  two_node: true\n" : "";
+    return """
+# The node service reads this file at startup. Only "node" differs between the members of a cluster.
+node: %s
+cluster: %s
+%skey: cluster.key
+data: %s
+%s# Directories of custom policies (.drl); their contents must be the same on every member.
+policies: []
+log-level: info
+# Web console, metrics and HTTPS API. First run 'rulemaker cluster certificate make' and
+# 'rulemaker cluster user add NAME'.
+# http:
+#   listen: 0.0.0.0:7801
+#   certificate: https.pem
+#   users: users
+"""
+        .formatted(node, cluster, where, data, quorum);
+  }
+
+  private static String addresses(String divided) {
+    return addresses(List.of(divided.split(",")));
+  }
+
+  /** Formats a node's addresses for {@code node.yaml}. */
+  public static String addresses(List<String> addresses) {
+    return addresses.size() == 1 ? addresses.get(0) : "[" + String.join(", ", addresses) + "]";
+  }
+
+  private static String busYaml(Bus.Kafka kafka) {
+    StringBuilder text = new StringBuilder("# Members communicate through these brokers.\n");
+    text.append("bus:\n  kafka:\n    bootstrap: ").append(kafka.bootstrap());
+    text.append("\n    replication: ").append(kafka.replication()).append('\n');
+    if (!kafka.properties().isEmpty()) {
+      text.append("    properties:\n");
+      // In a single-quoted YAML string, only the quote itself needs escaping.
+      new TreeMap<>(kafka.properties())
+          .forEach(
+              (name, value) ->
+                  text.append("      %s: '%s'\n".formatted(name, value.replace("'", "''"))));
+    }
+    return text.toString();
+  }
+
+  /** Returns the initial configuration of a cluster, with its nodes and no resources. */
+  public static MemberDocument initialDocument(
+      String cluster, Iterable<String> members, Map<String, String> more) {
+    Element cib =
+        new Element("cib")
+            .set("validate-with", SchemaUpgrade.LATEST_SCHEMA)
+            .set("admin_epoch", "0")
+            .set("epoch", "1")
+            .set("num_updates", "0");
+    Element configuration = cib.add(new Element("configuration"));
+    Element options =
+        configuration
+            .add(new Element("crm_config"))
+            .add(new Element("cluster_property_set").set("id", "cib-bootstrap-options"));
+    Map<String, String> values = new LinkedHashMap<>(Map.of("cluster-name", cluster));
+    values.putAll(more);
+    values.forEach(
+        (name, value) ->
+            options.add(
+                new Element("nvpair")
+                    .set("id", "cib-bootstrap-options-" + name)
+                    .set("name", name)
+                    .set("value", value)));
+    Element nodes = configuration.add(new Element("nodes"));
+    int id = 0;
+    for (String member : members) {
+      nodes.add(new Element("node").set("id", Integer.toString(++id)).set("uname", member));
+    }
+    configuration.add(new Element("resources"));
+    configuration.add(new Element("constraints"));
+    // Defaults: do not move running resources for balancing, and move those that fail repeatedly.
+    Element defaults =
+        configuration
+            .add(new Element("rsc_defaults"))
+            .add(new Element("meta_attributes").set("id", "rsc-options"));
+    for (String[] option :
+        new String[][] {{"resource-stickiness", "1"}, {"migration-threshold", "3"}}) {
+      defaults.add(
+          new Element("nvpair")
+              .set("id", "rsc-options-" + option[0])
+              .set("name", option[0])
+              .set("value", option[1]));
+    }
+    return new MemberDocument(0, 0, cib);
+  }
+
+  /** Stores the initial configuration on this host. */
+  public static void storeInitialDocument(Path data, MemberDocument document)
+      throws CommandFailure {
+    try {
+      FileConfigurationStore store =
+          new FileConfigurationStore(new LocalDirectory(data.resolve("cib")), text -> {});
+      if (store.load().isPresent()) {
+        throw new CommandFailure(
+            ExitCodes.EXISTS,
+            "["
+                + data
+                + "] already contains a configuration; remove it with 'rulemaker cluster"
+                + " destroy'");
+      }
+      store.store(document);
+    } catch (StoreException e) {
+      throw new CommandFailure(ExitCodes.CANNOT_WRITE, e.getMessage(), e);
+    }
+  }
+
+  /** Returns whether a file is not world-readable. */
+  public static boolean isSecret(Path file) throws CommandFailure {
+    try {
+      return !Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ);
+    } catch (IOException e) {
+      throw new CommandFailure(ExitCodes.BAD_INPUT, "cannot read [" + file + "]: " + e, e);
+    }
+  }
+
+  /**
+   * Writes a new file that only root may modify.
+   *
+   * @param secret whether reading is also restricted to root
+   */
+  public static void write(Path file, String text, boolean secret) throws CommandFailure {
+    if (Files.exists(file)) {
+      throw exists(file);
+    }
+    try {
+      DurableFile.createDirectories(file.toAbsolutePath().getParent());
+      DurableFile.create(
+          file, text.getBytes(StandardCharsets.UTF_8), secret ? Access.PRIVATE : Access.PUBLIC);
+    } catch (IOException e) {
+      throw new CommandFailure(
+          ExitCodes.CANNOT_WRITE, "cannot write [" + file + "]: " + e.getMessage(), e);
+    }
+  }
+}

@@ -1,0 +1,47 @@
+package io.rulemaker.node.config;
+
+import io.rulemaker.common.DurableFile;
+import io.rulemaker.common.DurableFile.Access;
+import io.rulemaker.common.PrivateFiles;
+import io.rulemaker.membership.store.StoreDirectory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** A directory on the local disk that only its owner can access. */
+public record LocalDirectory(Path path) implements StoreDirectory {
+  @Override
+  public List<String> list() throws IOException {
+    try (Stream<Path> files = Files.list(path)) {
+      return files.map(file -> file.getFileName().toString()).toList();
+    } catch (NoSuchFileException e) {
+      return List.of();
+    }
+  }
+
+  @Override
+  public byte[] read(String name) throws IOException {
+    return Files.readAllBytes(path.resolve(name));
+  }
+
+  @Override
+  public void write(String name, byte[] content) throws IOException {
+    DurableFile.createDirectories(path, PrivateFiles.FOLDER);
+    try (DurableFile file = DurableFile.begin(path.resolve(name), "unfinished", Access.PRIVATE)) {
+      file.write(content).commit();
+    }
+  }
+
+  @Override
+  public void delete(String name) throws IOException {
+    Files.deleteIfExists(path.resolve(name));
+  }
+
+  @Override
+  public String toString() {
+    return path.toString();
+  }
+}

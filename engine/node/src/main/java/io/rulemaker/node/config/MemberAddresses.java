@@ -1,0 +1,93 @@
+package io.rulemaker.node.config;
+
+import com.fasterxml.jackson.annotation.JsonCreator;
+import io.rulemaker.common.yaml.YamlException;
+import io.rulemaker.common.yaml.YamlFile;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * Validates member addresses. The n-th addresses of all members are on one network and form a link,
+ * so all members must have the same number of addresses.
+ */
+final class MemberAddresses {
+  /** The maximum number of links, the same as in Corosync; more would not be worth the overhead. */
+  private static final int MAX_LINKS = 8;
+
+  private static final int MAX_PORT = 65_535;
+
+  /** The {@code members} section: names with their addresses, or only a list of names. */
+  record Written(Map<String, List<String>> addresses) {
+    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+    Written {
+      addresses.replaceAll((name, list) -> Objects.requireNonNullElse(list, List.of()));
+    }
+
+    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+    static Written ofNames(List<String> names) {
+      Map<String, List<String>> members = new LinkedHashMap<>();
+      names.forEach(name -> members.put(String.valueOf(name), List.of()));
+      return new Written(members);
+    }
+  }
+
+  private MemberAddresses() {}
+
+  /**
+   * Validates the member list.
+   *
+   * @param required whether the bus requires addresses
+   * @return the addresses by member name, in file order; never empty
+   */
+  static Map<String, List<String>> check(YamlFile yaml, Written written, boolean required)
+      throws YamlException {
+    if (written == null || written.addresses().isEmpty()) {
+      throw yaml.invalid("/members", "is required; list every member as name: host:port");
+    }
+    Map<String, String> owners = new LinkedHashMap<>();
+    int links = written.addresses().values().iterator().next().size();
+    for (Map.Entry<String, List<String>> member : written.addresses().entrySet()) {
+      String name = member.getKey();
+      String pointer = "/members/" + name;
+      List<String> addresses = member.getValue();
+      if (!name.matches(NodeConfigReader.NAME)) {
+        throw yaml.error(
+            pointer, "invalid name [" + name + "]; use letters, digits, '.', '_' and '-'");
+      }
+      if (required && addresses.isEmpty()) {
+        throw yaml.invalid(pointer, "requires an address (host:port)");
+      }
+      checkAddresses(yaml, pointer, addresses);
+      for (String address : addresses) {
+        String owner = owners.put(address, name);
+        if (owner != null) {
+          throw yaml.error(pointer, "address [" + address + "] is already used by [" + owner + "]");
+        }
+      }
+      if (required && addresses.size() != links) {
+        throw yaml.invalid(
+            pointer,
+            "has %d addresses, but the first member has %d; all need the same number, one per link"
+                .formatted(addresses.size(), links));
+      }
+    }
+    return written.addresses();
+  }
+
+  /** Validates a list of {@code host:port} addresses of one node. */
+  static void checkAddresses(YamlFile yaml, String pointer, List<String> addresses)
+      throws YamlException {
+    for (String address : addresses) {
+      if (address == null
+          || !address.matches("\\S+:\\d{1,5}")
+          || Integer.parseInt(address.substring(address.lastIndexOf(':') + 1)) > MAX_PORT) {
+        throw yaml.error(pointer, "invalid address [" + address + "]; expected host:port");
+      }
+    }
+    if (addresses.size() > MAX_LINKS) {
+      throw yaml.invalid(pointer, "has more than " + MAX_LINKS + " addresses");
+    }
+  }
+}

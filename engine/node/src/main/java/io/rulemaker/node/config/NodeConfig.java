@@ -1,0 +1,131 @@
+package io.rulemaker.node.config;
+
+import io.rulemaker.common.command.CommandFailure;
+import io.rulemaker.common.command.ExitCodes;
+import io.rulemaker.controller.Members;
+import io.rulemaker.controller.QuorumCounter;
+import io.rulemaker.node.https.HttpsSettings;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The configuration of a node service.
+ *
+ * @param node the name of this node; one of the members, unless it is an executor or is waiting to
+ *     be added
+ * @param role its role in the cluster
+ * @param cluster the name of the cluster
+ * @param members the addresses by member name, one {@code host:port} per link; empty lists if the
+ *     bus needs no addresses
+ * @param key the file containing the key that all members share
+ * @param data the directory for persistent data
+ * @param socket the socket for local clients
+ * @param socketGroup the group that may use the socket besides root; null for root's own group
+ * @param quorum the vote counting settings
+ * @param bus the message bus between members
+ * @param http the HTTPS server settings; null if the server is disabled
+ * @param lossDetectionMs the failure detection timeout: how long a member may be silent before it
+ *     is considered lost, in ms
+ * @param decisionTimeoutMs how long a decision may take before falling back to the previous
+ *     policies, in ms
+ * @param policies the files and directories of user policies
+ * @param watchdog the device that resets this machine if the service hangs; null for none
+ * @param watchdogTimeoutMs the timeout to set on the device, in ms; 0 to keep the driver's
+ * @param logLevel {@code error}, {@code warn}, {@code info} or {@code debug}
+ */
+public record NodeConfig(
+    String node,
+    NodeRole role,
+    String cluster,
+    Map<String, List<String>> members,
+    Path key,
+    Path data,
+    Path socket,
+    String socketGroup,
+    QuorumCounter.Settings quorum,
+    Bus bus,
+    HttpsSettings http,
+    int lossDetectionMs,
+    long decisionTimeoutMs,
+    List<Path> policies,
+    Path watchdog,
+    long watchdogTimeoutMs,
+    String logLevel) {
+
+  /** Default path of the configuration. */
+  public static final Path FILE = Path.of("/etc/rulemaker/node.yaml");
+
+  /** Default data directory. */
+  public static final Path DATA = Path.of("/var/lib/rulemaker");
+
+  public NodeConfig {
+    members = Map.copyOf(members);
+    policies = List.copyOf(policies);
+  }
+
+  /** Returns a copy with the current member list from the CIB, if the CIB has one. */
+  public NodeConfig with(Optional<Members> now) {
+    return new NodeConfig(
+        node,
+        role,
+        cluster,
+        now.map(Members::addresses).orElse(members),
+        key,
+        data,
+        socket,
+        socketGroup,
+        quorum,
+        bus,
+        http,
+        lossDetectionMs,
+        decisionTimeoutMs,
+        policies,
+        watchdog,
+        watchdogTimeoutMs,
+        logLevel);
+  }
+
+  /** Returns the directory for agent output. */
+  public Path agentLogs() {
+    return data.resolve("agents");
+  }
+
+  /** Returns the addresses of this node, {@code host:port} for each link. */
+  public List<String> addresses() {
+    return members.getOrDefault(node, role.addresses());
+  }
+
+  /** Returns the number of links between members; 0 if they need none. */
+  public int links() {
+    return members.values().stream().mapToInt(List::size).min().orElse(0);
+  }
+
+  /** Returns the IP addresses of all member hosts whose names can be resolved. */
+  public Set<InetAddress> hosts() {
+    return members.values().stream()
+        .flatMap(List::stream)
+        .map(address -> address.substring(0, address.lastIndexOf(':')))
+        .map(host -> new InetSocketAddress(host, 0).getAddress())
+        .filter(Objects::nonNull)
+        .collect(Collectors.toSet());
+  }
+
+  /**
+   * Thrown if the configuration is invalid. The one-line message includes the file name and line
+   * number.
+   */
+  public static final class ConfigException extends CommandFailure {
+    private static final long serialVersionUID = 1L;
+
+    public ConfigException(String message, Throwable cause) {
+      super(ExitCodes.BAD_CONFIGURATION, message, cause);
+    }
+  }
+}

@@ -1,0 +1,150 @@
+package io.rulemaker.node.decision;
+
+import io.rulemaker.cib.CibWriter;
+import io.rulemaker.common.DaemonThread;
+import io.rulemaker.membership.MemberOutput;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.commons.compress.compressors.bzip2.BZip2CompressorOutputStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Stores scheduler inputs as {@code pe-input-N.bz2}, {@code pe-warn-N.bz2} and {@code
+ * pe-error-N.bz2} (L-12), so that {@code simulate} and {@code explain} can later show why a
+ * decision was made. Numbers wrap around when a series reaches its configured length. A
+ * low-priority thread compresses the inputs; if its queue is full, inputs are dropped so that
+ * failover is never delayed.
+ */
+public final class InputSeries implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(InputSeries.class);
+
+  private static final Pattern KEPT = Pattern.compile("(.+)-(\\d{1,9})\\.bz2");
+  private static final int MAX_QUEUE_SIZE = 20;
+
+  private final Path directory;
+  private final BiConsumer<MemberOutput.SaveInput, Path> kept;
+  private final Map<String, Long> next = new HashMap<>();
+  private final ThreadPoolExecutor writer =
+      new ThreadPoolExecutor(
+          1,
+          1,
+          0,
+          TimeUnit.SECONDS,
+          new ArrayBlockingQueue<>(MAX_QUEUE_SIZE),
+          task -> {
+            Thread thread = new DaemonThread(task, "input-series");
+            thread.setPriority(Thread.MIN_PRIORITY);
+            return thread;
+          },
+          (task, pool) ->
+              LOG.warn(
+                  "Dropped a scheduler input: decisions are being made faster than their inputs"
+                      + " can be saved"));
+
+  /**
+   * Creates a series writer.
+   *
+   * @param directory the output directory; created if it is missing
+   * @param kept receives each file, on the thread that wrote it
+   */
+  public InputSeries(Path directory, BiConsumer<MemberOutput.SaveInput, Path> kept) {
+    this.directory = directory;
+    this.kept = kept;
+  }
+
+  /** Stores an input asynchronously, unless its series limit is 0. */
+  public void keep(MemberOutput.SaveInput input) {
+    if (input.limit() != 0) {
+      writer.execute(() -> write(input));
+    }
+  }
+
+  private void write(MemberOutput.SaveInput input) {
+    String series = input.series();
+    try {
+      Files.createDirectories(
+          directory,
+          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwxr-x---")));
+      long number = number(series);
+      if (input.limit() > 0) {
+        number %= input.limit();
+      }
+      next.put(series, number + 1);
+      Path unfinished = directory.resolve(series + ".unfinished");
+      try (OutputStream out =
+          new BZip2CompressorOutputStream(
+              new BufferedOutputStream(Files.newOutputStream(unfinished)))) {
+        out.write(CibWriter.write(input.cib()).getBytes(StandardCharsets.UTF_8));
+      }
+      Path file = directory.resolve(series + "-" + number + ".bz2");
+      Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
+      Files.writeString(directory.resolve(series + ".last"), Long.toString(number + 1));
+      LOG.info(
+          "Decision {}{}: scheduler input saved to {}", input.decision(), remark(series), file);
+      kept.accept(input, file);
+    } catch (IOException e) {
+      LOG.warn(
+          "Decision {}: cannot save the scheduler input in [{}]: {}",
+          input.decision(),
+          directory,
+          e.toString());
+    }
+  }
+
+  private static String remark(String series) {
+    return switch (series) {
+      case "pe-error" -> ", with errors in the configuration";
+      case "pe-warn" -> ", with warnings";
+      default -> "";
+    };
+  }
+
+  private long number(String series) throws IOException {
+    Long known = next.get(series);
+    if (known != null) {
+      return known;
+    }
+    try {
+      return Long.parseLong(Files.readString(directory.resolve(series + ".last")).strip());
+    } catch (IOException | NumberFormatException e) {
+      return nextSequenceNumber(
+          series); // the counter file was lost in a power failure or never written
+    }
+  }
+
+  private long nextSequenceNumber(String series) throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
+      return files
+          .map(file -> KEPT.matcher(file.getFileName().toString()))
+          .filter(name -> name.matches() && name.group(1).equals(series))
+          .mapToLong(name -> Long.parseLong(name.group(2)) + 1)
+          .max()
+          .orElse(0);
+    }
+  }
+
+  @Override
+  public void close() {
+    writer.shutdown();
+    try {
+      writer.awaitTermination(2, TimeUnit.SECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

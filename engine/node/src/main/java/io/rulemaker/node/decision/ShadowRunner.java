@@ -1,0 +1,100 @@
+package io.rulemaker.node.decision;
+
+import io.rulemaker.admin.analysis.ShadowDecision;
+import io.rulemaker.agents.process.ProcessOutcome;
+import io.rulemaker.membership.MemberInput;
+import io.rulemaker.membership.MemberOutput;
+import io.rulemaker.node.runtime.LowPriorityProcesses;
+import io.rulemaker.rules.PolicySource;
+import io.rulemaker.rules.PolicyStore;
+import io.rulemaker.scheduler.policy.ConfiguredPolicies;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Re-evaluates decisions with the shadow-mode policies, one at a time. Thread-safe. */
+public final class ShadowRunner {
+  private static final Logger LOG = LoggerFactory.getLogger(ShadowRunner.class);
+
+  /** The maximum number of queued decisions; older ones are dropped and counted. */
+  private static final int MAX_QUEUE_SIZE = 100;
+
+  private final Supplier<List<PolicySource>> activePolicies;
+  private final Consumer<MemberInput> answers;
+  private final LowPriorityProcesses processes;
+  private final Queue<Wish> waiting = new ArrayDeque<>();
+  private boolean busy;
+
+  /**
+   * A decision to re-evaluate.
+   *
+   * @param policies the content-derived name of the shadow-mode policies
+   * @param input the file containing the scheduler input
+   */
+  private record Wish(long decision, String policies, Path input) {}
+
+  /**
+   * Creates the runner.
+   *
+   * @param activePolicies supplies the active user policies
+   * @param answers receives the differences from the actual decision
+   */
+  public ShadowRunner(
+      LowPriorityProcesses processes,
+      Supplier<List<PolicySource>> activePolicies,
+      Consumer<MemberInput> answers) {
+    this.processes = processes;
+    this.activePolicies = activePolicies;
+    this.answers = answers;
+  }
+
+  /** Queues a decision whose input has been saved to a file. */
+  public synchronized void decided(MemberOutput.SaveInput input, Path file) {
+    List<PolicySource> shadows = ConfiguredPolicies.shadows(input.cib());
+    if (shadows.isEmpty()) {
+      waiting.clear();
+      return;
+    }
+    waiting.add(new Wish(input.decision(), PolicyStore.nameOf(shadows), file));
+    if (waiting.size() > MAX_QUEUE_SIZE) {
+      answer(waiting.remove(), null);
+    }
+    next();
+  }
+
+  private void next() {
+    Wish request = busy ? null : waiting.poll();
+    if (request == null) {
+      return;
+    }
+    busy = true;
+    processes.run(
+        ShadowDecision.class,
+        List.of(request.input().toString()),
+        ShadowDecision.input(activePolicies.get()),
+        outcome -> ended(request, outcome));
+  }
+
+  private synchronized void ended(Wish request, ProcessOutcome outcome) {
+    if (!outcome.succeeded()) {
+      LOG.warn(
+          "Cannot evaluate decision {} with the shadow-mode policies: {} {}",
+          request.decision(),
+          outcome.ending(),
+          outcome.errors().strip());
+    }
+    answer(request, outcome.succeeded() ? outcome.output().lines().toList() : null);
+    busy = false;
+    next();
+  }
+
+  private void answer(Wish request, List<String> difference) {
+    answers.accept(
+        new MemberInput.ShadowDecided(request.policies(), request.decision(), difference));
+  }
+}

@@ -1,0 +1,362 @@
+package io.rulemaker.node.diagnostics;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.rulemaker.analysis.history.IncidentFinder;
+import io.rulemaker.analysis.history.TimelineBuilder;
+import io.rulemaker.analysis.survive.FailureReport;
+import io.rulemaker.cib.CibException;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.SchemaUpgrade;
+import io.rulemaker.common.DaemonThread;
+import io.rulemaker.common.DurableFile;
+import io.rulemaker.common.DurableFile.Access;
+import io.rulemaker.controller.Recording;
+import io.rulemaker.controller.port.Clock;
+import io.rulemaker.controller.report.FailureForecast;
+import io.rulemaker.controller.report.Incident;
+import io.rulemaker.controller.report.RuntimeFacts;
+import io.rulemaker.controller.report.Timeline;
+import io.rulemaker.controller.report.Timeline.TimelineEvent;
+import io.rulemaker.membership.Command;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.node.channel.PendingReply;
+import io.rulemaker.node.runtime.ThreadPriority;
+import io.rulemaker.rules.PolicySet;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Records the steps of the leader's controller: keeps the timeline of the last day in memory and a
+ * report of each incident on disk. Every member keeps its own copy, so losing a member loses no
+ * history.
+ */
+public final class TimelineRecorder implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(TimelineRecorder.class);
+  private static final long LOOK_MS = 4_000;
+  private static final long RESPONSE_TIMEOUT_MS = 10_000;
+  private static final long RETENTION_MS = TimeUnit.DAYS.toMillis(1);
+  private static final long MAX_RETENTION_MS = TimeUnit.DAYS.toMillis(7);
+  private static final int MAX_INCIDENTS = 100;
+  private static final String NAME = "[0-9TZ:.-]{1,40}";
+
+  private final Path directory;
+  private final BiConsumer<Command, Consumer<Reply>> member;
+  private final Supplier<PolicySet> policies;
+  private final Clock clock;
+  private final Listener listener;
+  private final TimelineBuilder timeline;
+  private final ObjectMapper json = new ObjectMapper();
+  private final Thread thread = new DaemonThread(this::run, "chronicle");
+  private long epoch;
+  private long last;
+  private volatile String newest = "";
+  private volatile long sinceMs;
+
+  /** The incidents that have been reported but are still ongoing, by ID. */
+  private final Map<String, Incident> open = new ConcurrentSkipListMap<>();
+
+  /** The CIB from when the cluster was last idle, before the current incident. */
+  private Element calm;
+
+  /**
+   * Whether all events have been reported, so that there is no work while the cluster stays idle.
+   */
+  private boolean told;
+
+  /** Receives recorded steps and incidents. Implementations must not block. */
+  public interface Listener {
+    /**
+     * Called for each step of the leader's controller.
+     *
+     * @param epoch the leader's epoch
+     * @param step the step number, which is the same on all members
+     * @param news the step's events that are relevant to operators
+     */
+    void happened(long epoch, long step, Recording line, List<TimelineEvent> news);
+
+    /**
+     * Called when an incident has ended, or when it is ongoing but the cluster is idle. In the
+     * latter case, it is called again when the incident ends.
+     */
+    void ended(Incident incident);
+  }
+
+  /**
+   * Creates the recorder.
+   *
+   * @param directory the directory for incident reports
+   * @param detectionMs how long a node is silent before the others detect its failure, in ms
+   * @param member sends a command to the member, with a callback for the reply
+   */
+  public TimelineRecorder(
+      Path directory,
+      long detectionMs,
+      BiConsumer<Command, Consumer<Reply>> member,
+      Supplier<PolicySet> policies,
+      Clock clock,
+      Listener listener) {
+    this.directory = directory;
+    this.member = member;
+    this.policies = policies;
+    this.clock = clock;
+    this.listener = listener;
+    this.timeline = new TimelineBuilder(detectionMs);
+  }
+
+  public void start() {
+    thread.start();
+  }
+
+  private void run() {
+    ThreadPriority.computes();
+    try {
+      resume();
+      while (true) {
+        look();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt(); // the service is shutting down
+    }
+  }
+
+  /** Reloads the incidents that were still ongoing when the service stopped. */
+  private void resume() {
+    List<Path> files = files();
+    newest = files.stream().findFirst().map(TimelineRecorder::id).orElse("");
+    Reply.Incidents oldest = null;
+    for (Path file : files) {
+      try {
+        Reply.Incidents kept = read(file);
+        Incident incident = kept.incidents().get(0);
+        if (incident.lasts() && incident.toMs() > clock.nowMs() - MAX_RETENTION_MS) {
+          open.put(incident.id(), incident);
+          oldest = kept; // the oldest timeline includes those of the later incidents
+        }
+      } catch (IOException e) {
+        LOG.error("Cannot read incident report [{}]: {}", file, e.getMessage());
+      }
+    }
+    if (oldest != null) {
+      synchronized (timeline) {
+        timeline.resume(oldest.timeline());
+      }
+    }
+  }
+
+  private void look() throws InterruptedException {
+    try {
+      if (!(ask(new Command.Record(epoch, last)) instanceof Reply.Recorded page)) {
+        Thread.sleep(LOOK_MS);
+        return;
+      }
+      told &= epoch == page.epoch() && page.lines().isEmpty();
+      epoch = page.epoch();
+      last = page.last();
+      long number = last - page.lines().size();
+      if (sinceMs == 0 && !page.lines().isEmpty()) {
+        sinceMs = clock.nowMs();
+      }
+      synchronized (timeline) {
+        for (Recording line : page.lines()) {
+          listener.happened(epoch, ++number, line, timeline.take(line));
+        }
+        timeline.forget(retentionCutoffMs());
+      }
+      if (page.lines().isEmpty()) {
+        if (page.settled() && !told) {
+          account();
+        }
+        Thread.sleep(LOOK_MS);
+      }
+    } catch (IOException | CibException | RuntimeException e) {
+      LOG.error("Cannot record the cluster timeline", e);
+      Thread.sleep(LOOK_MS);
+    }
+  }
+
+  /**
+   * Returns the retention cutoff of the timeline. Retention is extended while an incident is
+   * ongoing.
+   */
+  private long retentionCutoffMs() {
+    long nowMs = clock.nowMs();
+    long neededMs =
+        open.values().stream().mapToLong(Incident::fromMs).min().orElse(nowMs) - Incident.QUIET_MS;
+    return Math.max(nowMs - MAX_RETENTION_MS, Math.min(nowMs - RETENTION_MS, neededMs));
+  }
+
+  /** Sends a command and returns the reply, or null on timeout. */
+  private Reply ask(Command command) {
+    return PendingReply.get(answer -> member.accept(command, answer), RESPONSE_TIMEOUT_MS);
+  }
+
+  /** Writes incident reports once the cluster has been idle for the quiet period. */
+  private void account() throws IOException, CibException {
+    Timeline past;
+    synchronized (timeline) {
+      past = timeline.build();
+    }
+    Timeline now = past.until(clock.nowMs());
+    long quietMs = clock.nowMs() - Incident.QUIET_MS;
+    for (Incident incident : unreportedIncidents(now)) {
+      if ((incident.lasts() ? past.toMs() : incident.toMs()) > quietMs) {
+        return;
+      }
+      boolean known = open.containsKey(incident.id());
+      Incident whole = known ? incident : incident.withRemedy(remedy(incident));
+      keep(new Reply.Incidents(part(now, whole), List.of(whole)));
+      if (whole.lasts()) {
+        open.put(whole.id(), whole);
+      } else {
+        open.remove(whole.id());
+      }
+      if (!known) {
+        newest = whole.id();
+      }
+      if (!known || !whole.lasts()) {
+        listener.ended(whole);
+        LOG.warn(
+            "Incident {}: {}; run 'rulemaker incident show' for details",
+            whole.id(),
+            whole.account());
+      }
+    }
+    if (past.toMs() <= quietMs && ask(new Command.Query()) instanceof Reply.State state) {
+      calm = state.cib();
+      told = true;
+    }
+  }
+
+  /**
+   * Returns the incidents whose report on disk is missing or may be outdated, in chronological
+   * order.
+   */
+  private List<Incident> unreportedIncidents(Timeline now) {
+    List<Incident> found = new ArrayList<>();
+    for (Incident incident : IncidentFinder.in(now)) {
+      Incident before = open.get(incident.id());
+      if (before != null) {
+        found.add(incident.withRemedy(before.remedy()));
+      } else if (incident.id().compareTo(newest) > 0) {
+        found.add(incident);
+      }
+    }
+    return found;
+  }
+
+  /** Returns the part of the timeline that covers an incident and the period just before it. */
+  private static Timeline part(Timeline whole, Incident incident) {
+    return whole.within(incident.fromMs() - Incident.QUIET_MS, incident.toMs());
+  }
+
+  private String remedy(Incident incident) throws CibException {
+    if (calm == null || incident.subject().isEmpty()) {
+      return null;
+    }
+    Element before = calm.copy();
+    SchemaUpgrade.upgrade(before, notice -> {});
+    return new FailureReport(before, incident.fromMs() / 1000, policies.get(), RuntimeFacts.UNKNOWN)
+        .single(incident.subject())
+        .map(FailureForecast::remedy)
+        .orElse(null);
+  }
+
+  private void keep(Reply.Incidents account) throws IOException {
+    DurableFile.createDirectories(directory);
+    Path file = directory.resolve(account.incidents().get(0).id() + ".json");
+    try (DurableFile durable = DurableFile.begin(file, "unfinished", Access.PRESERVED)) {
+      durable.write(json.writeValueAsBytes(account)).commit();
+    }
+    List<Path> all = files();
+    for (Path old : all.subList(Math.min(MAX_INCIDENTS, all.size()), all.size())) {
+      Files.delete(old);
+    }
+  }
+
+  /** Returns the report files, newest first. */
+  private List<Path> files() {
+    if (!Files.isDirectory(directory)) {
+      return List.of();
+    }
+    try (Stream<Path> files = Files.list(directory)) {
+      return files
+          .filter(file -> file.toString().endsWith(".json"))
+          .sorted(Comparator.reverseOrder())
+          .toList();
+    } catch (IOException e) {
+      LOG.error("Cannot list the incident reports in [{}]: {}", directory, e.getMessage());
+      return List.of();
+    }
+  }
+
+  private static String id(Path file) {
+    return file.getFileName().toString().replace(".json", "");
+  }
+
+  private Reply.Incidents read(Path file) throws IOException {
+    return json.readValue(file.toFile(), Reply.Incidents.class);
+  }
+
+  /** Handles a request for the timeline or for incidents. */
+  public Reply answer(Command.GetIncidents request) {
+    Timeline now;
+    synchronized (timeline) {
+      now = timeline.build().until(clock.nowMs());
+    }
+    List<Incident> current = unreportedIncidents(now);
+    try {
+      return request.incident() == null ? all(now, current) : one(request.incident(), now, current);
+    } catch (IOException e) {
+      return new Reply.Refused(
+          Reply.Kind.INVALID, "cannot read an incident report: " + e.getMessage());
+    }
+  }
+
+  private Reply all(Timeline now, List<Incident> current) throws IOException {
+    Map<String, Incident> incidents = new TreeMap<>(Comparator.reverseOrder());
+    for (Path file : files()) {
+      read(file).incidents().forEach(each -> incidents.put(each.id(), each));
+    }
+    current.forEach(each -> incidents.put(each.id(), each));
+    List<Incident> lastingFirst =
+        incidents.values().stream().sorted(Comparator.comparing(each -> !each.lasts())).toList();
+    return new Reply.Incidents(now, lastingFirst, sinceMs);
+  }
+
+  private Reply one(String id, Timeline now, List<Incident> current) throws IOException {
+    for (Incident incident : current) {
+      if (incident.id().equals(id)) {
+        return new Reply.Incidents(part(now, incident), List.of(incident));
+      }
+    }
+    Path file = directory.resolve(id + ".json");
+    return id.matches(NAME) && Files.exists(file)
+        ? read(file)
+        : new Reply.Refused(
+            Reply.Kind.INVALID, "incident [" + id + "] not found; see 'rulemaker incident list'");
+  }
+
+  @Override
+  public void close() {
+    thread.interrupt();
+  }
+
+  /** Sets the failure detection time, in ms. */
+  public void setFailureDetectionMs(long ms) {
+    timeline.setFailureDetectionMs(ms);
+  }
+}

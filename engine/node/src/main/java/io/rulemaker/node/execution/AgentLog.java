@@ -1,0 +1,130 @@
+package io.rulemaker.node.execution;
+
+import io.rulemaker.cib.value.ExecutionStatus;
+import io.rulemaker.cib.value.ExitCode;
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.common.PrivateFiles;
+import io.rulemaker.controller.port.Executor;
+import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.controller.port.OperationResult;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.time.Clock;
+import java.time.LocalDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes agent output to the service log and to one file per resource. Recurring operations are
+ * logged only when their result changes.
+ */
+public final class AgentLog implements Executor {
+  private static final Logger LOG = LoggerFactory.getLogger("agent");
+
+  /** The size at which a file is rotated, replacing the previously rotated file. */
+  private static final long LIMIT_BYTES = 256 * 1024;
+
+  private static final String END = ".log";
+  private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss");
+
+  private final Executor agents;
+  private final Path directory;
+  private final Clock clock;
+
+  /** The last exit code of each recurring operation, by operation key. */
+  private final Map<String, Integer> last = new ConcurrentHashMap<>();
+
+  /**
+   * Wraps an executor to log its output.
+   *
+   * @param directory the log directory; readable by root only, because agents may print passwords
+   */
+  AgentLog(Executor agents, Path directory, Clock clock) {
+    this.agents = agents;
+    this.directory = directory;
+    this.clock = clock;
+  }
+
+  @Override
+  public void perform(OperationRequest request, Consumer<OperationResult> whenDone) {
+    agents.perform(
+        request,
+        result -> {
+          if (shouldReportResult(request, result)) {
+            keep(request, result);
+          }
+          whenDone.accept(result);
+        });
+  }
+
+  private boolean shouldReportResult(OperationRequest request, OperationResult result) {
+    if (request.is(Task.META_DATA)) {
+      return false;
+    }
+    boolean repeated = request.recurring();
+    Integer before = repeated ? last.put(request.key(), result.exitCode()) : null;
+    boolean absent = request.is(Task.MONITOR) && result.exitCode() == ExitCode.NOT_RUNNING;
+    boolean well =
+        result.status() == ExecutionStatus.DONE
+            && (result.exitCode() == ExitCode.OK
+                || !repeated && absent); // a probe found the resource stopped
+    return before == null
+        ? !well || !repeated && !result.output().isBlank()
+        : before != result.exitCode();
+  }
+
+  private synchronized void keep(OperationRequest request, OperationResult result) {
+    String operation = request.resource() + " " + request.task();
+    StringBuilder text = new StringBuilder();
+    text.append(TIME.format(LocalDateTime.now(clock)))
+        .append(
+            " %s: exit code %d after %d ms%n"
+                .formatted(request.task(), result.exitCode(), result.execTimeMs()));
+    for (String line : (Iterable<String>) result.output().lines()::iterator) {
+      if (!line.isBlank()) {
+        LOG.info("{}: {}", operation, line);
+        text.append("  ").append(line).append('\n');
+      }
+    }
+    Path file = file(directory, request.resource());
+    try {
+      Files.createDirectories(directory, PrivateFiles.FOLDER);
+      if (Files.exists(file) && Files.size(file) > LIMIT_BYTES) {
+        Files.move(file, old(file), StandardCopyOption.REPLACE_EXISTING);
+      }
+      Files.writeString(file, text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+    } catch (IOException e) {
+      LOG.warn("Cannot write the output of {} to [{}]: {}", operation, file, e.toString());
+    }
+  }
+
+  /** Returns the resources that have a log file. */
+  public static List<String> resources(Path directory) {
+    String[] files = directory.toFile().list((in, name) -> name.endsWith(END));
+    return files == null
+        ? List.of()
+        : Arrays.stream(files)
+            .map(name -> name.substring(0, name.length() - END.length()))
+            .sorted()
+            .toList();
+  }
+
+  /** Returns the log file of a resource. */
+  public static Path file(Path directory, String resource) {
+    return directory.resolve(resource.replaceAll("[^A-Za-z0-9._:-]", "_") + END);
+  }
+
+  /** Returns the rotated log file. */
+  public static Path old(Path file) {
+    return file.resolveSibling(file.getFileName() + ".1");
+  }
+}

@@ -1,0 +1,98 @@
+package io.rulemaker.node.execution;
+
+import io.rulemaker.agents.StartedResourceStore;
+import io.rulemaker.cib.value.ExitCode;
+import io.rulemaker.cib.value.TransitionKey;
+import io.rulemaker.common.PrivateFiles;
+import io.rulemaker.controller.Effect.PerformOperation;
+import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.transport.Envelope;
+import io.rulemaker.transport.WireFormat;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Records the start request of each resource on this machine, one file per resource. The directory
+ * is on a memory file system ({@code /run}), so a reboot removes the files along with the
+ * resources. Only root can read them, because parameters may be secret.
+ */
+public final class StartedFiles implements StartedResourceStore {
+  private static final Logger LOG = LoggerFactory.getLogger(StartedFiles.class);
+
+  private final Path directory;
+  private final String node;
+  private final WireFormat format = new WireFormat();
+
+  /** Opens the directory, creating it if necessary. */
+  public StartedFiles(Path directory, String node) throws IOException {
+    this.directory = directory;
+    this.node = node;
+    Files.createDirectories(directory, PrivateFiles.FOLDER);
+  }
+
+  @Override
+  public List<OperationRequest> load() {
+    List<OperationRequest> all = new ArrayList<>();
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*.json")) {
+      for (Path file : files) {
+        read(file, all);
+      }
+    } catch (IOException e) {
+      LOG.warn("Cannot read the resource start records in [{}]: {}", directory, e.toString());
+    }
+    return all;
+  }
+
+  private void read(Path file, List<OperationRequest> all) {
+    try {
+      format
+          .read(Files.readAllBytes(file))
+          .map(Envelope::message)
+          .filter(PerformOperation.class::isInstance)
+          .ifPresent(order -> all.add(((PerformOperation) order).request()));
+    } catch (IOException | WireFormat.WireException e) {
+      LOG.warn("Cannot read resource start record [{}]: {}", file, e.toString());
+    }
+  }
+
+  @Override
+  public void keep(OperationRequest started) {
+    Path file = file(started.resource());
+    Path draft = directory.resolve("draft");
+    TransitionKey none = new TransitionKey(0, 0, ExitCode.OK, node);
+    PerformOperation order = new PerformOperation(none, 0, node, started);
+    try {
+      Files.write(draft, format.write(new Envelope(node, 0, order)));
+      Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+    } catch (IOException e) {
+      LOG.warn(
+          "Cannot save the start parameters of [{}] to [{}]; after a service restart, it"
+              + " would be stopped with the parameters configured at that time: {}",
+          started.resource(),
+          file,
+          e.toString());
+    }
+  }
+
+  @Override
+  public void forget(String resource) {
+    try {
+      Files.deleteIfExists(file(resource));
+    } catch (IOException e) {
+      LOG.warn("Cannot delete resource start record [{}]: {}", file(resource), e.toString());
+    }
+  }
+
+  private Path file(String resource) {
+    return directory.resolve(URLEncoder.encode(resource, StandardCharsets.UTF_8) + ".json");
+  }
+}

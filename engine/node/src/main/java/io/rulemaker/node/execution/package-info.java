@@ -1,0 +1,2 @@
+/** Executes the actions and alerts that are dispatched to this node. */
+package io.rulemaker.node.execution;

@@ -1,0 +1,73 @@
+package io.rulemaker.node.https;
+
+import static org.eclipse.jetty.http.HttpStatus.TOO_MANY_REQUESTS_429;
+import static org.eclipse.jetty.http.HttpStatus.UNAUTHORIZED_401;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.server.Request;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Authenticates users with HTTP Basic authentication, using the token as the password. */
+final class Authentication {
+  private static final Logger LOG = LoggerFactory.getLogger(Authentication.class);
+  private static final String SCHEME = "Basic ";
+  private static final int MAX_HEADER_LENGTH = 512;
+
+  private final Users users;
+  private final LoginRateLimiter attempts = new LoginRateLimiter(System::nanoTime);
+
+  Authentication(Users users) {
+    this.users = users;
+  }
+
+  /**
+   * Returns the user who sent a request.
+   *
+   * @throws HttpError 401 if the credentials are missing or invalid, 429 after repeated failures
+   */
+  User authenticate(Request request) throws HttpError {
+    users.reloadIfChanged();
+    String[] credentials = credentials(request.getHeaders().get(HttpHeader.AUTHORIZATION));
+    User user = users.findVerifiedUser(credentials[0], credentials[1]);
+    return user != null
+        ? user
+        : verify(credentials[0], credentials[1], Request.getRemoteAddr(request));
+  }
+
+  private User verify(String name, String token, String address) throws HttpError {
+    String client = name + "@" + address;
+    if (!attempts.allowed(client)) {
+      throw new HttpError(TOO_MANY_REQUESTS_429, "Too many failed logins; try again later.");
+    }
+    User user = users.verify(name, token);
+    if (user == null) {
+      if (attempts.failed(client)) {
+        LOG.warn(
+            "Rejected HTTPS login of [{}] from {}: unknown user or invalid token", name, address);
+      }
+      throw new HttpError(UNAUTHORIZED_401, "Unknown user or invalid token.");
+    }
+    return user;
+  }
+
+  private static String[] credentials(String header) throws HttpError {
+    if (header != null
+        && header.length() <= MAX_HEADER_LENGTH
+        && header.regionMatches(true, 0, SCHEME, 0, SCHEME.length())) {
+      try {
+        byte[] bytes = Base64.getDecoder().decode(header.substring(SCHEME.length()).strip());
+        String[] parts = new String(bytes, StandardCharsets.UTF_8).split(":", 2);
+        if (parts.length == 2 && parts[0].matches(User.NAME)) {
+          return parts;
+        }
+      } catch (IllegalArgumentException e) {
+        throw new HttpError(UNAUTHORIZED_401, "The credentials are not valid Base64.", e);
+      }
+    }
+    throw new HttpError(
+        UNAUTHORIZED_401, "Specify a user name and token with HTTP Basic authentication.");
+  }
+}

@@ -1,0 +1,207 @@
+package io.rulemaker.node.https;
+
+import static io.rulemaker.node.https.UserRole.OPERATOR;
+
+import com.fasterxml.jackson.annotation.JacksonAnnotationsInside;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import io.rulemaker.admin.Admin;
+import io.rulemaker.admin.ConfigurationChanges;
+import io.rulemaker.admin.FencingChanges;
+import io.rulemaker.admin.NodeChanges;
+import io.rulemaker.admin.PolicyChanges;
+import io.rulemaker.admin.ResourceChanges;
+import io.rulemaker.admin.TicketChanges;
+import io.rulemaker.admin.ValueSet;
+import io.rulemaker.admin.change.Change;
+import io.rulemaker.admin.change.ChangeOptions;
+import io.rulemaker.admin.change.TicketAction;
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.recipe.Recipe;
+import io.rulemaker.rules.PolicySource;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Function;
+
+/**
+ * The routes that change the cluster. Each binds its JSON body to a record and passes it to the
+ * admin API, which validates, authorizes, simulates and records the change.
+ */
+record ChangeRoutes(Router router, Function<User, Admin> admins) {
+  /** How long a restart may take; the response must be sent before the connection's deadline. */
+  private static final int TIMEOUT_SECONDS = 60;
+
+  /** Marks a field that must be present and not null. */
+  @Retention(RetentionPolicy.RUNTIME)
+  @JacksonAnnotationsInside
+  @JsonSetter(nulls = Nulls.FAIL)
+  @interface Required {}
+
+  record Empty() {}
+
+  record OneResource(@Required String resource) {}
+
+  record Resources(@Required List<String> resources) {}
+
+  record ResourceOnNode(@Required String resource, String node) {}
+
+  record ResourceFilter(String resource, String node) {}
+
+  record Placement(@Required String resource, String node, String lifetime, boolean promoted) {}
+
+  record ResourceValues(@Required String resource, @Required Map<String, String> values) {}
+
+  record OneNode(@Required String node) {}
+
+  record Nodes(@Required List<String> nodes) {}
+
+  record Standby(@Required List<String> nodes, boolean untilRestart) {}
+
+  record NodeValues(@Required String node, @Required Map<String, String> values) {}
+
+  record Fence(@Required String node, String action) {}
+
+  record Ticket(@Required String ticket) {}
+
+  record Values(@Required Map<String, String> values) {}
+
+  record Ids(@Required List<String> ids) {}
+
+  record Statement(@Required List<String> statement) {}
+
+  record Version(String version) {}
+
+  record Names(@Required List<String> names) {}
+
+  record PolicyFile(@Required String name, @Required String text) {}
+
+  record Policies(@Required List<PolicyFile> policies) {
+    List<PolicySource> sources() {
+      return policies.stream().map(file -> new PolicySource(file.name(), file.text())).toList();
+    }
+  }
+
+  record RecipeValues(
+      @Required String recipe,
+      @JsonSetter(nulls = Nulls.FAIL, contentNulls = Nulls.FAIL) Map<String, String> values) {}
+
+  void addAll() {
+    resources();
+    nodes();
+    configuration();
+    policies();
+    for (TicketAction action : TicketAction.values()) {
+      String path = "/tickets/" + action.name().toLowerCase(Locale.ROOT);
+      add(path, Ticket.class, in -> TicketChanges.of(in.ticket, action));
+    }
+  }
+
+  private void resources() {
+    add("/resources/start", Resources.class, in -> ResourceChanges.start(in.resources));
+    add("/resources/stop", Resources.class, in -> ResourceChanges.stop(in.resources));
+    add("/resources/manage", Resources.class, in -> ResourceChanges.manage(in.resources));
+    add("/resources/unmanage", Resources.class, in -> ResourceChanges.unmanage(in.resources));
+    add("/resources/promote", OneResource.class, in -> ResourceChanges.promote(in.resource));
+    add("/resources/demote", OneResource.class, in -> ResourceChanges.demote(in.resource));
+    add(
+        "/resources/restart",
+        ResourceOnNode.class,
+        in -> ResourceChanges.restart(in.resource, in.node));
+    add(
+        "/resources/cleanup",
+        ResourceFilter.class,
+        in -> ResourceChanges.cleanup(in.resource, in.node));
+    add(
+        "/resources/refresh",
+        ResourceFilter.class,
+        in -> ResourceChanges.refresh(in.resource, in.node));
+    add(
+        "/resources/move",
+        Placement.class,
+        in -> ResourceChanges.move(in.resource, in.node, in.lifetime, in.promoted));
+    add(
+        "/resources/ban",
+        Placement.class,
+        in -> ResourceChanges.ban(in.resource, in.node, in.lifetime, in.promoted));
+    add(
+        "/resources/clear",
+        ResourceOnNode.class,
+        in -> ResourceChanges.clear(in.resource, in.node, false));
+    Map.of(
+            "parameters",
+            ValueSet.PARAMETERS,
+            "meta-attributes",
+            ValueSet.META_ATTRIBUTES,
+            "utilization",
+            ValueSet.UTILIZATION)
+        .forEach(
+            (name, set) ->
+                add(
+                    "/resources/" + name,
+                    ResourceValues.class,
+                    in -> set.set(in.resource, in.values)));
+  }
+
+  private void nodes() {
+    add("/nodes/standby", Standby.class, in -> NodeChanges.standby(in.nodes, in.untilRestart));
+    add("/nodes/online", Nodes.class, in -> NodeChanges.online(in.nodes));
+    add("/nodes/maintenance", Nodes.class, in -> NodeChanges.maintenance(in.nodes));
+    add("/nodes/ready", Nodes.class, in -> NodeChanges.ready(in.nodes));
+    add("/nodes/delete", Nodes.class, in -> NodeChanges.delete(in.nodes));
+    add("/nodes/fence", Fence.class, in -> FencingChanges.fence(in.node, in.action));
+    add("/nodes/confirm-down", OneNode.class, in -> FencingChanges.confirmDown(in.node));
+    Map.of("attributes", ValueSet.NODE_ATTRIBUTES, "utilization", ValueSet.NODE_UTILIZATION)
+        .forEach(
+            (name, set) ->
+                add("/nodes/" + name, NodeValues.class, in -> set.set(in.node, in.values)));
+  }
+
+  private void configuration() {
+    add(
+        "/configuration/properties",
+        Values.class,
+        in -> ConfigurationChanges.setProperties(in.values));
+    add("/configuration/define", Statement.class, in -> ConfigurationChanges.define(in.statement));
+    add("/configuration/delete", Ids.class, in -> ConfigurationChanges.delete(in.ids));
+    add("/configuration/undo", Version.class, in -> ConfigurationChanges.undo(in.version));
+    add("/configuration/confirm", Empty.class, in -> ConfigurationChanges.confirm());
+    add(
+        "/recipes/apply",
+        RecipeValues.class,
+        in -> ConfigurationChanges.applyRecipe(builtInRecipe(in.recipe), in.values));
+  }
+
+  /** {@link Recipe#read} also accepts file names, which clients must not be able to specify. */
+  private static Recipe builtInRecipe(String name) {
+    if (!Recipe.NAMES.contains(name)) {
+      throw new AdminException(
+          AdminException.Kind.NOT_FOUND,
+          "Unknown recipe '%s': expected one of %s.",
+          name,
+          Recipe.NAMES);
+    }
+    return Recipe.read(name);
+  }
+
+  private void policies() {
+    add("/policies/load", Policies.class, in -> PolicyChanges.load(in.sources(), false));
+    add("/policies/load-shadow", Policies.class, in -> PolicyChanges.load(in.sources(), true));
+    add("/policies/promote", Names.class, in -> PolicyChanges.promote(in.names));
+    add("/policies/remove", Names.class, in -> PolicyChanges.remove(in.names));
+    add("/policies/rollback", Version.class, in -> PolicyChanges.rollback(in.version));
+  }
+
+  private <T> void add(String path, Class<T> body, Function<T, Change> factory) {
+    Router.Endpoint endpoint =
+        http -> {
+          Change change = factory.apply(http.readJson(body));
+          ChangeOptions options =
+              new ChangeOptions(http.flag("dryRun"), http.flag("force"), false, TIMEOUT_SECONDS, 0);
+          http.sendJson(admins.apply(http.user()).apply(change, options));
+        };
+    router.post(HttpsApi.V1 + path, OPERATOR, endpoint, "dryRun", "force");
+  }
+}

@@ -1,0 +1,67 @@
+package io.rulemaker.node.https;
+
+import static org.eclipse.jetty.http.HttpStatus.OK_200;
+import static org.eclipse.jetty.http.HttpStatus.SERVICE_UNAVAILABLE_503;
+
+import io.rulemaker.admin.status.SafetyWarning;
+import io.rulemaker.admin.status.StatusView;
+import io.rulemaker.fencing.sbd.SbdDevice;
+import io.rulemaker.membership.Reply;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Handles {@code /health}. The endpoint is unauthenticated, so it reveals no names or paths. */
+record Health(StateCache cache) implements Router.Endpoint {
+  private record Result(boolean healthy, String text) {}
+
+  @Override
+  public void handle(Exchange exchange) throws IOException {
+    Result result;
+    try {
+      result = check(cache.state());
+    } catch (HttpError e) {
+      result = new Result(false, "no-answer");
+    }
+    exchange.response().setStatus(result.healthy() ? OK_200 : SERVICE_UNAVAILABLE_503);
+    exchange.send(
+        "text/plain;charset=utf-8", (result.text() + "\n").getBytes(StandardCharsets.UTF_8));
+  }
+
+  private Result check(Reply.State state) throws HttpError {
+    if (state.leader() == null) {
+      return new Result(false, "no-leader");
+    }
+    if (!state.quorate()) {
+      return new Result(false, "no-quorum");
+    }
+    List<SafetyWarning> warnings = warnings(state);
+    if (warnings.isEmpty()) {
+      return new Result(true, "ok");
+    }
+    // Only a warning that impairs this node fails the check, so that a load balancer does not drop
+    // all nodes because of a warning that they all report.
+    return new Result(
+        warnings.stream()
+            .noneMatch(
+                warning ->
+                    warning.kind() == SafetyWarning.Kind.DATA_DIRECTORY_UNWRITABLE
+                        && state.node().equals(warning.node())),
+        warnings.stream()
+            .map(warning -> warning.kind().id())
+            .distinct()
+            .collect(Collectors.joining(" ", "degraded: ", "")));
+  }
+
+  private List<SafetyWarning> warnings(Reply.State state) throws HttpError {
+    if (state.cib() == null) {
+      return List.of();
+    }
+    if (!SbdDevice.isConfigured(state.cib())) {
+      return SafetyWarning.withoutSbd(state);
+    }
+    StatusView view = cache.view();
+    return SafetyWarning.of(view.state(), view.cluster());
+  }
+}

@@ -1,0 +1,161 @@
+package io.rulemaker.node.https;
+
+import io.rulemaker.controller.port.TaskTimer;
+import io.rulemaker.rules.PolicySet;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.eclipse.jetty.server.HttpConfiguration;
+import org.eclipse.jetty.server.HttpConnectionFactory;
+import org.eclipse.jetty.server.NetworkConnectionLimit;
+import org.eclipse.jetty.server.SecureRequestCustomizer;
+import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.server.ServerConnector;
+import org.eclipse.jetty.server.SslConnectionFactory;
+import org.eclipse.jetty.server.handler.SizeLimitHandler;
+import org.eclipse.jetty.util.component.LifeCycle;
+import org.eclipse.jetty.util.thread.QueuedThreadPool;
+import org.eclipse.jetty.util.thread.ScheduledExecutorScheduler;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the HTTPS server of a node on Jetty. Problems such as a missing certificate or address are
+ * logged and retried; they never stop the node.
+ */
+public final class HttpsService implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(HttpsService.class);
+
+  private static final int MAX_THREADS = 256;
+  private static final int THREAD_IDLE_MS = 10_000;
+  private static final int THREAD_STOP_MS = 400;
+  static final int MAX_CONNECTIONS = 1_024;
+  private static final int MAX_HEADER_BYTES = 32 * 1_024;
+  private static final long RELOAD_INTERVAL_MS = 5_000;
+  private static final long RETRY_INTERVAL_MS = 30_000;
+
+  private final HttpsSettings settings;
+  private final String node;
+  private final MemberCommandSubmitter member;
+  private final Supplier<PolicySet> policies;
+  private final TaskTimer timers;
+  private final Set<InetAddress> members;
+
+  private Server server;
+  private TaskTimer.Timer next;
+  private String lastFailure = "";
+  private boolean closed;
+
+  /**
+   * Creates the service without starting it.
+   *
+   * @param member submits commands to the local member
+   * @param policies supplies the active policies, for status and explanations
+   * @param members the addresses of cluster members, for which connections are reserved
+   */
+  public HttpsService(
+      HttpsSettings settings,
+      String node,
+      MemberCommandSubmitter member,
+      Supplier<PolicySet> policies,
+      TaskTimer timers,
+      Set<InetAddress> members) {
+    this.settings = settings;
+    this.node = node;
+    this.member = member;
+    this.policies = policies;
+    this.timers = timers;
+    this.members = members;
+  }
+
+  /** Starts the server, retrying periodically if it cannot start now. */
+  public void start() {
+    start(ConnectionDeadlines.Timeouts.DEFAULT);
+  }
+
+  synchronized void start(ConnectionDeadlines.Timeouts timeouts) {
+    if (closed) {
+      return;
+    }
+    try {
+      ServerTls tls = new ServerTls(settings.certificate());
+      server = createServer(tls, timeouts);
+      server.start();
+      LOG.info("Listening for HTTPS requests on {}", settings.listen());
+      reloadPeriodically(tls);
+    } catch (Exception e) {
+      LifeCycle.stop(server);
+      String failure = e.getMessage() + (e.getCause() == null ? "" : " (" + e.getCause() + ")");
+      if (!failure.equals(lastFailure)) {
+        LOG.error("Cannot start the HTTPS server, will retry: {}", failure);
+        lastFailure = failure;
+      }
+      next = timers.after(RETRY_INTERVAL_MS, () -> start(timeouts));
+    }
+  }
+
+  private synchronized void reloadPeriodically(ServerTls tls) {
+    if (!closed) {
+      tls.reloadIfChanged();
+      next = timers.after(RELOAD_INTERVAL_MS, () -> reloadPeriodically(tls));
+    }
+  }
+
+  private Server createServer(ServerTls tls, ConnectionDeadlines.Timeouts timeouts)
+      throws IOException {
+    QueuedThreadPool threads = new QueuedThreadPool(MAX_THREADS, 1, THREAD_IDLE_MS);
+    threads.setName("https");
+    threads.setDaemon(true);
+    threads.setStopTimeout(THREAD_STOP_MS);
+    Server jetty = new Server(threads, new ScheduledExecutorScheduler("https-timer", true), null);
+
+    Router router = new Router(new Authentication(new Users(settings.users())));
+    new HttpsApi(node, member, policies, tls::expiresAtMs).addRoutes(router);
+    SizeLimitHandler sizeLimit = new SizeLimitHandler(Exchange.MAX_BODY_BYTES, -1);
+    sizeLimit.setHandler(router);
+    ConnectionDeadlines deadlines = new ConnectionDeadlines(sizeLimit, members, timeouts);
+    jetty.setHandler(deadlines);
+    jetty.setErrorHandler(Router::writeError);
+
+    HttpConfiguration http = new HttpConfiguration();
+    http.setSendServerVersion(false);
+    http.setRequestHeaderSize(MAX_HEADER_BYTES);
+    // Health checks connect by address, so the Host header need not match the certificate.
+    http.addCustomizer(new SecureRequestCustomizer(/* sniHostCheck= */ false));
+    for (String address : settings.listen()) {
+      HttpConnectionFactory connections = new HttpConnectionFactory(http);
+
+      SslConnectionFactory ssl = new SslConnectionFactory(tls.factory(), connections.getProtocol());
+      ServerConnector connector = new ServerConnector(jetty, 1, 1, ssl, connections);
+      int colon = address.lastIndexOf(':');
+      connector.setHost(InetAddress.getByName(address.substring(0, colon)).getHostAddress());
+      connector.setPort(Integer.parseInt(address.substring(colon + 1)));
+      connector.setAcceptQueueSize(MAX_CONNECTIONS);
+      connector.addEventListener(deadlines);
+      jetty.addConnector(connector);
+    }
+    jetty.addBean(new NetworkConnectionLimit(MAX_CONNECTIONS, jetty));
+    return jetty;
+  }
+
+  /** Returns the bound addresses, whose ports may have been assigned by the system. */
+  synchronized List<InetSocketAddress> addresses() {
+    return Arrays.stream(server.getConnectors())
+        .map(ServerConnector.class::cast)
+        .map(connector -> new InetSocketAddress(connector.getHost(), connector.getLocalPort()))
+        .toList();
+  }
+
+  @Override
+  public synchronized void close() {
+    closed = true;
+    if (next != null) {
+      next.cancel();
+    }
+    LifeCycle.stop(server);
+  }
+}

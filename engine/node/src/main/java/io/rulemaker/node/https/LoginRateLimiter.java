@@ -1,0 +1,65 @@
+package io.rulemaker.node.https;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.LongSupplier;
+
+/**
+ * Rate-limits failed logins. Failures are counted per address and user name, so that a client with
+ * an outdated token does not lock out other users on the same machine.
+ */
+final class LoginRateLimiter {
+  /** The maximum burst of failed attempts. */
+  static final int MAX_BURST = 10;
+
+  private static final long REFILL_INTERVAL_NANOS = 5_000_000_000L;
+
+  /** The maximum number of tracked clients; early eviction does not harm a client. */
+  private static final int MAX_CLIENTS = 1_000;
+
+  private final LongSupplier nanos;
+  private final Map<String, Failures> failures =
+      new LinkedHashMap<>(16, 0.75f, true) {
+        private static final long serialVersionUID = 1L;
+
+        @Override
+        protected boolean removeEldestEntry(Map.Entry<String, Failures> eldest) {
+          return size() > MAX_CLIENTS;
+        }
+      };
+
+  /** The number of unexpired failures as of a point in time. */
+  private record Failures(long count, long sinceNanos) {}
+
+  LoginRateLimiter(LongSupplier nanos) {
+    this.nanos = nanos;
+  }
+
+  /** Returns whether another attempt is allowed. */
+  synchronized boolean allowed(String client) {
+    return current(client).count() < MAX_BURST;
+  }
+
+  /**
+   * Records a failed attempt. Returns true if the client had no other unexpired failures, in which
+   * case the caller logs it.
+   */
+  synchronized boolean failed(String client) {
+    Failures before = current(client);
+    failures.put(client, new Failures(before.count() + 1, before.sinceNanos()));
+    return before.count() == 0;
+  }
+
+  private Failures current(String client) {
+    long nowNanos = nanos.getAsLong();
+    Failures recorded = failures.get(client);
+    if (recorded == null) {
+      return new Failures(0, nowNanos);
+    }
+    long expired = (nowNanos - recorded.sinceNanos()) / REFILL_INTERVAL_NANOS;
+    return expired >= recorded.count()
+        ? new Failures(0, nowNanos)
+        : new Failures(
+            recorded.count() - expired, recorded.sinceNanos() + expired * REFILL_INTERVAL_NANOS);
+  }
+}

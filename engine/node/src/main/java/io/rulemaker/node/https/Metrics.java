@@ -1,0 +1,259 @@
+package io.rulemaker.node.https;
+
+import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
+import io.prometheus.metrics.model.snapshots.Labels;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import io.rulemaker.admin.status.FenceVerificationHistory;
+import io.rulemaker.admin.status.SafetyWarning;
+import io.rulemaker.admin.status.StatusView;
+import io.rulemaker.analysis.report.InstanceCounts;
+import io.rulemaker.analysis.report.NodeListFormatter;
+import io.rulemaker.analysis.report.StatusXml;
+import io.rulemaker.cib.CibVersion;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Score;
+import io.rulemaker.controller.PolicyRecord;
+import io.rulemaker.controller.port.PeerLink;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Node;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+
+/** Renders this node's view of the cluster state as Prometheus metrics. */
+final class Metrics {
+  static final String CONTENT_TYPE = PrometheusTextFormatWriter.CONTENT_TYPE;
+
+  private final Reply.State state;
+  private final Cluster cluster;
+  private final List<Gauge> gauges = new ArrayList<>();
+
+  /** The samples of a gauge, keyed by their labels so that no series is reported twice. */
+  private record Gauge(String name, String help, Map<Labels, Double> samples) {
+    /** Sets a sample, with labels given as alternating names and values. */
+    void value(double value, String... labels) {
+      samples.put(Labels.of(labels), value);
+    }
+
+    void flag(boolean value, String... labels) {
+      value(value ? 1 : 0, labels);
+    }
+
+    void add(double amount, String... labels) {
+      samples.merge(Labels.of(labels), amount, Double::sum);
+    }
+
+    GaugeSnapshot snapshot() {
+      GaugeSnapshot.Builder snapshot = GaugeSnapshot.builder().name(name).help(help);
+      samples.forEach(
+          (labels, value) -> snapshot.dataPoint(new GaugeDataPointSnapshot(value, labels, null)));
+      return snapshot.build();
+    }
+  }
+
+  Metrics(StatusView view, long certificateExpiresAtMs) {
+    this.state = view.state();
+    this.cluster = view.cluster();
+    cluster();
+    policies();
+    configuration();
+    safety();
+    nodes();
+    resources();
+    failures();
+    fencings();
+    links();
+    gauge("certificate_expiry_timestamp_seconds", "Expiry time of this node's HTTPS certificate.")
+        .value(certificateExpiresAtMs / 1000.0);
+  }
+
+  /** Returns all metrics, including those that currently have no samples. */
+  MetricSnapshots snapshots() {
+    return MetricSnapshots.of(gauges.stream().map(Gauge::snapshot).toArray(GaugeSnapshot[]::new));
+  }
+
+  /** Returns the metrics in the Prometheus text format. */
+  byte[] text() throws IOException {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    PrometheusTextFormatWriter.create().write(out, snapshots());
+    return out.toByteArray();
+  }
+
+  private Gauge gauge(String name, String help) {
+    Gauge gauge = new Gauge("rulemaker_" + name, help, new HashMap<>());
+    gauges.add(gauge);
+    return gauge;
+  }
+
+  private void cluster() {
+    gauge("quorate", "Whether this node's partition has quorum.").flag(state.quorate());
+    Gauge leader = gauge("leader", "The leader known to this node; absent if there is none.");
+    if (state.leader() != null) {
+      leader.flag(true, "node", state.leader());
+    }
+    gauge("leader_known", "Whether this node is connected to a leader.")
+        .flag(state.leader() != null);
+    gauge("leader_epoch", "Term of the leader; increases with each election.").value(state.epoch());
+    gauge("settled", "Whether the cluster is idle, with no pending actions.").flag(state.settled());
+    gauge("members_in_touch", "Number of members connected to this node, including itself.")
+        .value(state.members().size());
+  }
+
+  private void policies() {
+    PolicyRecord policies = PolicyRecord.of(state.cib());
+    gauge("undecided", "Whether the scheduler is failing, so that no actions are taken.")
+        .flag(policies.undecided() != null, "why", String.valueOf(policies.undecided()));
+    Gauge disabled = gauge("policies_set_aside", "Policy sets that were disabled after a failure.");
+    policies
+        .setAside()
+        .forEach(set -> disabled.flag(true, "set", set.policies(), "why", set.why()));
+    Gauge rejected = gauge("policies_refused", "Members that cannot load the policies.");
+    policies.unusableBy().forEach((node, why) -> rejected.flag(true, "node", node, "why", why));
+  }
+
+  private void configuration() {
+    gauge("maintenance_mode", "Whether the whole cluster is in maintenance mode.")
+        .flag(cluster.options().maintenanceMode);
+    gauge("fencing_enabled", "Whether fencing is enabled.").flag(cluster.options().fencingEnabled);
+    CibVersion version = CibVersion.of(state.cib());
+    gauge("configuration_admin_epoch", "The admin_epoch of the CIB.").value(version.adminEpoch());
+    gauge("configuration_epoch", "The epoch of the CIB; increases with each configuration change.")
+        .value(version.epoch());
+    Gauge changed =
+        gauge("configuration_change_timestamp_seconds", "Time of the last configuration change.");
+    try {
+      changed.value(Instant.parse(state.cib().get("cib-last-written", "")).getEpochSecond());
+    } catch (DateTimeParseException e) {
+      return; // written by another tool in a different format: omit the sample
+    }
+  }
+
+  private void safety() {
+    List<SafetyWarning> warnings = SafetyWarning.of(state, cluster);
+    gauge("safety_warnings", "Number of active safety warnings.").value(warnings.size());
+    Gauge byKind = gauge("safety_warning", "Active safety warnings by kind and node.");
+    for (SafetyWarning warning : warnings) {
+      byKind.flag(true, "kind", warning.kind().id(), "node", Objects.toString(warning.node(), ""));
+    }
+    Gauge outages =
+        gauge(
+            "single_loss_exceptions",
+            "Number of single failures that would cause an outage or a split brain.");
+    if (state.findings().survival() != null) {
+      outages.value(state.findings().survival().unsurvivedFailures());
+    }
+  }
+
+  private void nodes() {
+    node("node_online", "Whether a node is online.", node -> node.online());
+    node("node_standby", "Whether a node is in standby.", n -> n.standby() || n.standbyOnFail());
+    node("node_maintenance", "Whether a node is in maintenance.", node -> node.maintenance());
+    node("node_unclean", "Whether a node requires fencing.", node -> node.unclean());
+    node("node_pending", "Whether a node is joining the cluster.", node -> node.pending());
+    Gauge active = gauge("node_resources_active", "Number of active resource instances on a node.");
+    cluster.nodes.forEach(node -> active.value(node.active.size(), "node", node.name));
+  }
+
+  private void node(String name, String help, Predicate<Node> condition) {
+    Gauge gauge = gauge(name, help);
+    for (Node node : cluster.nodes) {
+      String kind = NodeListFormatter.kind(node).toLowerCase(Locale.ROOT).replace("node", "");
+      gauge.flag(condition.test(node), "node", node.name, "kind", kind.isEmpty() ? "member" : kind);
+    }
+  }
+
+  private void resources() {
+    InstanceCounts counts = InstanceCounts.of(cluster);
+    gauge("resource_instances", "Number of configured resource instances.").value(counts.total());
+    gauge("resource_instances_disabled", "Number of disabled resource instances.")
+        .value(counts.disabled());
+    gauge("resource_instances_blocked", "Number of resource instances blocked by a failure.")
+        .value(counts.blocked());
+    Gauge active = gauge("resource_active", "Active instances of a resource by node and role.");
+    Map<String, Gauge> byFlag =
+        Map.of(
+            "active", gauge("resource_instances_active", "Active instances of a resource."),
+            "failed", gauge("resource_failed", "Failed instances of a resource."),
+            "blocked", gauge("resource_blocked", "Blocked instances of a resource."),
+            "managed", gauge("resource_managed", "Managed instances of a resource."));
+    StatusXml.resources(cluster)
+        .walk(
+            element -> {
+              if (element.is("resource")) {
+                countInstance(element, active, byFlag);
+              }
+            });
+  }
+
+  /** Counts a resource instance. All instances of a clone share one ID, and therefore a series. */
+  private static void countInstance(Element instance, Gauge active, Map<String, Gauge> byFlag) {
+    String id = instance.get("id");
+    byFlag.forEach(
+        (flag, gauge) -> gauge.add("true".equals(instance.get(flag)) ? 1 : 0, "resource", id));
+    String role = instance.get("role").toLowerCase(Locale.ROOT);
+    String agent = instance.get("resource_agent", "");
+    for (Element node : instance.children()) {
+      active.add(1, "resource", id, "node", node.get("name"), "role", role, "agent", agent);
+    }
+  }
+
+  private void failures() {
+    Gauge failCount =
+        gauge("resource_fail_count", "Fail count of a resource on a node; +Inf if it is banned.");
+    FailCountTable.of(cluster)
+        .forEach(
+            (resource, nodes) ->
+                nodes.forEach(
+                    (node, count) -> {
+                      double value = count >= Score.INFINITY ? Double.POSITIVE_INFINITY : count;
+                      failCount.value(value, "resource", resource, "node", node);
+                    }));
+    Gauge failed = gauge("failed_operations", "Failed operations that were not cleaned up.");
+    cluster.nodes.forEach(node -> failed.value(0, "node", node.name));
+    for (Element failure : StatusXml.failures(cluster).children()) {
+      failed.add(1, "node", failure.get("node"));
+    }
+  }
+
+  private void fencings() {
+    Gauge outcomes = gauge("fencings", "Fencing operations in the history, by outcome.");
+    for (String outcome : List.of("pending", "done", "failed", "confirmed")) {
+      outcomes.value(0, "outcome", outcome);
+    }
+    Gauge pending = gauge("fencing_pending", "Number of fencing operations in progress.");
+    pending.value(0);
+    Gauge last =
+        gauge("fencing_last_timestamp_seconds", "Time of the last attempt to fence a node.");
+    for (Reply.Fencing fencing : state.fencings()) {
+      outcomes.add(1, "outcome", fencing.outcome());
+      pending.add(fencing.outcome().equals("pending") ? 1 : 0);
+      double seconds = Math.floor(fencing.atMs() / 1000.0);
+      last.samples().merge(Labels.of("node", fencing.target()), seconds, Math::max);
+    }
+    Gauge verified =
+        gauge(
+            "fencing_proven_timestamp_seconds",
+            "Last time that a fence device responded for a node or fenced it; 0 if never.");
+    FenceVerificationHistory.of(state, cluster)
+        .forEach((node, seconds) -> verified.value(seconds, "node", node));
+  }
+
+  private void links() {
+    Gauge up = gauge("link_up", "Whether a redundant link to a connected node is up.");
+    for (PeerLink link : state.links()) {
+      String number = Integer.toString(link.number());
+      up.flag(link.up(), "node", link.node(), "link", number, "address", link.address());
+    }
+  }
+}

@@ -1,0 +1,133 @@
+package io.rulemaker.node.https;
+
+import io.rulemaker.transport.Certificates;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.MessageDigest;
+import java.security.PrivateKey;
+import java.security.Signature;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import javax.security.auth.x500.X500Principal;
+import org.bouncycastle.util.io.pem.PemObject;
+
+/**
+ * The private key and certificates of a node's HTTPS server, stored in one PEM file with mode 0600.
+ *
+ * @param chain the certificate chain, starting with the node's own certificate
+ */
+public record ServerCertificate(PrivateKey key, List<X509Certificate> chain) {
+  private static final Duration VALIDITY = Duration.ofDays(3650);
+
+  public ServerCertificate {
+    chain = List.copyOf(chain);
+  }
+
+  /**
+   * Reads the key and certificates from a PEM file.
+   *
+   * @throws IOException if the file is unusable; the message is a single line for the operator
+   */
+  public static ServerCertificate read(Path file) throws IOException {
+    if (!Files.exists(file)) {
+      throw new IOException(
+          "[" + file + "] does not exist; 'rulemaker cluster certificate make' creates it");
+    }
+    String text = SecretFile.read(file);
+    try {
+      List<X509Certificate> chain = Pem.certificates(text);
+      if (chain.isEmpty()) {
+        throw new IOException("certificate [" + file + "] contains no certificate in PEM format");
+      }
+      ServerCertificate read = new ServerCertificate(Pem.privateKey(text), chain);
+      read.requireMatchingKey(file);
+      return read;
+    } catch (GeneralSecurityException e) {
+      throw new IOException("certificate [" + file + "] cannot be used: " + e.getMessage(), e);
+    }
+  }
+
+  /**
+   * Verifies that the key matches the certificate; otherwise the mismatch would surface only when a
+   * client connects.
+   */
+  private void requireMatchingKey(Path file) throws GeneralSecurityException, IOException {
+    String kind = key.getAlgorithm();
+    String algorithm =
+        switch (kind) {
+          case "EC" -> "SHA256withECDSA";
+          case "RSA" -> "SHA256withRSA";
+          default -> kind;
+        };
+    Signature signature = Signature.getInstance(algorithm);
+    signature.initSign(key);
+    signature.update(chain.get(0).getEncoded());
+    byte[] signed = signature.sign();
+    try {
+      signature.initVerify(chain.get(0).getPublicKey());
+      signature.update(chain.get(0).getEncoded());
+      if (signature.verify(signed)) {
+        return;
+      }
+    } catch (GeneralSecurityException e) {
+      throw keyMismatchError(file, e);
+    }
+    throw keyMismatchError(file, null);
+  }
+
+  private static IOException keyMismatchError(Path file, Exception cause) {
+    return new IOException(
+        "certificate ["
+            + file
+            + "] does not match its private key; put the node's certificate first",
+        cause);
+  }
+
+  /**
+   * Generates a key and a self-signed certificate.
+   *
+   * @param names the host names and addresses by which clients reach this node
+   * @throws IOException if generation fails; the message is a single line for the operator
+   */
+  public static ServerCertificate generate(Collection<String> names) throws IOException {
+    try {
+      KeyPair keys = Certificates.newKeyPair();
+      X500Principal name = new X500Principal("CN=" + names.iterator().next());
+      X509Certificate certificate =
+          Certificates.issue(name, keys.getPublic(), name, keys.getPrivate(), VALIDITY, names);
+      return new ServerCertificate(keys.getPrivate(), List.of(certificate));
+    } catch (GeneralSecurityException e) {
+      throw new IOException("cannot create a certificate for " + names + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** Writes the result of {@link #generate} to a file with mode 0600. */
+  public static void make(Path file, Collection<String> names) throws IOException {
+    ServerCertificate generated = generate(names);
+    PemObject pkcs8 = new PemObject("PRIVATE KEY", generated.key().getEncoded());
+    SecretFile.write(file, generated.certificateChainPem() + Pem.write(List.of(pkcs8)));
+  }
+
+  /** Returns the certificates in PEM format without the private key, for clients to trust. */
+  public String certificateChainPem() throws IOException {
+    return Pem.write(chain);
+  }
+
+  /** Returns the expiry time of the node's own certificate in milliseconds since the Unix epoch. */
+  public long expiresAtMs() {
+    return chain.get(0).getNotAfter().getTime();
+  }
+
+  /** Returns the SHA-256 fingerprint of the node's own certificate, as browsers show it. */
+  public String fingerprint() throws GeneralSecurityException {
+    byte[] digest = MessageDigest.getInstance("SHA-256").digest(chain.get(0).getEncoded());
+    return HexFormat.ofDelimiter(":").formatHex(digest).toUpperCase(Locale.ROOT);
+  }
+}

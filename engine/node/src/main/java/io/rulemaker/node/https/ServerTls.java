@@ -1,0 +1,80 @@
+package io.rulemaker.node.https;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.time.Instant;
+import java.util.concurrent.TimeUnit;
+import org.eclipse.jetty.util.ssl.SslContextFactory;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The TLS configuration of the server. A renewed certificate file applies to new connections
+ * without a restart; if the file is invalid, the last valid certificate stays in use.
+ */
+final class ServerTls {
+  private static final Logger LOG = LoggerFactory.getLogger(ServerTls.class);
+  private static final long EXPIRY_WARNING_MS = TimeUnit.DAYS.toMillis(21);
+  private static final int SESSION_CACHE_SIZE = 200;
+
+  private final SslContextFactory.Server factory = new SslContextFactory.Server();
+  private final WatchedFile file;
+  private volatile long expiresAtMs;
+
+  /**
+   * Loads the certificate.
+   *
+   * @throws IOException if the certificate is unusable; the message is a single line
+   */
+  ServerTls(Path certificate) throws IOException, GeneralSecurityException {
+    file = new WatchedFile(certificate);
+    file.changed();
+    factory.setIncludeProtocols("TLSv1.3", "TLSv1.2");
+    factory.setSslSessionCacheSize(SESSION_CACHE_SIZE);
+    factory.setKeyStorePassword("");
+    factory.setKeyStore(readKeyStore());
+  }
+
+  SslContextFactory.Server factory() {
+    return factory;
+  }
+
+  /** Returns the certificate's expiry time in milliseconds since the Unix epoch. */
+  long expiresAtMs() {
+    return expiresAtMs;
+  }
+
+  void reloadIfChanged() {
+    if (!file.changed()) {
+      return;
+    }
+    try {
+      KeyStore store = readKeyStore();
+      factory.reload(reloading -> reloading.setKeyStore(store));
+      LOG.info("Loaded the new HTTPS certificate from [{}]", file.path());
+    } catch (Exception e) {
+      LOG.error(
+          "Cannot reload the HTTPS certificate; keeping the previous one: {}", e.getMessage());
+    }
+  }
+
+  private KeyStore readKeyStore() throws IOException, GeneralSecurityException {
+    ServerCertificate certificate = ServerCertificate.read(file.path());
+    // The store exists only in memory, so PKCS12's slow key derivation would protect nothing.
+    KeyStore store = KeyStore.getInstance("JKS");
+    store.load(null, null);
+    store.setKeyEntry(
+        "https", certificate.key(), new char[0], certificate.chain().toArray(Certificate[]::new));
+    expiresAtMs = certificate.expiresAtMs();
+    if (expiresAtMs - System.currentTimeMillis() < EXPIRY_WARNING_MS) {
+      LOG.warn(
+          "The certificate [{}] expires at {}; renew it",
+          file.path(),
+          Instant.ofEpochMilli(expiresAtMs));
+    }
+    return store;
+  }
+}

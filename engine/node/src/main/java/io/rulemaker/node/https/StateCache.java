@@ -1,0 +1,118 @@
+package io.rulemaker.node.https;
+
+import static org.eclipse.jetty.http.HttpStatus.SERVICE_UNAVAILABLE_503;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.status.StatusView;
+import io.rulemaker.membership.Command;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.node.channel.PendingReply;
+import io.rulemaker.rules.PolicySet;
+import java.lang.ref.WeakReference;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+
+/**
+ * Caches the cluster state for polling clients. Regardless of the number of clients, the member is
+ * queried at most once per second, and only one thread at a time processes the reply. All methods
+ * throw {@link HttpError} 503 if the state is unavailable.
+ */
+final class StateCache {
+  private static final long TTL_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long TIMEOUT_MS = 5_000;
+
+  private final MemberCommandSubmitter member;
+  private final Supplier<PolicySet> policies;
+  private final ReentrantLock lock = new ReentrantLock(true);
+
+  /** Weakly referenced because the state may be large and is needed only briefly. */
+  private WeakReference<Entry> latest = new WeakReference<>(null);
+
+  StateCache(MemberCommandSubmitter member, Supplier<PolicySet> policies) {
+    this.member = member;
+    this.policies = policies;
+  }
+
+  /** Returns the state reported by the member. */
+  Reply.State state() throws HttpError {
+    return read(Entry::state);
+  }
+
+  /** Returns the state as interpreted by the scheduler. */
+  StatusView view() throws HttpError {
+    return read(Entry::view);
+  }
+
+  /** Returns the state as a single line of JSON, with the problems first. */
+  String json() throws HttpError {
+    return read(Entry::json);
+  }
+
+  private interface Getter<T> {
+    T get(Entry entry) throws HttpError;
+  }
+
+  private <T> T read(Getter<T> getter) throws HttpError {
+    try {
+      if (!lock.tryLock(TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
+        throw new HttpError(SERVICE_UNAVAILABLE_503, "The node is overloaded; try again later.");
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new HttpError(SERVICE_UNAVAILABLE_503, "The node service is shutting down.", e);
+    }
+    try {
+      Entry entry = latest.get();
+      if (entry == null || System.nanoTime() - entry.createdNanos > TTL_NANOS) {
+        Command query = new Command.Query();
+        entry = new Entry(PendingReply.get(reply -> member.ask(null, query, reply), TIMEOUT_MS));
+        latest = new WeakReference<>(entry);
+      }
+      return getter.get(entry);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** A reply of the member, and the representations that are derived from it on demand. */
+  private final class Entry {
+    private final long createdNanos = System.nanoTime();
+    private final Reply reply;
+    private StatusView view;
+    private String json;
+
+    Entry(Reply reply) {
+      this.reply = reply;
+    }
+
+    Reply.State state() throws HttpError {
+      if (reply instanceof Reply.State state) {
+        return state;
+      }
+      String reason = reply instanceof Reply.Refused refused ? refused.text() : "timed out";
+      throw new HttpError(SERVICE_UNAVAILABLE_503, "Cannot query the cluster state: " + reason);
+    }
+
+    StatusView view() throws HttpError {
+      if (view == null) {
+        try {
+          view = StatusView.of(state(), policies.get());
+        } catch (AdminException e) {
+          throw new HttpError(SERVICE_UNAVAILABLE_503, e.getMessage(), e);
+        }
+      }
+      return view;
+    }
+
+    String json() throws HttpError {
+      if (json == null) {
+        ObjectNode status = Exchange.JSON.createObjectNode();
+        status.set("problems", Exchange.JSON.valueToTree(ProblemList.of(view())));
+        json = status.setAll(view().document()).toString();
+      }
+      return json;
+    }
+  }
+}

@@ -1,0 +1,61 @@
+package io.rulemaker.node.https;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.TimeUnit;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.io.Content;
+
+/**
+ * Streams status changes as server-sent events. Each stream ends before the response timeout, and
+ * browsers reconnect automatically, which authenticates the user again.
+ */
+record StatusStream(StateCache cache) implements Router.Endpoint {
+  private static final long MAX_DURATION_NANOS = TimeUnit.SECONDS.toNanos(60);
+  private static final long POLL_INTERVAL_MS = 500;
+  private static final int POLLS_PER_KEEPALIVE = 20;
+
+  @Override
+  public void handle(Exchange exchange) throws IOException {
+    exchange.response().getHeaders().put(HttpHeader.CONTENT_TYPE, "text/event-stream");
+    if (exchange.request().getMethod().equals("HEAD")) {
+      return;
+    }
+    User user = exchange.user();
+    String identity =
+        "{\"name\":\"%s\",\"role\":\"%s\"}".formatted(user.name(), user.role().text());
+    write(exchange, "retry: 1000\n\n" + event("user", identity));
+    long startNanos = System.nanoTime();
+    String previous = "";
+    try {
+      for (int poll = 1; System.nanoTime() - startNanos < MAX_DURATION_NANOS; poll++) {
+        String event = currentEvent();
+        if (!event.equals(previous)) {
+          write(exchange, event);
+          previous = event;
+        } else if (poll % POLLS_PER_KEEPALIVE == 0) {
+          write(exchange, ":\n\n");
+        }
+        Thread.sleep(POLL_INTERVAL_MS);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt(); // the service is shutting down
+    }
+  }
+
+  private String currentEvent() {
+    try {
+      return event("status", cache.json());
+    } catch (HttpError e) {
+      return event("unavailable", e.getMessage());
+    }
+  }
+
+  private static String event(String name, String data) {
+    return "event: " + name + "\ndata: " + data + "\n\n";
+  }
+
+  private static void write(Exchange exchange, String text) throws IOException {
+    Content.Sink.write(exchange.response(), false, StandardCharsets.UTF_8.encode(text));
+  }
+}

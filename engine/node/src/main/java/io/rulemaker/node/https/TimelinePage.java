@@ -1,0 +1,70 @@
+package io.rulemaker.node.https;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rulemaker.controller.report.Timeline;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+
+/**
+ * Renders a timeline as a self-contained HTML page that embeds the web console's scripts and
+ * styles.
+ */
+public final class TimelinePage {
+  private static final List<String> SCRIPTS =
+      List.of("preact.module.js", "timeline.js", "messages.js");
+
+  private static final String PAGE =
+      """
+      <!DOCTYPE html>
+      <html lang="en">
+      <head>
+        <meta charset="utf-8">
+        <meta name="viewport" content="width=device-width, initial-scale=1">
+        <title>%1$s</title>
+        <style>%2$s</style>
+        <script type="importmap">%3$s</script>
+        <script type="application/json" id="timeline">%4$s</script>
+      </head>
+      <body>
+        <script type="module">
+          import {h, render} from 'preact.module';
+          import {Timeline} from 'timeline';
+          import {setLanguage} from 'messages';
+          setLanguage(navigator.language.slice(0, 2));
+          const timeline = JSON.parse(document.getElementById('timeline').textContent);
+          render([
+            h('header', {}, h('h1', {class: 'name'}, document.title)),
+            h('main', {}, h(Timeline, {timeline})),
+          ], document.body);
+        </script>
+      </body>
+      </html>
+      """;
+
+  private TimelinePage() {}
+
+  public static String render(String title, Timeline timeline) throws IOException {
+    ObjectMapper json = new ObjectMapper();
+    ObjectNode scripts = json.createObjectNode();
+    for (String name : SCRIPTS) {
+      // Embedded scripts have no URL, so imports must use module names.
+      String script = text(name).replaceAll("from '\\./([\\w.]+)\\.js'", "from '$1'");
+      scripts.put(
+          name.replaceAll("\\.js$", ""),
+          "data:text/javascript;base64,"
+              + Base64.getEncoder().encodeToString(script.getBytes(StandardCharsets.UTF_8)));
+    }
+    return PAGE.formatted(
+        title.replace("&", "&amp;").replace("<", "&lt;"),
+        text("console.css"),
+        json.createObjectNode().set("imports", scripts),
+        json.writeValueAsString(timeline).replace("<", "\\u003c"));
+  }
+
+  private static String text(String name) throws IOException {
+    return new String(ConsoleFiles.read(name), StandardCharsets.UTF_8);
+  }
+}

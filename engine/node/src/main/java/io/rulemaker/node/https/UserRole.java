@@ -1,0 +1,29 @@
+package io.rulemaker.node.https;
+
+import java.util.Locale;
+import java.util.Optional;
+
+/** A user's permissions over HTTPS. An operator also has the permissions of a viewer. */
+public enum UserRole {
+  /** May only send messages to the cluster's integrations. */
+  SENDER,
+  /** May read the status, excluding resource parameters, which can contain passwords. */
+  VIEWER,
+  /** May do everything that root may do over the local socket. */
+  OPERATOR;
+
+  /** Returns the name of the role in files and commands. */
+  public String text() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
+  /** Returns the role with the given name, if there is one. */
+  public static Optional<UserRole> of(String text) {
+    for (UserRole role : values()) {
+      if (role.text().equals(text)) {
+        return Optional.of(role);
+      }
+    }
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,64 @@
+package io.rulemaker.node.https;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Reads and writes the HTTPS users file, which has one user per line. Blank lines and comments are
+ * skipped.
+ */
+public final class UsersFile {
+  private static final String HEADER =
+      "# HTTPS users of this node: name, role, and the hash of the token.\n"
+          + "# Written by 'rulemaker cluster user add'; the node service reloads it"
+          + " automatically.\n";
+
+  private UsersFile() {}
+
+  /**
+   * Reads a users file.
+   *
+   * @return the users by name; empty if the file does not exist
+   * @throws IOException if a line is invalid or other users can read the file; the message is a
+   *     single line for the operator
+   */
+  public static Map<String, User> read(Path file) throws IOException {
+    Map<String, User> users = new TreeMap<>();
+    if (!Files.exists(file)) {
+      return users;
+    }
+    int number = 0;
+    for (String line : SecretFile.read(file).split("\n", -1)) {
+      number++;
+      if (line.isBlank() || line.strip().startsWith("#")) {
+        continue;
+      }
+      User user = User.of(line).orElse(null);
+      if (user == null) {
+        throw new IOException(file + ":" + number + ": invalid user entry; remove the line");
+      }
+      if (users.put(user.name(), user) != null) {
+        throw new IOException(
+            file + ":" + number + ": duplicate user '" + user.name() + "'; remove one entry");
+      }
+    }
+    return users;
+  }
+
+  /**
+   * Writes a users file.
+   *
+   * @throws IOException if the file cannot be written; the message is a single line for the
+   *     operator
+   */
+  public static void write(Path file, Collection<User> users) throws IOException {
+    SecretFile.write(
+        file,
+        HEADER + users.stream().map(user -> user.line() + "\n").collect(Collectors.joining()));
+  }
+}

@@ -1,0 +1,37 @@
+package io.rulemaker.node.https;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * Detects changes to a file or its mode. Check before reading the file, so that a change during the
+ * read is detected by the next check.
+ */
+final class WatchedFile {
+  private final Path path;
+  private String stamp;
+
+  WatchedFile(Path path) {
+    this.path = path;
+  }
+
+  Path path() {
+    return path;
+  }
+
+  /** Returns whether the file changed since the last call; true for the first call. */
+  synchronized boolean changed() {
+    String before = stamp;
+    stamp = stamp(path);
+    return !stamp.equals(before);
+  }
+
+  private static String stamp(Path path) {
+    try {
+      return Files.readAttributes(path, "unix:ino,ctime,size,mode").toString();
+    } catch (IOException e) {
+      return "unreadable: " + e.getMessage();
+    }
+  }
+}

@@ -1,0 +1,118 @@
+package io.rulemaker.node.integration;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.rulemaker.cib.integration.Integration;
+import io.rulemaker.controller.Event.AttributeChanged;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Converts messages from an external system into transient node attributes, which policies and
+ * location rules can match. Attribute names are prefixed with the integration name, so they cannot
+ * collide with the cluster's own attributes, such as {@code standby}.
+ */
+public final class IncomingMessageMapper {
+  private static final ObjectMapper MAPPER = new ObjectMapper();
+  private static final String NAME = "[A-Za-z0-9_.:-]{1,200}";
+  private static final int MAX_VALUE_LENGTH = 1_000;
+
+  private final Integration integration;
+  private final Collection<String> nodes;
+
+  private IncomingMessageMapper(Integration integration, Collection<String> nodes) {
+    this.integration = integration;
+    this.nodes = nodes;
+  }
+
+  /**
+   * Parses a message. It is either a Prometheus Alertmanager notification, or an object or list of
+   * objects with {@code node}, {@code name} and {@code value}. Integration parameters with those
+   * names override how each field is obtained.
+   *
+   * @param nodes the names of the cluster's nodes
+   * @throws IllegalArgumentException if the message is invalid, with a one-line reason
+   */
+  public static List<AttributeChanged> read(
+      Integration integration, String message, Collection<String> nodes) {
+    JsonNode json;
+    try {
+      json = MAPPER.readTree(message);
+    } catch (JsonProcessingException e) {
+      throw new IllegalArgumentException(
+          "the message is not valid JSON: " + e.getOriginalMessage(), e);
+    }
+    IncomingMessageMapper incoming = new IncomingMessageMapper(integration, nodes);
+    List<AttributeChanged> changes = new ArrayList<>();
+    if (json.path("alerts").isArray()) {
+      json.get("alerts").forEach(alert -> incoming.alert(alert).ifPresent(changes::add));
+    } else if (json.isArray()) {
+      json.forEach(each -> changes.add(incoming.plain(each)));
+    } else {
+      changes.add(incoming.plain(json));
+    }
+    return changes;
+  }
+
+  /**
+   * Converts one alert to an attribute, which is removed when the alert is resolved. Alerts for
+   * machines outside the cluster are ignored.
+   */
+  private Optional<AttributeChanged> alert(JsonNode alert) {
+    JsonNode labels = alert.path("labels");
+    boolean resolved = "resolved".equals(alert.path("status").asText());
+    String value = labels.path("severity").asText("firing");
+    return node(labels.path("node").asText(labels.path("instance").asText()))
+        .map(node -> change(node, labels.path("alertname").asText(), resolved ? null : value));
+  }
+
+  private AttributeChanged plain(JsonNode json) {
+    String place = field(json, "node");
+    String node =
+        node(place)
+            .orElseThrow(
+                () ->
+                    new IllegalArgumentException(
+                        "unknown node [" + place + "]; the cluster's nodes are " + nodes));
+    return change(node, field(json, "name"), field(json, "value"));
+  }
+
+  /**
+   * Returns a field of the message. A parameter that starts with a slash is a JSON pointer to the
+   * field; any other parameter is the literal value.
+   */
+  private String field(JsonNode json, String name) {
+    String mapped = integration.get(name, "/" + name);
+    if (!mapped.startsWith("/")) {
+      return mapped;
+    }
+    JsonNode found = json.at(mapped);
+    return found.isMissingNode() || found.isNull() ? null : found.asText();
+  }
+
+  private AttributeChanged change(String node, String name, String value) {
+    if (name == null || !name.matches(NAME)) {
+      throw new IllegalArgumentException(
+          "invalid attribute name [" + name + "]: use letters, digits, _ . : -");
+    }
+    if (value != null && value.length() > MAX_VALUE_LENGTH) {
+      throw new IllegalArgumentException(
+          "the value of [" + name + "] is longer than [" + MAX_VALUE_LENGTH + "] characters");
+    }
+    return new AttributeChanged(node, integration.id() + "-" + name, value);
+  }
+
+  /**
+   * Resolves a node name, which may include a domain and a port as written by monitoring systems.
+   */
+  private Optional<String> node(String place) {
+    String host = place == null ? "" : place.replaceFirst(":\\d+$", "");
+    String bare = host.replaceFirst("\\..*", "");
+    return nodes.contains(host)
+        ? Optional.of(host)
+        : nodes.stream().filter(bare::equals).findFirst();
+  }
+}

@@ -1,0 +1,75 @@
+package io.rulemaker.node.integration;
+
+import io.rulemaker.admin.common.ExplainedDecision;
+import io.rulemaker.analysis.explain.ExplainedEffect;
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.Recording.Decided;
+import io.rulemaker.rules.PolicySet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Explains the leader's decisions by rerunning the scheduler on the calling thread. Keeps the
+ * inputs of the most recent decisions unless they are too large. Thread-safe.
+ */
+public final class Reasons {
+  private static final int KEPT = 8;
+
+  /**
+   * The size limit, as nodes times resources, above which rerunning a decision is too expensive.
+   */
+  private static final int MAX_CLUSTER_SIZE = 20_000;
+
+  private final Supplier<PolicySet> policies;
+  private final Map<Long, Element> inputs = new LinkedHashMap<>();
+
+  /** Creates an instance that explains decisions with the active policies. */
+  public Reasons(Supplier<PolicySet> policies) {
+    this.policies = policies;
+  }
+
+  /**
+   * Stores the input of a decision.
+   *
+   * @param cib the input CIB, with the time of the decision as {@code execution-date}
+   */
+  public synchronized void keep(long decision, Element cib) {
+    Element configuration = cib.getOrCreateChild("configuration");
+    int nodes = configuration.getOrCreateChild("nodes").children().size();
+    if (nodes * configuration.getOrCreateChild("resources").children().size() <= MAX_CLUSTER_SIZE) {
+      inputs.put(decision, cib);
+      if (inputs.size() > KEPT) {
+        inputs.remove(inputs.keySet().iterator().next());
+      }
+    }
+  }
+
+  /**
+   * Returns one explanatory sentence for each effect of a decision.
+   *
+   * @param decided the decision's number and summary
+   * @return an empty list if the input is unknown, as for a previous leader's decision, or if it
+   *     now yields a different decision
+   */
+  List<String> of(Decided decided) {
+    Element cib;
+    synchronized (this) {
+      cib = inputs.get(decided.transition());
+    }
+    if (cib == null) {
+      return List.of();
+    }
+    long now = Long.parseLong(cib.get("execution-date", "0"));
+    ExplainedDecision explained = ExplainedDecision.of(cib.copy(), policies.get(), now);
+    if (!explained.decision().summary().lines().equals(decided.summary())) {
+      return List.of();
+    }
+    return ExplainedEffect.of(explained.decision(), explained.explainer()).stream()
+        .map(ExplainedEffect::sentence)
+        .flatMap(Optional::stream)
+        .toList();
+  }
+}

@@ -1,0 +1,2 @@
+/** Authorizes and routes the requests of local clients. */
+package io.rulemaker.node.request;

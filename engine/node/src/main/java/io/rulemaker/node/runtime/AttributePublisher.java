@@ -1,0 +1,65 @@
+package io.rulemaker.node.runtime;
+
+import io.rulemaker.controller.Event;
+import io.rulemaker.controller.PrivateAttributes;
+import io.rulemaker.membership.Command;
+import io.rulemaker.membership.MemberInput;
+import io.rulemaker.membership.Reply;
+import java.util.Objects;
+
+/** Keeps a private attribute of this node up to date on all members. Thread-safe. */
+public final class AttributePublisher {
+  /** The interval in milliseconds at which {@link #reconcile} should be called. */
+  public static final long RECONCILE_INTERVAL_MS = 3_000;
+
+  private final String node;
+  private final String name;
+  private final MemberLoop loop;
+  private String value;
+
+  /** Whether the status is known to contain no value, not even a stale one from a previous run. */
+  private boolean knownAbsent;
+
+  public AttributePublisher(String node, String name, MemberLoop loop) {
+    this.node = node;
+    this.name = name;
+    this.loop = loop;
+  }
+
+  /**
+   * Publishes a value, ahead of all operation results that are reported after this call.
+   *
+   * @param newValue null to remove the attribute
+   * @return whether the value changed
+   */
+  public synchronized boolean set(String newValue) {
+    if (Objects.equals(value, newValue)) {
+      return false;
+    }
+    value = newValue;
+    knownAbsent = false;
+    publish();
+    return true;
+  }
+
+  /** Republishes the value if the status has lost it, which happens when this node rejoins. */
+  public synchronized void reconcile() {
+    if (!knownAbsent) {
+      loop.ask(new Command.Query(), this::compare);
+    }
+  }
+
+  private synchronized void compare(Reply reply) {
+    if (reply instanceof Reply.State state && state.leader() != null && state.cib() != null) {
+      if (Objects.equals(value, PrivateAttributes.byNode(state.cib(), name).get(node))) {
+        knownAbsent = value == null && state.settled();
+      } else {
+        publish();
+      }
+    }
+  }
+
+  private void publish() {
+    loop.offer(new MemberInput.LocalEvent(new Event.AttributeChanged(node, name, value, true)));
+  }
+}

@@ -1,0 +1,82 @@
+package io.rulemaker.node.runtime;
+
+import io.rulemaker.common.DaemonThread;
+import io.rulemaker.controller.port.ConfigurationStore;
+import io.rulemaker.controller.port.ConfigurationStore.StoreException;
+import io.rulemaker.membership.MemberInput;
+import io.rulemaker.membership.MemberOutput;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Persists the CIB on a dedicated thread, so that a slow disk delays neither heartbeats nor
+ * failovers. If several versions are queued, only the newest is written. It includes the changes of
+ * the others, so all of them are reported as stored.
+ */
+public final class DiskWriter implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(DiskWriter.class);
+
+  private final ConfigurationStore store;
+  private final Consumer<MemberInput> reports;
+  private final BlockingQueue<MemberOutput.Store> waiting = new LinkedBlockingQueue<>();
+  private final Thread thread = new DaemonThread(this::write, "disk-writer");
+
+  /**
+   * Creates a writer.
+   *
+   * @param reports receives {@code Stored} or {@code NotStored} for each store request
+   */
+  public DiskWriter(ConfigurationStore store, Consumer<MemberInput> reports) {
+    this.store = store;
+    this.reports = reports;
+  }
+
+  public void start() {
+    thread.start();
+  }
+
+  /** Queues a store request. */
+  public void store(MemberOutput.Store order) {
+    waiting.add(order);
+  }
+
+  private void write() {
+    try {
+      while (true) {
+        List<MemberOutput.Store> orders = new ArrayList<>();
+        orders.add(waiting.take());
+        waiting.drainTo(orders);
+        write(orders);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt(); // the service is shutting down
+    }
+  }
+
+  private void write(List<MemberOutput.Store> orders) {
+    try {
+      store.store(orders.get(orders.size() - 1).document());
+      orders.forEach(order -> reports.accept(new MemberInput.Stored(order.writeId())));
+    } catch (StoreException e) {
+      LOG.error("{}", e.getMessage());
+      refuse(orders, e.getMessage());
+    } catch (RuntimeException | StackOverflowError | LinkageError e) {
+      LOG.error("Internal error while writing the configuration", e);
+      refuse(orders, "internal error: " + e);
+    }
+  }
+
+  private void refuse(List<MemberOutput.Store> orders, String why) {
+    orders.forEach(order -> reports.accept(order.failureInput(why)));
+  }
+
+  @Override
+  public void close() {
+    thread.interrupt();
+  }
+}

@@ -1,0 +1,270 @@
+package io.rulemaker.node.runtime;
+
+import io.rulemaker.controller.port.Clock;
+import io.rulemaker.controller.port.Message;
+import io.rulemaker.controller.port.TaskTimer;
+import io.rulemaker.membership.Command;
+import io.rulemaker.membership.MemberInput;
+import io.rulemaker.membership.MemberOutput;
+import io.rulemaker.membership.Participant;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.membership.SelfFencing;
+import io.rulemaker.membership.StepHeartbeats;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the {@link Participant} on a single thread: accepts inputs from any thread, processes them
+ * one at a time, and dispatches the outputs in order.
+ */
+public final class MemberLoop implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(MemberLoop.class);
+
+  /** Steps that take longer than this many ms are logged, because they delay everything else. */
+  private static final long SLOW_STEP_THRESHOLD_MS = 500;
+
+  private final Participant member;
+  private final Clock clock;
+  private final TaskTimer timers;
+  private final Consumer<MemberOutput> outputs;
+  private final Consumer<Boolean> leadership;
+  private final Consumer<Throwable> fatalErrorHandler;
+  private final BlockingQueue<Runnable> inbox = new LinkedBlockingQueue<>();
+  private final Map<String, PendingTimer> pendingTimers = new HashMap<>();
+  private final Map<Long, Consumer<Reply>> questions = new HashMap<>();
+  private final Thread thread = new Thread(this::run, "member");
+  private final StepHeartbeats stepHeartbeats = new StepHeartbeats();
+  private final AtomicInteger failures = new AtomicInteger();
+  private long asked;
+  private boolean led;
+  private volatile boolean leads;
+  private boolean broken;
+
+  /** A pending timer. Object identity distinguishes it from an earlier timer with the same name. */
+  private static final class PendingTimer {
+    TaskTimer.Timer timer;
+  }
+
+  /**
+   * @param outputs takes all outputs except timers and answers, on this loop's thread or that of
+   *     {@link #heartbeatDuringStep}; must not block
+   * @param leadership receives changes of {@link Participant#supersedesOtherLeaders}, on this
+   *     loop's thread
+   * @param fatalErrorHandler called once when the member failed and must not be used any more
+   */
+  public MemberLoop(
+      Participant member,
+      Clock clock,
+      TaskTimer timers,
+      Consumer<MemberOutput> outputs,
+      Consumer<Boolean> leadership,
+      Consumer<Throwable> fatalErrorHandler) {
+    this.member = member;
+    this.clock = clock;
+    this.timers = timers;
+    this.outputs = outputs;
+    this.leadership = leadership;
+    this.fatalErrorHandler = fatalErrorHandler;
+  }
+
+  /** Returns whether the member leads, with or without quorum; callable on any thread. */
+  public boolean leads() {
+    return leads;
+  }
+
+  public void start() {
+    thread.start();
+  }
+
+  /** Queues an input. May be called on any thread. */
+  public void offer(MemberInput input) {
+    inbox.add(() -> step(input));
+  }
+
+  /**
+   * Queues a command. May be called on any thread.
+   *
+   * @param answer receives the reply, once, on the loop thread
+   */
+  public void ask(Command command, Consumer<Reply> answer) {
+    inbox.add(
+        () -> {
+          long request = ++asked;
+          questions.put(request, answer);
+          step(new MemberInput.ClientRequest(request, command));
+        });
+  }
+
+  /**
+   * Returns the cluster's watchdog requirements for this node. Must be called on the loop thread.
+   */
+  public SelfFencing selfFencing() {
+    return member.selfFencing(clock.nowMs());
+  }
+
+  /** Runs a task on the loop thread after all inputs that are already queued. */
+  public void later(Runnable task) {
+    inbox.add(task);
+  }
+
+  private void run() {
+    try {
+      while (true) {
+        attempt("a task on the member thread", inbox.take());
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt(); // the service is shutting down
+    }
+  }
+
+  /**
+   * Runs the handler of an output, on any thread. If the handler fails, the error is logged, the
+   * member is notified if it expects a result, and the service keeps running.
+   */
+  public void attempt(MemberOutput wish, Runnable how) {
+    String id = attempt(wish.getClass().getSimpleName(), how);
+    MemberInput undone =
+        id == null
+            ? null
+            : wish.failureInput("internal error [" + id + "]; search this node's log for that id");
+    if (undone != null) {
+      offer(undone);
+    }
+  }
+
+  /** Runs a task. Returns the ID under which its failure was logged, or null if it succeeded. */
+  private String attempt(String what, Runnable how) {
+    try {
+      how.run();
+      return null;
+    } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
+      String id = "service-" + failures.incrementAndGet();
+      LOG.error("Internal error [{}] during [{}]", id, what, e);
+      return id;
+    }
+  }
+
+  private void onBecomeLeader() {
+    if (member.supersedesOtherLeaders() && !led) {
+      led = true;
+      notifyLeadershipChange(true);
+    }
+  }
+
+  private void notifyLeadershipChange(boolean leads) {
+    attempt("leadership", () -> leadership.accept(leads));
+  }
+
+  private List<MemberOutput> advance(MemberInput input, long nowMs) {
+    try {
+      return member.step(input, nowMs);
+    } catch (RuntimeException | Error e) {
+      broken = true;
+      fatalErrorHandler.accept(e);
+      return List.of();
+    }
+  }
+
+  /** Passes an input to the member synchronously. Must be called on the loop thread. */
+  public void step(MemberInput input) {
+    if (broken) {
+      return;
+    }
+    long startedNanos = System.nanoTime();
+    long nowMs = clock.nowMs();
+    stepHeartbeats.recordStepStart(nowMs);
+    List<MemberOutput> wanted = advance(input, nowMs);
+    leads = member.leads();
+    // A leader's outputs must be dispatched during its leadership: report gaining it before the
+    // outputs and losing it after them, unless the bus ended the leadership.
+    onBecomeLeader();
+    boolean ended = led && !member.supersedesOtherLeaders();
+    boolean outranked = input instanceof MemberInput.Outranked;
+    if (ended && outranked) {
+      notifyLeadershipChange(false);
+    }
+    wanted.forEach(this::carryOut);
+    if (ended && !outranked) {
+      notifyLeadershipChange(false);
+    }
+    led = member.supersedesOtherLeaders();
+    stepHeartbeats.ended();
+    long tookMs = (System.nanoTime() - startedNanos) / 1_000_000;
+    if (tookMs > SLOW_STEP_THRESHOLD_MS) {
+      LOG.warn(
+          "Slow member step: processing [{}] took {} ms", input.getClass().getSimpleName(), tookMs);
+    }
+  }
+
+  /**
+   * Sends a heartbeat if this member is the leader and the current step is slow. Called on any
+   * thread, several times per lease period.
+   */
+  public void heartbeatDuringStep() {
+    synchronized (stepHeartbeats) {
+      Message sign = stepHeartbeats.due(clock.nowMs());
+      if (sign != null) {
+        outputs.accept(new MemberOutput.Broadcast(sign));
+      }
+    }
+  }
+
+  private void carryOut(MemberOutput output) {
+    if (output instanceof MemberOutput.Send || output instanceof MemberOutput.Broadcast) {
+      // A heartbeat with the old follower list must not overtake the response to a new follower,
+      // which would conclude that it had been dropped and discard its actions.
+      synchronized (stepHeartbeats) {
+        stepHeartbeats.saw(output);
+        attempt(output, () -> outputs.accept(output));
+      }
+      return;
+    }
+    stepHeartbeats.saw(output);
+    if (output instanceof MemberOutput.SetTimer wanted) {
+      setTimer(wanted);
+    } else if (output instanceof MemberOutput.CancelTimer unwanted) {
+      cancel(pendingTimers.remove(unwanted.timer()));
+    } else if (output instanceof MemberOutput.ClientResponse answer) {
+      Consumer<Reply> asker = questions.remove(answer.request());
+      if (asker != null) {
+        attempt(output, () -> asker.accept(answer.reply()));
+      }
+    } else {
+      attempt(output, () -> outputs.accept(output));
+    }
+  }
+
+  private void setTimer(MemberOutput.SetTimer wanted) {
+    PendingTimer waiting = new PendingTimer();
+    cancel(pendingTimers.put(wanted.timer(), waiting));
+    waiting.timer =
+        timers.after(wanted.delayMs(), () -> inbox.add(() -> fire(wanted.timer(), waiting)));
+  }
+
+  private static void cancel(PendingTimer waiting) {
+    if (waiting != null) {
+      waiting.timer.cancel();
+    }
+  }
+
+  /**
+   * Delivers a timer event, unless the timer was replaced or cancelled while the event was queued.
+   */
+  private void fire(String name, PendingTimer waiting) {
+    if (pendingTimers.remove(name, waiting)) {
+      step(new MemberInput.TimerFired(name));
+    }
+  }
+
+  @Override
+  public void close() {
+    thread.interrupt();
+  }
+}

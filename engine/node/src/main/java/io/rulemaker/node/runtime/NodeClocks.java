@@ -1,0 +1,67 @@
+package io.rulemaker.node.runtime;
+
+import io.rulemaker.controller.port.Clock;
+import io.rulemaker.membership.MemberInput;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The two clocks of a node. Leases and timeouts use the monotonic clock, because setting the date
+ * must neither end nor extend a lease. Rules, lifetimes and timestamps use the wall clock.
+ */
+public final class NodeClocks {
+  /** Interval at which {@link #detectStep} should be called, in ms. */
+  public static final long CHECK_INTERVAL_MS = 250;
+
+  private static final Logger LOG = LoggerFactory.getLogger(NodeClocks.class);
+
+  /** Smaller differences are ignored, in ms. NTP slews both clocks alike, so they do not drift. */
+  private static final long MIN_STEP_MS = 100;
+
+  private final Clock wall;
+  private final Clock monotonic;
+  private long offsetMs;
+
+  public NodeClocks() {
+    this(System::currentTimeMillis, System::nanoTime);
+  }
+
+  /**
+   * Creates the clocks from the given time sources.
+   *
+   * @param wall returns the wall-clock time, which may jump
+   * @param nanoTime returns monotonic time with an arbitrary origin, in ns
+   */
+  public NodeClocks(Clock wall, LongSupplier nanoTime) {
+    long startNanos = nanoTime.getAsLong();
+    long startMs = wall.nowMs();
+    this.wall = wall;
+    this.monotonic = () -> startMs + (nanoTime.getAsLong() - startNanos) / 1_000_000;
+  }
+
+  public Clock wall() {
+    return wall;
+  }
+
+  /** Returns a clock that never jumps. It equals the wall clock until that is first stepped. */
+  public Clock monotonic() {
+    return monotonic;
+  }
+
+  /** Returns the input for the member if the wall clock was stepped since the last call. */
+  public synchronized Optional<MemberInput> detectStep() {
+    // The process may be paused between two readings, so they only give bounds of the offset.
+    long beforeMs = monotonic.nowMs();
+    long wallMs = wall.nowMs();
+    long afterMs = monotonic.nowMs();
+    long closestMs = Math.max(wallMs - afterMs, Math.min(wallMs - beforeMs, offsetMs));
+    if (Math.abs(closestMs - offsetMs) < MIN_STEP_MS) {
+      return Optional.empty();
+    }
+    LOG.warn("The system clock was stepped by {} ms; leases are unaffected", closestMs - offsetMs);
+    offsetMs = closestMs;
+    return Optional.of(new MemberInput.ClockStepped(offsetMs));
+  }
+}

@@ -1,0 +1,52 @@
+package io.rulemaker.node.runtime;
+
+import io.rulemaker.common.DaemonThread;
+import io.rulemaker.controller.port.TaskTimer;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Real-time timers. They use a monotonic clock, so changing the system time does not affect them.
+ */
+public final class NodeTimers implements TaskTimer, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(NodeTimers.class);
+
+  private final ScheduledThreadPoolExecutor threads;
+
+  public NodeTimers(int count) {
+    AtomicInteger made = new AtomicInteger();
+    threads =
+        new ScheduledThreadPoolExecutor(
+            count, task -> new DaemonThread(task, "timer-" + made.incrementAndGet()));
+    threads.setRemoveOnCancelPolicy(true);
+  }
+
+  @Override
+  public Timer after(long delayMs, Runnable task) {
+    ScheduledFuture<?> scheduled =
+        threads.schedule(() -> run(task), delayMs, TimeUnit.MILLISECONDS);
+    return () -> scheduled.cancel(false);
+  }
+
+  /** Runs a task repeatedly, with a delay between the end of one run and the next. */
+  public void every(long delayMs, Runnable task) {
+    threads.scheduleWithFixedDelay(() -> run(task), delayMs, delayMs, TimeUnit.MILLISECONDS);
+  }
+
+  private static void run(Runnable task) {
+    try {
+      task.run();
+    } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
+      LOG.error("A scheduled task failed", e);
+    }
+  }
+
+  @Override
+  public void close() {
+    threads.shutdownNow();
+  }
+}

@@ -1,0 +1,122 @@
+package io.rulemaker.node.runtime;
+
+import com.sun.jna.LastErrorException;
+import com.sun.jna.Library;
+import com.sun.jna.Native;
+import com.sun.jna.NativeLong;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reports the service state to systemd (sd_notify) by sending datagrams to the socket in {@code
+ * NOTIFY_SOCKET}. Java has no Unix domain datagram sockets, so this uses the C library. If the
+ * variable is not set, nothing is sent and the library is not loaded.
+ */
+public final class ServiceManager {
+  private static final Logger LOG = LoggerFactory.getLogger(ServiceManager.class);
+
+  private static final short AF_UNIX = 1;
+  private static final int SOCK_DGRAM = 2;
+  private static final int SOCK_CLOEXEC = 0x80000;
+
+  private final String socket;
+  private final long watchdogMs;
+  private boolean complained;
+
+  /** The C library functions used to send a datagram. */
+  interface LibC extends Library {
+    int socket(int domain, int type, int protocol) throws LastErrorException;
+
+    int sendto(
+        int socket, byte[] data, NativeLong length, int flags, byte[] address, int addressLength)
+        throws LastErrorException;
+
+    int close(int socket) throws LastErrorException;
+  }
+
+  /**
+   * Determines from the environment whether systemd expects notifications.
+   *
+   * @param environment contains {@code NOTIFY_SOCKET} and {@code WATCHDOG_USEC}
+   */
+  public ServiceManager(Map<String, String> environment) {
+    this.socket = environment.getOrDefault("NOTIFY_SOCKET", "");
+    this.watchdogMs = milliseconds(environment.getOrDefault("WATCHDOG_USEC", ""));
+  }
+
+  private static long milliseconds(String microseconds) {
+    return microseconds.matches("\\d{1,15}") ? Long.parseLong(microseconds) / 1000 : 0;
+  }
+
+  /**
+   * Returns how long systemd waits for {@link #alive} before it kills the service, in ms; 0 if its
+   * watchdog is disabled.
+   */
+  public long watchdogMs() {
+    return socket.isEmpty() ? 0 : watchdogMs;
+  }
+
+  /** Reports that the service has started. */
+  public void ready() {
+    tell("READY=1");
+  }
+
+  /** Reports that the service is healthy. */
+  public void alive() {
+    tell("WATCHDOG=1");
+  }
+
+  /** Reports that the service is shutting down. */
+  public void stopping() {
+    tell("STOPPING=1");
+  }
+
+  /** Sets the text that {@code systemctl status} shows. */
+  public void status(String text) {
+    tell("STATUS=" + text);
+  }
+
+  private void tell(String state) {
+    if (socket.isEmpty()) {
+      return;
+    }
+    try {
+      LibC c = Native.load("c", LibC.class);
+      int descriptor = c.socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0);
+      try {
+        byte[] data = state.getBytes(StandardCharsets.UTF_8);
+        byte[] address = address(socket);
+        c.sendto(descriptor, data, new NativeLong(data.length), 0, address, address.length);
+      } finally {
+        c.close(descriptor);
+      }
+    } catch (LastErrorException | LinkageError e) {
+      if (!complained) {
+        complained = true;
+        LOG.warn(
+            "Cannot send notification [{}] to systemd at [{}]: {}", state, socket, e.toString());
+      }
+    }
+  }
+
+  /**
+   * Encodes a socket name as a {@code sockaddr_un}. A name that starts with @ is in the abstract
+   * namespace.
+   */
+  public static byte[] address(String socket) {
+    byte[] name = socket.getBytes(StandardCharsets.UTF_8);
+    if (name[0] == '@') {
+      name[0] = 0;
+    }
+    boolean inFileSystem = name[0] != 0;
+    return ByteBuffer.allocate(2 + name.length + (inFileSystem ? 1 : 0))
+        .order(ByteOrder.nativeOrder())
+        .putShort(AF_UNIX)
+        .put(name)
+        .array();
+  }
+}

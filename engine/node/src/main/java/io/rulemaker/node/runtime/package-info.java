@@ -1,0 +1,2 @@
+/** The threads, clocks and timers on which the member runs, and its link to systemd. */
+package io.rulemaker.node.runtime;

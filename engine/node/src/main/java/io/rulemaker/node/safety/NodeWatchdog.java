@@ -1,0 +1,107 @@
+package io.rulemaker.node.safety;
+
+import io.rulemaker.common.command.CommandFailure;
+import io.rulemaker.common.command.ExitCodes;
+import io.rulemaker.fencing.watchdog.LinuxWatchdog;
+import io.rulemaker.fencing.watchdog.WatchdogFeeder;
+import io.rulemaker.fencing.watchdog.WatchdogStateFile;
+import io.rulemaker.membership.MemberInput;
+import io.rulemaker.node.config.NodeConfig;
+import io.rulemaker.node.runtime.MemberLoop;
+import io.rulemaker.node.runtime.NodeTimers;
+import io.rulemaker.scheduler.config.FailureTimeout;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the {@link WatchdogFeeder} on the member thread, behind all queued inputs, so that feeding
+ * stops if that thread hangs. Does nothing on a node without a watchdog.
+ */
+public final class NodeWatchdog {
+  private static final Logger LOG = LoggerFactory.getLogger(NodeWatchdog.class);
+
+  private final MemberLoop loop;
+  private final AtomicBoolean joined = new AtomicBoolean();
+
+  /** Null if node.yaml configures no watchdog. */
+  private final WatchdogFeeder feeder;
+
+  private long reportedMs;
+
+  /**
+   * Checks the device without arming it.
+   *
+   * @param stateFile a file that survives a restart of the service
+   * @param idle returns whether this node runs no resource that another node could start
+   * @throws CommandFailure if the device is missing
+   */
+  public NodeWatchdog(NodeConfig config, Path stateFile, MemberLoop loop, BooleanSupplier idle)
+      throws CommandFailure {
+    this.loop = loop;
+    try {
+      this.feeder =
+          config.watchdog() == null
+              ? null
+              : new WatchdogFeeder(
+                  new LinuxWatchdog(config.watchdog()),
+                  config.watchdogTimeoutMs(),
+                  new WatchdogStateFile(stateFile),
+                  // On Linux this is CLOCK_MONOTONIC, which all processes share.
+                  () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
+                  idle,
+                  LOG::warn);
+    } catch (IOException e) {
+      throw new CommandFailure(ExitCodes.UNAVAILABLE, e.getMessage(), e);
+    }
+  }
+
+  /**
+   * Starts the feed timer. Until {@link #join} is called, it only handles a watchdog that is
+   * already armed.
+   */
+  public void start(NodeTimers timers) {
+    if (feeder != null) {
+      loop.later(this::tick);
+      timers.every(FailureTimeout.WATCHDOG_FEED_INTERVAL_MS, () -> loop.later(this::tick));
+    }
+  }
+
+  /** Arms the watchdog before the member processes any later input. Idempotent. */
+  public void join() {
+    if (feeder != null && joined.compareAndSet(false, true)) {
+      feeder.join();
+      loop.later(this::tick);
+    }
+  }
+
+  private void tick() {
+    feeder.tick(loop.selfFencing());
+    long confirmedTimeoutMs = feeder.confirmedTimeoutMs();
+    if (confirmedTimeoutMs != reportedMs) {
+      reportedMs = confirmedTimeoutMs;
+      if (confirmedTimeoutMs > 0) {
+        LOG.info("The watchdog is armed with a timeout of {} ms", confirmedTimeoutMs);
+      }
+      loop.step(new MemberInput.WatchdogArmed(confirmedTimeoutMs));
+    }
+  }
+
+  /** Notes that this node was fenced; see {@link WatchdogFeeder#fenced}. */
+  public void fenced() {
+    if (feeder != null) {
+      feeder.fenced();
+    }
+  }
+
+  /** Stops feeding; see {@link WatchdogFeeder#stop}. */
+  public void stop(boolean clean) {
+    if (feeder != null) {
+      feeder.stop(clean);
+    }
+  }
+}

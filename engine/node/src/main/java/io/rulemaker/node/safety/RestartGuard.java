@@ -1,0 +1,56 @@
+package io.rulemaker.node.safety;
+
+import io.rulemaker.common.command.CommandFailure;
+import io.rulemaker.common.command.ExitCodes;
+import io.rulemaker.controller.port.OperationRequest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Keeps a node that may have been fenced from its storage out of the cluster until it has rebooted.
+ * A node is unfenced before it is probed, so resources that survived a crash of the service would
+ * regain access to storage that another node is using by then.
+ *
+ * @param marker exists while the service runs and after it has failed; a reboot must remove it
+ */
+public record RestartGuard(Path marker) implements AutoCloseable {
+  /**
+   * Records that the service is starting.
+   *
+   * @param storageFencing returns whether the cluster fences with a device that provides unfencing
+   * @param started the resources that earlier processes started and did not stop
+   * @throws CommandFailure if the node must reboot first, or the marker cannot be created
+   */
+  public void admit(BooleanSupplier storageFencing, List<OperationRequest> started)
+      throws CommandFailure {
+    if (!Files.exists(marker)) {
+      try {
+        Files.createFile(marker);
+      } catch (IOException e) {
+        throw new CommandFailure(ExitCodes.UNAVAILABLE, "Cannot create " + marker + ": " + e, e);
+      }
+      return;
+    }
+    List<String> active =
+        started.stream()
+            .filter(start -> !start.agent().standard().equals("stonith"))
+            .map(OperationRequest::resource)
+            .sorted()
+            .toList();
+    if (!active.isEmpty() && storageFencing.getAsBoolean()) {
+      throw new CommandFailure(
+          ExitCodes.UNAVAILABLE,
+          "Cannot rejoin: the service failed while %s ran here, and the cluster uses storage fencing. Reboot this node, or stop these resources manually and delete %s."
+              .formatted(active, marker));
+    }
+  }
+
+  /** Records that the service has shut down gracefully. */
+  @Override
+  public void close() throws IOException {
+    Files.deleteIfExists(marker);
+  }
+}

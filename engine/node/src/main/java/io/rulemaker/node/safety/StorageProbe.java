@@ -1,0 +1,113 @@
+package io.rulemaker.node.safety;
+
+import io.rulemaker.common.DurableFile;
+import io.rulemaker.common.DurableFile.Access;
+import io.rulemaker.common.PrivateFiles;
+import io.rulemaker.controller.port.TaskTimer;
+import io.rulemaker.node.runtime.AttributePublisher;
+import io.rulemaker.node.runtime.NodeTimers;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Periodically tests that the configuration store can be written. An idle cluster writes nothing,
+ * so a full or read-only disk would otherwise go unnoticed until the next election needs it.
+ */
+public final class StorageProbe implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(StorageProbe.class);
+  private static final long INTERVAL_MS = 5_000;
+  private static final long TIMEOUT_MS = 15_000;
+
+  /** The free space that is required beyond two copies of the configuration, in bytes. */
+  private static final long RESERVE_BYTES = 1 << 20;
+
+  private static final String FILE = "write-probe";
+
+  private final Path directory;
+  private final AttributePublisher publisher;
+
+  /** A write blocks while the disk hangs, which must not delay the timers of the member. */
+  private final NodeTimers thread = new NodeTimers(1);
+
+  /**
+   * Creates the probe.
+   *
+   * @param directory the directory of the configuration store
+   * @param publisher publishes to all members why the directory is not writable
+   */
+  public StorageProbe(Path directory, AttributePublisher publisher) {
+    this.directory = directory;
+    this.publisher = publisher;
+  }
+
+  public void start(NodeTimers timers) {
+    thread.every(INTERVAL_MS, () -> probe(timers));
+    timers.every(AttributePublisher.RECONCILE_INTERVAL_MS, publisher::reconcile);
+  }
+
+  private void probe(TaskTimer timers) {
+    String hanging = directory + ": a write takes more than " + TIMEOUT_MS / 1000 + " s";
+    TaskTimer.Timer timeout = timers.after(TIMEOUT_MS, () -> report(hanging));
+    String problem = problem(directory);
+    timeout.cancel();
+    report(problem);
+  }
+
+  private void report(String problem) {
+    if (!publisher.set(problem)) {
+      return;
+    }
+    if (problem == null) {
+      LOG.info("The data directory is writable again");
+    } else {
+      LOG.error("The data directory is not writable: {}", problem);
+    }
+  }
+
+  /** Returns why a directory is not writable; null if it is. */
+  private static String problem(Path directory) {
+    try {
+      DurableFile.createDirectories(directory, PrivateFiles.FOLDER);
+      Path file = directory.resolve(FILE);
+      try (DurableFile probe = DurableFile.begin(file, FILE + ".tmp", Access.PRIVATE)) {
+        probe.write(new byte[] {'\n'}).commit();
+      }
+      Files.delete(file);
+      return hasRoom(directory) ? null : directory + ": the disk is almost full";
+    } catch (IOException e) {
+      return directory + ": " + reason(e);
+    }
+  }
+
+  /** The probe is much smaller than a configuration, so its success proves little about space. */
+  private static boolean hasRoom(Path directory) {
+    File location = directory.toFile();
+    long largestBytes = 0;
+    for (File file : Objects.requireNonNullElse(location.listFiles(), new File[0])) {
+      largestBytes = Math.max(largestBytes, file.length());
+    }
+    boolean sizeUnknown = location.getTotalSpace() == 0;
+    return sizeUnknown || location.getFreeSpace() >= RESERVE_BYTES + 2 * largestBytes;
+  }
+
+  private static String reason(IOException e) {
+    if (e instanceof AccessDeniedException) {
+      return "Permission denied";
+    }
+    return e instanceof FileSystemException failure && failure.getReason() != null
+        ? failure.getReason()
+        : e.getMessage();
+  }
+
+  @Override
+  public void close() {
+    thread.close();
+  }
+}

@@ -1,0 +1,201 @@
+package io.rulemaker.node.tools;
+
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.common.MatchingObjects;
+import io.rulemaker.admin.status.StatusView;
+import io.rulemaker.cib.CibException;
+import io.rulemaker.cib.CibReader;
+import io.rulemaker.cib.CibWriter;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.edit.ConfigurationEdit;
+import io.rulemaker.cib.edit.ConfigurationMerger;
+import io.rulemaker.cib.edit.EditException;
+import io.rulemaker.common.command.ExitCodes;
+import io.rulemaker.common.command.ToolOptions;
+import io.rulemaker.common.command.ToolOptions.UsageException;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.node.tools.ToolCall.Result;
+import io.rulemaker.rules.PolicySet;
+import io.rulemaker.scheduler.ClusterSnapshot;
+import io.rulemaker.scheduler.Scheduler;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Implements the tools that agents use to read cluster-wide state: the status ({@code crm_mon}),
+ * the CIB ({@code cibadmin}) and the next transition ({@code crm_simulate}). {@code cibadmin} can
+ * also change constraints, because the handlers of replicated disks use it to ban outdated
+ * replicas.
+ */
+final class CibQueryTools {
+  private static final Set<String> CHANGES =
+      Set.of("create", "modify", "replace", "delete", "delete-all");
+
+  private final BiConsumer<Function<Reply.State, Result>, Consumer<Result>> query;
+  private final AttributeChanges changes;
+
+  /**
+   * Creates the tools.
+   *
+   * @param query applies a function to the cluster state
+   */
+  CibQueryTools(
+      BiConsumer<Function<Reply.State, Result>, Consumer<Result>> query, AttributeChanges changes) {
+    this.query = query;
+    this.changes = changes;
+  }
+
+  /** Handles {@code crm_mon}: prints the status as text or XML. */
+  void status(ToolCall call, Consumer<Result> done) throws UsageException {
+    ToolOptions options =
+        ToolOptions.parse(
+            call.arguments(),
+            "1/one-shot X/as-xml x/output-as: r/inactive n/group-by-node A/show-node-attributes"
+                + " f/failcounts o/operations R/show-detail D/hide-headers N/brief");
+    String format = options.get("output-as", options.has("as-xml") ? "xml" : "text");
+    if (!format.matches("xml|text")) {
+      throw new UsageException("invalid --output-as [" + format + "]; expected text or xml");
+    }
+    query.accept(
+        state -> {
+          try {
+            StatusView view = StatusView.of(state, PolicySet.builtIn());
+            return Result.of(format.equals("xml") ? view.xml() : view.text());
+          } catch (AdminException e) {
+            return new Result(e.kind().exitCode(), e.getMessage());
+          }
+        },
+        done);
+  }
+
+  /** Handles {@code crm_simulate -L}: prints the next transition. */
+  void transition(ToolCall call, Consumer<Result> done) throws UsageException {
+    ToolOptions options =
+        ToolOptions.parse(call.arguments(), "L/live-check s/show-scores S/simulate Q/quiet");
+    if (!options.has("live-check")) {
+      throw new UsageException("agents can only simulate the live cluster; use -L");
+    }
+    query.accept(
+        state -> {
+          ClusterSnapshot now =
+              new ClusterSnapshot(state.cib().copy(), Instant.now().getEpochSecond());
+          List<String> actions = new Scheduler(PolicySet.builtIn()).schedule(now).summary().lines();
+          StringBuilder text = new StringBuilder("Transition Summary:\n");
+          actions.forEach(line -> text.append("  * ").append(line.strip()).append('\n'));
+          return Result.of(text.toString());
+        },
+        done);
+  }
+
+  /** Handles {@code cibadmin}: prints the CIB or a part of it, and changes constraints. */
+  void cib(ToolCall call, Consumer<Result> done) throws UsageException {
+    ToolOptions options =
+        ToolOptions.parse(
+            call.arguments(),
+            "Q/query l/local o/scope: A/xpath: n/no-children X/xml-text: C/create M/modify"
+                + " R/replace D/delete d/delete-all,delete-alt c/allow-create t/timeout:"
+                + " s/sync-call f/-,force !/-,force");
+    String change = CHANGES.stream().filter(options::has).findFirst().orElse(null);
+    String path = options.get("xpath");
+    if (path != null && change != null && change.startsWith("delete")) {
+      boolean all = options.has("delete-all");
+      changes.configure("delete " + path, edit -> delete(edit, path, all), done);
+      return;
+    }
+    if (change != null) {
+      changeConstraints(change, options.get("xml-text"), done);
+      return;
+    }
+    if (!options.has("query")) {
+      throw new UsageException("expected --query, or one of " + CHANGES + " with --xml-text");
+    }
+    query.accept(state -> read(MembershipAttributeRewriter.in(state.cib()), options), done);
+  }
+
+  private static Result read(Element cib, ToolOptions options) {
+    String scope = options.get("scope");
+    Element part = cib;
+    if (scope != null) {
+      part = scope.equals("status") ? cib.child("status") : cib.getOrCreateChild("configuration");
+      part = scope.matches("status|configuration") || part == null ? part : part.child(scope);
+    }
+    if (part == null) {
+      return new Result(ExitCodes.NO_SUCH_THING, "the CIB has no section [" + scope + "]");
+    }
+    String path = options.get("xpath");
+    if (path == null) {
+      return Result.of(CibWriter.write(shown(part, options)));
+    }
+    Element all = new Element("xpath-query");
+    try {
+      MatchingObjects.find(part, path).forEach(found -> all.add(shown(found, options)));
+    } catch (EditException e) {
+      return new Result(ExitCodes.USAGE, e.getMessage());
+    }
+    if (all.children().isEmpty()) {
+      return new Result(ExitCodes.NO_SUCH_THING, "nothing matches [" + path + "]");
+    }
+    return Result.of(CibWriter.write(all.children().size() == 1 ? all.children().get(0) : all));
+  }
+
+  /**
+   * Returns a copy of a matched element, without its children if {@code --no-children} was given.
+   */
+  private static Element shown(Element found, ToolOptions options) {
+    Element copy = found.copy();
+    if (options.has("no-children")) {
+      copy.removeChildren(child -> true);
+    }
+    return copy;
+  }
+
+  /** Deletes the first matching element, or every match if {@code all} is set. */
+  private static void delete(ConfigurationEdit edit, String path, boolean all)
+      throws EditException {
+    List<Element> found = MatchingObjects.find(edit, path);
+    for (Element each : all || found.isEmpty() ? found : found.subList(0, 1)) {
+      MatchingObjects.delete(edit, each);
+    }
+  }
+
+  private void changeConstraints(String change, String text, Consumer<Result> done)
+      throws UsageException {
+    List<Element> given;
+    try {
+      String section = "<constraints>" + (text == null ? "" : text) + "</constraints>";
+      given = CibReader.parse(section, "--xml-text", "constraints").children();
+    } catch (CibException e) {
+      throw new UsageException(e.getMessage());
+    }
+    if (given.size() != 1 || !given.get(0).name().startsWith("rsc_") || given.get(0).id() == null) {
+      throw new UsageException(
+          "agents can only change constraints: --xml-text must contain a constraint"
+              + " with an id");
+    }
+    Element constraint = given.get(0);
+    changes.configure(
+        change + " " + constraint.id(), edit -> apply(change, constraint, edit), done);
+  }
+
+  private static void apply(String change, Element constraint, ConfigurationEdit edit)
+      throws EditException {
+    Element known = edit.tree().find(constraint.id());
+    if (change.startsWith("delete")) {
+      if (known != null) {
+        edit.delete(constraint.id());
+      }
+      return;
+    }
+    if (change.equals("create") && known != null) {
+      throw new EditException(
+          EditException.Kind.EXISTS, "[" + constraint.id() + "] already exists; use --modify");
+    }
+    Element loaded = new Element("configuration");
+    loaded.add(new Element("constraints")).add(constraint.copy());
+    ConfigurationMerger.into(edit.result(), loaded);
+  }
+}

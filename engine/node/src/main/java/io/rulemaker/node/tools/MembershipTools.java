@@ -1,0 +1,136 @@
+package io.rulemaker.node.tools;
+
+import io.rulemaker.common.command.ExitCodes;
+import io.rulemaker.common.command.ToolOptions;
+import io.rulemaker.common.command.ToolOptions.UsageException;
+import io.rulemaker.controller.Members;
+import io.rulemaker.controller.port.PeerLink;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.node.tools.ToolCall.Result;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Emulates the output of Corosync's membership and link tools for scripts that parse it: the keys
+ * of {@code corosync-cmapctl}, and {@code corosync-cfgtool -s}.
+ */
+final class MembershipTools {
+  private final BiConsumer<Function<Reply.State, Result>, Consumer<Result>> query;
+
+  /**
+   * Creates the tools.
+   *
+   * @param query applies a function to the cluster state
+   */
+  MembershipTools(BiConsumer<Function<Reply.State, Result>, Consumer<Result>> query) {
+    this.query = query;
+  }
+
+  /** Handles {@code corosync-cmapctl [PREFIX]}, {@code -b PREFIX} and {@code -g KEY}. */
+  void keys(ToolCall call, Consumer<Result> done) throws UsageException {
+    List<String> words = new ArrayList<>(call.arguments());
+    boolean exact = words.remove("-g");
+    words.removeIf(word -> word.equals("-b") || word.equals("-m"));
+    if (words.size() > 1 || !words.isEmpty() && words.get(0).startsWith("-")) {
+      throw new UsageException(
+          "only reading is supported: specify a key prefix, or no arguments for all keys");
+    }
+    String wanted = words.isEmpty() ? "" : words.get(0);
+    query.accept(
+        state -> {
+          List<String> lines = new ArrayList<>();
+          keys(state)
+              .forEach(
+                  (key, value) -> {
+                    if (exact ? key.equals(wanted) : key.startsWith(wanted)) {
+                      lines.add(key + " " + value);
+                    }
+                  });
+          return lines.isEmpty()
+              ? new Result(ExitCodes.NO_SUCH_THING, "key [" + wanted + "] not found")
+              : Result.of(String.join("\n", lines));
+        },
+        done);
+  }
+
+  private static Map<String, String> keys(Reply.State state) {
+    StateView view = StateView.of(state);
+    Map<String, String> keys = new TreeMap<>();
+    view.option("cluster-name").ifPresent(name -> put(keys, "totem.cluster_name", "str", name));
+    int number = 0;
+    for (String node : view.nodes()) {
+      String id = view.nodeId(node);
+      String address = address(state, node);
+      put(keys, "nodelist.node." + number + ".name", "str", node);
+      put(keys, "nodelist.node." + number + ".nodeid", "u32", id);
+      put(keys, "nodelist.node." + number + ".ring0_addr", "str", address);
+      number++;
+      boolean joined = state.members().contains(node);
+      put(keys, "runtime.members." + id + ".ip", "str", "r(0) ip(" + address + ")");
+      put(keys, "runtime.members." + id + ".status", "str", joined ? "joined" : "left");
+    }
+    put(keys, "runtime.votequorum.quorate", "u8", state.quorate() ? "1" : "0");
+    return keys;
+  }
+
+  private static void put(Map<String, String> keys, String key, String type, String value) {
+    keys.put(key, "(" + type + ") = " + value);
+  }
+
+  /**
+   * Returns the host of a member's first configured address, or the member's name if it has none.
+   */
+  private static String address(Reply.State state, String node) {
+    return Members.of(state.cib())
+        .map(members -> members.all().get(node))
+        .flatMap(member -> member.addresses().stream().findFirst())
+        .map(address -> address.replaceFirst(":\\d+$", ""))
+        .orElse(node);
+  }
+
+  /**
+   * Handles {@code corosync-cfgtool -s} and {@code -n}: prints the state of the links to each
+   * member.
+   */
+  void links(ToolCall call, Consumer<Result> done) throws UsageException {
+    ToolOptions.parse(call.arguments(), "s/- n/- b/- r/- i/-: a/-:");
+    query.accept(MembershipTools::links, done);
+  }
+
+  private static Result links(Reply.State state) {
+    StateView view = StateView.of(state);
+    StringBuilder text = new StringBuilder("Local node ID " + view.nodeId(state.node()));
+    text.append(", transport tcp");
+    int links =
+        state.links().stream()
+            .filter(link -> !link.node().equals(PeerLink.WITNESS))
+            .mapToInt(PeerLink::number)
+            .max()
+            .orElse(0);
+    for (int number = 0; number <= links; number++) {
+      text.append("\nLINK ID ").append(number).append(" tcp");
+      text.append("\n\taddr\t= ").append(address(state, state.node())).append("\n\tstatus:");
+      for (String node : view.nodes()) {
+        text.append("\n\t\tnodeid: %10s:\t".formatted(view.nodeId(node)));
+        text.append(
+            node.equals(state.node())
+                ? "localhost"
+                : isUp(state, node, number) ? "connected" : "disconnected");
+      }
+    }
+    return Result.of(text.toString());
+  }
+
+  private static boolean isUp(Reply.State state, String node, int number) {
+    return state.links().stream()
+        .filter(link -> link.node().equals(node) && link.number() == number)
+        .map(PeerLink::up)
+        .findFirst()
+        .orElse(state.members().contains(node));
+  }
+}

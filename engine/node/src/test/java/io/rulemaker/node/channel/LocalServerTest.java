@@ -1,0 +1,264 @@
+package io.rulemaker.node.channel;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.membership.Command;
+import io.rulemaker.membership.Reply;
+import java.io.IOException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Verifies that the local socket server replies to its clients and that no client can disrupt the
+ * others.
+ */
+@Timeout(120)
+class LocalServerTest {
+  @TempDir Path folder;
+  private Path socket;
+  private LocalServer server;
+
+  @BeforeEach
+  void listen() throws IOException {
+    socket = folder.resolve("s");
+    server =
+        new LocalServer(
+            socket,
+            null,
+            "n1",
+            user ->
+                (command, answer) -> {
+                  if (command instanceof Command.Record) {
+                    answer.accept(new Reply.Done(user));
+                  } else if (command instanceof Command.ConfirmDown down) {
+                    answer.accept(new Reply.Done("confirmed " + down.node()));
+                  } else if (command instanceof Command.Query) {
+                    answer.accept(new Reply.Done("x".repeat(8_000_000)));
+                  } // Other commands never get a reply.
+                });
+    server.start();
+  }
+
+  @AfterEach
+  void close() throws IOException {
+    server.close();
+  }
+
+  private void answers() throws IOException {
+    try (LiveClient client = LiveClient.connect(socket)) {
+      assertEquals(new Reply.Done("confirmed n7"), client.ask(new Command.ConfirmDown("n7")));
+    }
+  }
+
+  private SocketChannel stranger() throws IOException {
+    SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
+    channel.connect(UnixDomainSocketAddress.of(socket));
+    return channel;
+  }
+
+  @Test
+  void repliesToSequentialRequests() throws IOException {
+    try (LiveClient client = LiveClient.connect(socket)) {
+      for (int i = 0; i < 100; i++) {
+        assertEquals(
+            new Reply.Done("confirmed n" + i), client.ask(new Command.ConfirmDown("n" + i)));
+      }
+    }
+  }
+
+  @Test
+  void deliversLargeReplies() throws IOException {
+    try (LiveClient client = LiveClient.connect(socket)) {
+      Reply.Done done = assertInstanceOf(Reply.Done.class, client.ask(new Command.Query()));
+      assertEquals(8_000_000, done.text().length());
+    }
+  }
+
+  @Test
+  void identifiesClientUser() throws IOException {
+    try (LiveClient client = LiveClient.connect(socket)) {
+      assertEquals(
+          new Reply.Done(System.getProperty("user.name")), client.ask(new Command.Record(0, 0)));
+    }
+  }
+
+  @Test
+  void restrictsSocketToOwnerAndGroup() throws IOException {
+    assertEquals("rw-rw----", PosixFilePermissions.toString(Files.getPosixFilePermissions(socket)));
+  }
+
+  @Test
+  void rejectsMalformedFrameAndDisconnects() throws IOException {
+    try (SocketChannel stranger = stranger()) {
+      stranger.write(ByteBuffer.wrap("nonsense\n".getBytes(StandardCharsets.UTF_8)));
+      String answer =
+          new String(Channels.newInputStream(stranger).readAllBytes(), StandardCharsets.UTF_8);
+      assertTrue(answer.contains("INVALID"), answer);
+    }
+    answers();
+  }
+
+  @Test
+  void rejectsMessageThatIsNotCommand() throws IOException {
+    try (SocketChannel stranger = stranger()) {
+      String event =
+          "{\"schema\":1,\"sender\":\"x\",\"number\":1,\"body\":"
+              + "{\"is\":\"ShutdownRequested\",\"node\":\"n1\"}}\n";
+      stranger.write(ByteBuffer.wrap(event.getBytes(StandardCharsets.UTF_8)));
+      String answer =
+          new String(Channels.newInputStream(stranger).readAllBytes(), StandardCharsets.UTF_8);
+      assertTrue(answer.contains("unexpected message type"), answer);
+    }
+    answers();
+  }
+
+  @Test
+  void survivesRandomBytes() throws IOException {
+    Random random = new Random(4711);
+    for (int i = 0; i < 300; i++) {
+      byte[] bytes = new byte[random.nextInt(500)];
+      random.nextBytes(bytes);
+      try (SocketChannel stranger = stranger()) {
+        stranger.write(ByteBuffer.wrap(bytes));
+        stranger.write(ByteBuffer.wrap(new byte[] {'\n'}));
+      } catch (IOException e) {
+        assertTrue(true, "cut off while writing is as good");
+      }
+    }
+    answers();
+  }
+
+  @Test
+  void disconnectsClientThatSendsOversizedFrame() throws IOException {
+    try (SocketChannel stranger = stranger()) {
+      ByteBuffer chunk = ByteBuffer.allocate(1 << 20);
+      assertThrows(
+          IOException.class,
+          () -> {
+            for (int i = 0; i <= LiveClient.FRAME_LIMIT_BYTES >> 19; i++) {
+              chunk.clear();
+              while (chunk.hasRemaining()) {
+                stranger.write(chunk);
+              }
+            }
+          });
+    }
+    answers();
+  }
+
+  @Test
+  void doesNotBlockOnStalledClients() throws IOException {
+    List<SocketChannel> lazy = new ArrayList<>();
+    try {
+      for (int i = 0; i < 20; i++) { // each requests a large reply and never reads it
+        SocketChannel stranger = stranger();
+        lazy.add(stranger);
+        String query = "{\"schema\":1,\"sender\":\"x\",\"number\":1,\"body\":{\"is\":\"Query\"}}\n";
+        stranger.write(ByteBuffer.wrap(query.getBytes(StandardCharsets.UTF_8)));
+      }
+      SocketChannel half = stranger();
+      lazy.add(half);
+      half.write(ByteBuffer.wrap("{\"schema\":".getBytes(StandardCharsets.UTF_8)));
+      answers();
+    } finally {
+      for (SocketChannel stranger : lazy) {
+        stranger.close();
+      }
+    }
+    answers();
+  }
+
+  @Test
+  void recoversAfterConnectionLimitIsExceeded() throws Exception {
+    List<SocketChannel> many = new ArrayList<>();
+    try {
+      for (int i = 0; i < LocalServer.MAX_CLIENTS + 10; i++) {
+        many.add(stranger());
+      }
+    } finally {
+      for (SocketChannel stranger : many) {
+        stranger.close();
+      }
+    }
+    answersSoon();
+  }
+
+  /** Retries the request, because the server needs a moment to notice the closed connections. */
+  private void answersSoon() throws Exception {
+    for (int attempt = 0; ; attempt++) {
+      try {
+        answers();
+        return;
+      } catch (IOException e) {
+        if (attempt == 200) {
+          throw e;
+        }
+        Thread.sleep(50);
+      }
+    }
+  }
+
+  @Test
+  void enforcesPerUserConnectionLimits() {
+    List<String> ofJoe = Collections.nCopies(LocalServer.MAX_CLIENTS_PER_USER, "joe");
+    assertFalse(LocalServer.canAcceptClient("joe", ofJoe));
+    assertTrue(LocalServer.canAcceptClient("ann", ofJoe));
+    List<String> ofMany = new ArrayList<>();
+    for (int i = 0; i < LocalServer.MAX_CLIENTS; i++) {
+      ofMany.add("user" + i);
+    }
+    assertFalse(LocalServer.canAcceptClient("ann", ofMany));
+    assertTrue(LocalServer.canAcceptClient("root", ofMany));
+    List<String> ofRoot = Collections.nCopies(LocalServer.MAX_CLIENTS, "root");
+    assertFalse(LocalServer.canAcceptClient("root", ofRoot));
+    assertTrue(LocalServer.canAcceptClient("joe", ofRoot));
+  }
+
+  @Test
+  void reportsReplyTimeout() throws IOException {
+    try (LiveClient client = LiveClient.connect(socket)) {
+      IOException late =
+          assertThrows(IOException.class, () -> client.ask(new Command.FenceNow("n1", "off"), 100));
+      assertTrue(late.getMessage().contains("did not respond in time"), late.getMessage());
+    }
+  }
+
+  @Test
+  void reportsMissingSocket() {
+    IOException nobody =
+        assertThrows(IOException.class, () -> LiveClient.connect(folder.resolve("none")));
+    assertTrue(nobody.getMessage().contains("no such socket"), nobody.getMessage());
+  }
+
+  @Test
+  void replacesStaleSocketButNotActiveOne() throws IOException {
+    assertThrows(
+        IOException.class, () -> new LocalServer(socket, null, "n2", user -> (c, a) -> {}));
+    Path abandoned = folder.resolve("abandoned");
+    try (java.nio.channels.ServerSocketChannel dead =
+        java.nio.channels.ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
+      dead.bind(UnixDomainSocketAddress.of(abandoned));
+    }
+    new LocalServer(abandoned, null, "n2", user -> (c, a) -> {}).close();
+  }
+}

@@ -1,0 +1,119 @@
+package io.rulemaker.node.decision;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.rulemaker.cib.CibReader;
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.port.TaskTimer;
+import io.rulemaker.controller.report.RuntimeFacts;
+import io.rulemaker.membership.MemberInput;
+import io.rulemaker.membership.MemberOutput;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.node.runtime.LowPriorityProcesses;
+import io.rulemaker.rules.PolicySource;
+import io.rulemaker.rules.PolicyStore;
+import io.rulemaker.scheduler.policy.ConfiguredPolicies;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests shadow-mode decisions and failure simulations, which run in a child process. */
+class ShadowRunnerTest {
+  private static final String CIB =
+      """
+<cib validate-with="pacemaker-4.0" epoch="5" have-quorum="1" dc-uuid="1" execution-date="1795000000">
+  <configuration>
+    <crm_config><cluster_property_set id="o"><nvpair id="f" name="stonith-enabled" value="false"/>
+    </cluster_property_set></crm_config>
+    <nodes><node id="1" uname="n1"/><node id="2" uname="n2"/></nodes>
+    <resources><primitive id="web" class="ocf" provider="heartbeat" type="Dummy"/></resources>
+    <constraints/>
+  </configuration>
+  <status>
+    <node_state id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member"/>
+    <node_state id="2" uname="n2" in_ccm="true" crmd="online" join="member" expected="member"/>
+  </status>
+</cib>
+""";
+
+  private static final String RUNNING =
+      CIB.replace(
+          "id=\"1\" uname=\"n1\" in_ccm=\"true\" crmd=\"online\" join=\"member\""
+              + " expected=\"member\"/>",
+          """
+id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member"><lrm id="1"><lrm_resources>
+<lrm_resource id="web" class="ocf" provider="heartbeat" type="Dummy"><lrm_rsc_op id="web_last_0"
+  operation_key="web_start_0" operation="start" transition-key="1:1:0:e" transition-magic="0:0;1:1:0:e"
+  call-id="2" rc-code="0" op-status="0" interval="0" on_node="n1"/></lrm_resource>
+</lrm_resources></lrm></node_state>""");
+
+  private static final String BAN =
+      """
+      package site;
+      import io.rulemaker.rules.fact.ConfiguredResource;
+      import io.rulemaker.rules.place.NodeBan;
+      rule "not there" when ConfiguredResource( $r : id )
+      then insertLogical( new NodeBan( $r, "%s", "full" ) ); end
+      """;
+
+  @TempDir Path folder;
+  private final BlockingQueue<MemberInput> answers = new LinkedBlockingQueue<>();
+
+  @Test
+  void reportsDifferenceBetweenShadowAndActivePolicies() throws Exception {
+    List<PolicySource> inForce = List.of(new PolicySource("site.drl", BAN.formatted("n2")));
+    PolicySource shadow = new PolicySource("site.drl", BAN.formatted("n1"));
+    try (LowPriorityProcesses idle = new LowPriorityProcesses();
+        InputSeries inputs =
+            new InputSeries(folder, new ShadowRunner(idle, () -> inForce, answers::add)::decided)) {
+      Element cib = CibReader.parse(CIB, "test");
+      inputs.keep(new MemberOutput.SaveInput(6, "pe-input", -1, cib)); // no policies in shadow mode
+      cib = cib.copy();
+      ConfiguredPolicies.putShadow(cib.child("configuration"), shadow);
+      inputs.keep(new MemberOutput.SaveInput(7, "pe-input", -1, cib));
+      MemberInput.ShadowDecided told =
+          (MemberInput.ShadowDecided) answers.poll(8, TimeUnit.MINUTES);
+      assertEquals(PolicyStore.nameOf(List.of(shadow)), told.policies());
+      assertEquals(7, told.decision());
+      assertEquals(
+          List.of("- Start web ( n1 )", "+ Start web ( n2 )"),
+          told.difference().stream().map(line -> line.replaceAll(" +", " ")).toList());
+    }
+  }
+
+  @Test
+  void reportsFailureToleranceUnderActivePolicies() throws Exception {
+    List<PolicySource> inForce = List.of(new PolicySource("site.drl", BAN.formatted("n2")));
+    TaskTimer soon =
+        (delayMs, work) -> {
+          new Thread(work).start();
+          return () -> {};
+        };
+    try (LowPriorityProcesses idle = new LowPriorityProcesses();
+        InputSeries inputs =
+            new InputSeries(
+                folder,
+                new SurvivalRunner(
+                        idle,
+                        soon,
+                        () -> RuntimeFacts.UNKNOWN,
+                        (command, answer) -> answer.accept(new Reply.Done("")),
+                        () -> inForce,
+                        answers::add)
+                    ::decided)) {
+      Element cib = CibReader.parse(RUNNING, "test");
+      inputs.keep(new MemberOutput.SaveInput(1, "pe-input", -1, cib));
+      MemberInput.SurvivalFound told =
+          (MemberInput.SurvivalFound) answers.poll(8, TimeUnit.MINUTES);
+      assertEquals("0.5", told.survival().version());
+      assertEquals(
+          List.of("web"),
+          told.survival().forecasts().get(0).stopped().stream().toList(),
+          "it may not run on n2");
+    }
+  }
+}

@@ -1,0 +1,131 @@
+package io.rulemaker.node.diagnostics;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.admin.FakeCluster;
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.Controller;
+import io.rulemaker.controller.Event;
+import io.rulemaker.controller.Recording;
+import io.rulemaker.controller.report.Incident;
+import io.rulemaker.controller.report.Timeline.TimelineEvent;
+import io.rulemaker.membership.Command;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.rules.PolicySet;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the incident reports that a member stores. */
+@Timeout(60)
+class TimelineRecorderTest {
+  private static final long BEGIN_MS = 1_795_000_000_000L;
+
+  @TempDir Path folder;
+
+  private final FakeCluster cluster = new FakeCluster();
+  private final Deque<Recording> lines = new ArrayDeque<>();
+
+  private final List<String> news = new CopyOnWriteArrayList<>();
+
+  private final TimelineRecorder.Listener told =
+      new TimelineRecorder.Listener() {
+        @Override
+        public void happened(
+            long epoch, long step, Recording line, List<TimelineEvent> happenings) {
+          happenings.forEach(each -> news.add(epoch + "-" + step + " " + each.text()));
+        }
+
+        @Override
+        public void ended(Incident incident) {
+          news.add(incident.account());
+        }
+      };
+
+  private TimelineRecorder timelineRecorder() {
+    return new TimelineRecorder(
+        folder.resolve("incidents"),
+        1_000,
+        (command, answer) ->
+            answer.accept(command instanceof Command.Record ? next() : cluster.ask(command)),
+        PolicySet::builtIn,
+        () -> BEGIN_MS + 100_000,
+        told);
+  }
+
+  private synchronized Reply next() {
+    List<Recording> page = lines.isEmpty() ? List.of() : List.of(lines.remove());
+    return new Reply.Recorded("n1", 3, 1, page, lines.isEmpty());
+  }
+
+  @Test
+  void persistsIncidentAndCompletesItAfterRestart() throws Exception {
+    lines.add(beginning(BEGIN_MS));
+    lines.add(
+        new Recording.StepTaken(
+            BEGIN_MS + 50_000,
+            List.of(new Event.MembershipChanged("n2", List.of(), List.of("n1"), List.of(), true)),
+            List.of(
+                new Recording.Decided(
+                    2,
+                    List.of("n1 was lost"),
+                    List.of("  * Move vip"),
+                    new Element("transition_graph")))));
+    List<Incident> incidents = recorded(1);
+    assertEquals("n1 was lost", incidents.get(0).summary());
+    assertTrue(
+        incidents.get(0).outages().stream().anyMatch(each -> each.service().equals("apache")),
+        incidents.toString());
+    TimelineRecorder later = timelineRecorder();
+    assertEquals(incidents, account(later, null).incidents());
+    assertEquals(2, account(later, incidents.get(0).id()).timeline().events().size());
+    assertInstanceOf(
+        Reply.Refused.class, later.answer(new Command.GetIncidents("../incidents/unfinished")));
+
+    // The service restarts; in the meantime, all resources have recovered.
+    assertTrue(incidents.get(0).lasts(), incidents.toString());
+    lines.add(beginning(BEGIN_MS + 80_000));
+    Incident over = recorded(2).get(0);
+    assertEquals(incidents.get(0).id(), over.id());
+    assertEquals("n1 was lost: 3 services were down for up to 31.0 s", over.account());
+    assertEquals(List.of(over), account(timelineRecorder(), null).incidents());
+  }
+
+  private Recording beginning(long atMs) {
+    return new Recording.SegmentBegun(
+        atMs,
+        new Controller.Identity("u-u-i-d", "n2", 3),
+        cluster.cib.copy(),
+        1,
+        1,
+        Map.of(),
+        List.of(),
+        0);
+  }
+
+  /**
+   * Runs a recorder until it has reported the given number of incidents, and returns the incidents.
+   */
+  private List<Incident> recorded(int reports) throws InterruptedException {
+    try (TimelineRecorder timelineRecorder = timelineRecorder()) {
+      timelineRecorder.start();
+      while (news.stream().filter(each -> each.startsWith("n1 was lost: ")).count() < reports) {
+        Thread.sleep(20);
+      }
+      return account(timelineRecorder, null).incidents();
+    }
+  }
+
+  private static Reply.Incidents account(TimelineRecorder timelineRecorder, String id) {
+    return assertInstanceOf(
+        Reply.Incidents.class, timelineRecorder.answer(new Command.GetIncidents(id)));
+  }
+}

@@ -1,0 +1,281 @@
+package io.rulemaker.node.integration;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.sun.net.httpserver.HttpServer;
+import io.rulemaker.admin.FakeCluster;
+import io.rulemaker.admin.common.ExplainedDecision;
+import io.rulemaker.admin.status.IntegrationStates;
+import io.rulemaker.analysis.history.TimelineBuilder;
+import io.rulemaker.cib.CibWriter;
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.integration.Integration;
+import io.rulemaker.controller.Event.AttributeChanged;
+import io.rulemaker.controller.Recording;
+import io.rulemaker.controller.report.Incident;
+import io.rulemaker.controller.report.Timeline.Kind;
+import io.rulemaker.controller.report.Timeline.TimelineEvent;
+import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.membership.Command;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.rules.PolicySet;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Tests the delivery of cluster events to a real web server. */
+@Timeout(60)
+class IntegrationsTest {
+  private static final long AT_MS = 1_795_000_000_000L;
+  private static final List<String> NODES = List.of("n1", "n2");
+
+  private final FakeCluster cluster = new FakeCluster();
+  private final BlockingQueue<JsonNode> received = new LinkedBlockingQueue<>();
+  private final List<Integrations> members = new ArrayList<>();
+  private final Reasons reasons = new Reasons(PolicySet::builtIn);
+  private volatile int answer = 204;
+  private volatile String leader = "n1";
+  private CountDownLatch hangs = new CountDownLatch(0);
+  private HttpServer server;
+
+  @BeforeEach
+  void listen() throws IOException {
+    server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    server.createContext(
+        "/",
+        exchange -> {
+          JsonNode json = new ObjectMapper().readTree(exchange.getRequestBody());
+          try {
+            hangs.await();
+          } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+          }
+          if (answer < 300) {
+            received.add(json);
+          }
+          exchange.sendResponseHeaders(answer, -1);
+          exchange.close();
+        });
+    server.start();
+  }
+
+  @AfterEach
+  void end() {
+    hangs.countDown();
+    members.forEach(Integrations::close);
+    server.stop(0);
+  }
+
+  private Integrations member(String node) {
+    String url = "http://127.0.0.1:" + server.getAddress().getPort() + "/hook";
+    Integration hook = new Integration("hook", Integration.Kind.WEBHOOK, false, Map.of("url", url));
+    Integrations member =
+        new Integrations(
+            "demo",
+            node,
+            () -> List.of(hook),
+            () -> leader.equals(node),
+            this::ask,
+            reasons,
+            () -> {});
+    members.add(member);
+    member.look();
+    return member;
+  }
+
+  /** Handles a member's commands; integration state is replicated like any other attribute. */
+  private synchronized void ask(Command command, Consumer<Reply> answers) {
+    if (command instanceof Command.Happen happen
+        && happen.event() instanceof AttributeChanged change) {
+      assertTrue(change.forAgents(), "no rule may read it");
+      Element state = cluster.cib.getOrCreateChild("status").child("node_state");
+      String block = StatusDocument.attributeBlockName(true);
+      StatusDocument.setTransientAttribute(state, block, change.name(), change.value());
+      answers.accept(new Reply.Done(""));
+    } else {
+      answers.accept(cluster.ask(command));
+    }
+  }
+
+  private static void happens(Integrations member, int step, String text) {
+    member.happened(
+        3,
+        step,
+        new Recording.StepTaken(AT_MS, List.of(), List.of()),
+        List.of(new TimelineEvent(AT_MS, Kind.FAILURE, "n1", text, List.of())));
+  }
+
+  private String next() throws InterruptedException {
+    JsonNode json = received.poll(20, TimeUnit.SECONDS);
+    assertNotNull(json, "nothing was told");
+    return json.path("id").asText() + " " + json.path("text").asText();
+  }
+
+  @Test
+  void newLeaderResumesDeliveryWherePreviousStopped() throws Exception {
+    Integrations first = member("n1");
+    Integrations second = member("n2");
+    for (Integrations each : members) {
+      happens(each, 7, "n3 was lost");
+      happens(each, 8, "web failed");
+    }
+    assertEquals("demo/3-7-0 n3 was lost", next());
+    assertEquals("demo/3-8-0 web failed", next());
+    while (!CibWriter.write(cluster.cib).contains("3-8-0")) {
+      first.look(); // in production, this is called every second
+    }
+    leader = "n2";
+    first.look();
+    second.look();
+    happens(second, 9, "db failed");
+    assertEquals("demo/3-9-0 db failed", next());
+    assertNull(received.poll());
+  }
+
+  @Test
+  void reportsLeaderOncePerTerm() throws Exception {
+    Integrations member = member("n1");
+    happens(member, 1, "n1" + TimelineBuilder.BECAME_LEADER);
+    happens(member, 2, "n1" + TimelineBuilder.BECAME_LEADER);
+    happens(member, 3, "web failed");
+    assertEquals("demo/3-1-0 n1 became the leader", next());
+    assertEquals("demo/3-3-0 web failed", next());
+  }
+
+  @Test
+  void retriesRejectedEventAndReportsProblem() throws Exception {
+    answer = 503;
+    Integrations member = member("n1");
+    happens(member, 7, "n3 was lost");
+    while (IntegrationStates.problems(cluster.cib).isEmpty()) {
+      member.look();
+    }
+    String problem = IntegrationStates.problems(cluster.cib).get("hook");
+    assertTrue(problem.contains("503") && problem.contains("1 events queued"), problem);
+    answer = 204;
+    assertEquals("demo/3-7-0 n3 was lost", next());
+    while (!IntegrationStates.problems(cluster.cib).isEmpty()) {
+      member.look();
+    }
+  }
+
+  @Test
+  void hungReceiverDoesNotBlockMember() throws Exception {
+    hangs = new CountDownLatch(1);
+    Integrations member = member("n1");
+    long begin = System.nanoTime();
+    for (int step = 0; step < 2 * EventDeliveryWorker.MAX_QUEUE_SIZE; step++) {
+      happens(member, step, "failure " + step);
+    }
+    member.look();
+    long tookMs = (System.nanoTime() - begin) / 1_000_000;
+    assertTrue(tookMs < 5_000, tookMs + " ms");
+    String state = CibWriter.write(cluster.cib);
+    assertTrue(state.contains("events dropped)"), state);
+  }
+
+  @Test
+  void sendsIncidentWithSummary() throws Exception {
+    Integrations member = member("n1");
+    List<Incident.Outage> outages = List.of(new Incident.Outage("web", "n1", "n2", 2_300));
+    member.ended(
+        new Incident(
+            "2026-12-24T02:15:07Z",
+            AT_MS,
+            AT_MS + 9,
+            "n1",
+            "n1 was lost",
+            List.of(),
+            outages,
+            List.of(),
+            "",
+            "",
+            "node online n2"));
+    JsonNode json = received.poll(20, TimeUnit.SECONDS);
+    assertEquals("n1 was lost: 1 service was down for up to 2.3 s", json.path("text").asText());
+    assertEquals("node online n2", json.at("/incident/remedy").asText());
+  }
+
+  @Test
+  void sendsDecisionWithReasons() throws Exception {
+    Integrations member = member("n1");
+    Element before = cluster.cib.copy().set("execution-date", Long.toString(AT_MS / 1000));
+    before
+        .getOrCreateChild("status")
+        .children()
+        .get(0)
+        .set("crmd", "offline")
+        .set("in_ccm", "false");
+    reasons.keep(12, before);
+    List<String> does =
+        ExplainedDecision.of(before.copy(), PolicySet.builtIn(), AT_MS / 1000)
+            .decision()
+            .summary()
+            .lines();
+    Element graph = new Element("transition_graph");
+    Recording.Decided decided = new Recording.Decided(12, List.of("n1 was lost"), does, graph);
+    Recording line = new Recording.StepTaken(AT_MS, List.of(), List.of(decided));
+    member.happened(3, 7, line, new TimelineBuilder(1_000).take(line));
+    JsonNode json = received.poll(20, TimeUnit.SECONDS);
+    assertEquals("n1 was lost", json.path("text").asText());
+    assertEquals("vip: chose n2: n1 is offline", json.at("/reasons/0").asText());
+
+    // The previous leader made a different decision with this number.
+    decided = new Recording.Decided(12, List.of("n2 was lost"), List.of("Stop x"), graph);
+    line = new Recording.StepTaken(AT_MS, List.of(), List.of(decided));
+    member.happened(3, 8, line, new TimelineBuilder(1_000).take(line));
+    json = received.poll(20, TimeUnit.SECONDS);
+    assertEquals("n2 was lost", json.path("text").asText());
+    assertFalse(json.has("reasons"), json.toString());
+  }
+
+  private static List<AttributeChanged> read(Map<String, String> parameters, String message) {
+    return IncomingMessageMapper.read(
+        new Integration("alert", Integration.Kind.WEBHOOK, true, parameters), message, NODES);
+  }
+
+  @Test
+  void convertsPrometheusAlertsToAttributes() {
+    String message =
+        """
+        {"status": "firing", "alerts": [
+          {"status": "firing", "labels":
+            {"alertname": "DiskFull", "instance": "n1.example.org:9100", "severity": "critical"}},
+          {"status": "resolved", "labels": {"alertname": "Hot", "instance": "n2:9100"}},
+          {"status": "firing", "labels": {"alertname": "Hot", "instance": "printer:80"}}]}
+        """;
+    assertEquals(
+        List.of(
+            new AttributeChanged("n1", "alert-DiskFull", "critical"),
+            new AttributeChanged("n2", "alert-Hot", null)),
+        read(Map.of(), message));
+  }
+
+  @Test
+  void mapsMessageFieldsUsingIntegrationParameters() {
+    Map<String, String> mapping = Map.of("node", "/host", "name", "celsius", "value", "/t/now");
+    assertEquals(
+        List.of(new AttributeChanged("n2", "alert-celsius", "41")),
+        read(mapping, "{\"host\": \"n2\", \"t\": {\"now\": 41}}"));
+    assertThrows(IllegalArgumentException.class, () -> read(mapping, "{\"host\": \"n9\"}"));
+    assertThrows(IllegalArgumentException.class, () -> read(Map.of(), "41"));
+  }
+}

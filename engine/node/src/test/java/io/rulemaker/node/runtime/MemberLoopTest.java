@@ -1,0 +1,177 @@
+package io.rulemaker.node.runtime;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.cib.value.AgentId;
+import io.rulemaker.cib.value.TransitionKey;
+import io.rulemaker.controller.Effect;
+import io.rulemaker.controller.port.ClusterView;
+import io.rulemaker.controller.port.FencingRequest;
+import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.membership.ConfigurationVersion;
+import io.rulemaker.membership.MemberInput;
+import io.rulemaker.membership.MemberMessage.Heartbeat;
+import io.rulemaker.membership.MemberOutput;
+import io.rulemaker.membership.Participant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Tests that a leader's messages stay in order although two threads send them, and that output
+ * failures are handled.
+ */
+class MemberLoopTest {
+  private static final MemberInput NEWS =
+      new MemberInput.ViewChanged(new ClusterView(1, List.of("a")));
+
+  private static Heartbeat beat(String... followers) {
+    return new Heartbeat(
+        64,
+        0,
+        List.of(followers),
+        true,
+        true,
+        new ConfigurationVersion(0, 64, 1, 0),
+        7,
+        List.of(),
+        1_000,
+        false);
+  }
+
+  @Test
+  void doesNotSendStaleHeartbeatAfterResponseToNewFollower() throws Exception {
+    CountDownLatch thinks = new CountDownLatch(1);
+    CountDownLatch keepaliveListener = new CountDownLatch(1);
+    CountDownLatch told = new CountDownLatch(1);
+    CountDownLatch ended = new CountDownLatch(1);
+    Participant leader =
+        new Participant() {
+          private boolean begun;
+
+          @Override
+          public List<MemberOutput> step(MemberInput input, long nowMs) {
+            if (!begun) {
+              begun = true;
+              return List.of(new MemberOutput.Broadcast(beat("a")));
+            }
+            thinks.countDown();
+            await(keepaliveListener);
+            return List.of(new MemberOutput.Send("b", beat("a", "b")));
+          }
+
+          @Override
+          public boolean leads() {
+            return true;
+          }
+        };
+    List<List<String>> sent = Collections.synchronizedList(new ArrayList<>());
+    Consumer<MemberOutput> outputs =
+        output -> {
+          if (output instanceof MemberOutput.Send send) {
+            sent.add(((Heartbeat) send.message()).followers());
+            told.countDown();
+          } else if (thinks.getCount() > 0) {
+            return; // the first heartbeat
+          } else {
+            keepaliveListener.countDown();
+            // Gives the other thread time to overtake, if it can.
+            try {
+              told.await(500, TimeUnit.MILLISECONDS);
+            } catch (InterruptedException e) {
+              Thread.currentThread().interrupt();
+            }
+            Heartbeat sign = (Heartbeat) ((MemberOutput.Broadcast) output).message();
+            sent.add(sign.followers());
+          }
+        };
+    try (MemberLoop loop =
+        new MemberLoop(
+            leader,
+            () -> 0,
+            (delayMs, task) -> () -> {},
+            outputs,
+            leads -> {},
+            defect -> ended.countDown())) {
+      loop.start();
+      loop.offer(NEWS);
+      loop.offer(NEWS);
+      await(thinks);
+      loop.heartbeatDuringStep();
+      await(told);
+    }
+    assertEquals(List.of(List.of("a"), List.of("a", "b")), sent);
+    assertEquals(1, ended.getCount());
+  }
+
+  /** Every output handler throws; the member is notified for the outputs whose result it awaits. */
+  @Test
+  void reportsFailedOutputsToMemberAndKeepsRunning() throws Exception {
+    AgentId agent = new AgentId("ocf", "heartbeat", "Dummy");
+    TransitionKey key = new TransitionKey(1, 1, 0, "c");
+    OperationRequest start =
+        new OperationRequest("web", agent, "start", 0, "a", Map.of(), Map.of(), 1, 0);
+    FencingRequest off = new FencingRequest("b", "off", 1, 0, 0);
+    List<MemberOutput> pendingRequests =
+        List.of(
+            new MemberOutput.Broadcast(beat("a")),
+            new MemberOutput.Store(7, null),
+            new MemberOutput.Decide(8, null, null),
+            new MemberOutput.Perform(new Effect.PerformOperation(key, 1, "a", start)),
+            new MemberOutput.Fence(new Effect.FenceNode(key, 1, off), null),
+            new MemberOutput.AdvanceTerm(1));
+    List<String> heard = Collections.synchronizedList(new ArrayList<>());
+    CountDownLatch all = new CountDownLatch(4);
+    List<Throwable> ends = new ArrayList<>();
+    Participant member =
+        new Participant() {
+          @Override
+          public List<MemberOutput> step(MemberInput input, long nowMs) {
+            if (input == NEWS) {
+              return pendingRequests;
+            }
+            heard.add(input.toString().replaceAll("(?s)internal error \\[(.*?)\\].*", "$1"));
+            all.countDown();
+            return List.of();
+          }
+
+          @Override
+          public boolean leads() {
+            return false;
+          }
+        };
+    try (MemberLoop loop =
+        new MemberLoop(
+            member,
+            () -> 0,
+            (delayMs, task) -> () -> {},
+            wish -> {
+              throw new IllegalStateException("fails");
+            },
+            leads -> {},
+            ends::add)) {
+      loop.start();
+      loop.offer(NEWS);
+      await(all);
+    }
+    assertEquals(List.of(), ends);
+    assertEquals("NotStored[ticket=7, why=service-2", heard.get(0));
+    assertEquals("Undecided[question=8, why=service-3", heard.get(1));
+    assertTrue(heard.get(2).contains("OperationFinished") && heard.get(2).endsWith("service-4"));
+    assertTrue(heard.get(3).contains("FencingFinished") && heard.get(3).endsWith("service-5"));
+  }
+
+  private static void await(CountDownLatch latch) {
+    try {
+      assertTrue(latch.await(60, TimeUnit.SECONDS));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,55 @@
+package io.rulemaker.scheduler;
+
+import io.rulemaker.rules.BuiltInChange;
+import io.rulemaker.rules.PolicyFailure;
+import io.rulemaker.rules.PolicySet;
+import io.rulemaker.scheduler.model.Cluster;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Identifies the changed rule that caused a scheduler phase to fail. The built-in rules derive the
+ * facts that the phases need; a rule that an operator changed may derive anything, or nothing.
+ */
+final class ChangedRuleGuard {
+  private ChangedRuleGuard() {}
+
+  /**
+   * Runs scheduler phases.
+   *
+   * @throws PolicyFailure if they fail because of a changed rule
+   */
+  static <T> T run(Cluster cluster, Supplier<T> steps) {
+    try {
+      return steps.get();
+    } catch (PolicyFailure e) {
+      throw e;
+    } catch (RuntimeException | StackOverflowError e) {
+      ClusterSnapshot snapshot = new ClusterSnapshot(cluster.cib, cluster.now);
+      Optional<BuiltInChange> culprit =
+          cluster.policies.culprit(policies -> decides(policies, snapshot));
+      if (culprit.isEmpty()) {
+        throw e; // no changed rule is at fault, so this is a bug in Rulemaker
+      }
+      throw new PolicyFailure(
+          culprit.get().file(),
+          culprit.get().change().line(),
+          culprit.get().change().rule(),
+          culprit.get().change().on()
+              ? " produces conclusions that the scheduler cannot use; compare it with"
+                  + " the built-in rules (see 'rulemaker policy rules')"
+              : " is required for scheduling but is disabled; enable it or write a"
+                  + " replacement",
+          e);
+    }
+  }
+
+  private static boolean decides(PolicySet policies, ClusterSnapshot snapshot) {
+    try {
+      new Scheduler(policies).attempt(snapshot);
+      return true;
+    } catch (RuntimeException | StackOverflowError e) {
+      return false;
+    }
+  }
+}

@@ -1,0 +1,133 @@
+package io.rulemaker.scheduler;
+
+import io.rulemaker.rules.PolicySet;
+import io.rulemaker.scheduler.act.RemoteConnections;
+import io.rulemaker.scheduler.act.ResourceActions;
+import io.rulemaker.scheduler.config.ConfigurationReader;
+import io.rulemaker.scheduler.fence.FencingActions;
+import io.rulemaker.scheduler.graph.GraphBuilder;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.PlacementRecorder;
+import io.rulemaker.scheduler.order.ImplicitOrderings;
+import io.rulemaker.scheduler.order.OrderingFixpoint;
+import io.rulemaker.scheduler.order.PlanFinalizer;
+import io.rulemaker.scheduler.place.Assignment;
+import io.rulemaker.scheduler.place.Constraints;
+import io.rulemaker.scheduler.place.NodeCriteria;
+import io.rulemaker.scheduler.place.ScoreListener;
+import io.rulemaker.scheduler.policy.UserPolicyRun;
+import io.rulemaker.scheduler.policy.UserRules;
+import io.rulemaker.scheduler.status.ConfigurationChanges;
+import io.rulemaker.scheduler.status.StatusReader;
+import io.rulemaker.scheduler.summary.TransitionSummary;
+import io.rulemaker.scheduler.transition.TransitionGraph.Synapse;
+import java.util.function.Consumer;
+
+/**
+ * A pure function from a cluster snapshot to a decision: no clock, no I/O, no randomness. The
+ * phases are observe → place → act → fence → order → graph, as listed in chapter 03 §2 of the
+ * specification.
+ */
+public final class Scheduler {
+  private final PolicySet policies;
+
+  public Scheduler(PolicySet policies) {
+    this.policies = policies;
+  }
+
+  /** Reads the configuration and status without making any decisions. */
+  public Cluster observe(ClusterSnapshot snapshot) {
+    return observe(snapshot, PlacementRecorder.NONE);
+  }
+
+  /**
+   * Like {@link #observe(ClusterSnapshot)}, but with a recorder for placement reasons, the first of
+   * which arise while failures are read.
+   */
+  public Cluster observe(ClusterSnapshot snapshot, PlacementRecorder recorder) {
+    Cluster cluster = newCluster(snapshot, recorder);
+    observe(cluster);
+    return cluster;
+  }
+
+  /** Returns the user rules, which the caller reuses across decisions. */
+  UserRules userRules() {
+    return new UserRules(policies);
+  }
+
+  /** Creates the empty working set for a decision. */
+  Cluster newCluster(ClusterSnapshot snapshot, PlacementRecorder recorder) {
+    return new Cluster(snapshot.cib(), snapshot.now(), policies, recorder);
+  }
+
+  /** Fills a working set from configuration and status. */
+  void observe(Cluster cluster) {
+    ChangedRuleGuard.run(
+        cluster,
+        () -> {
+          read(cluster);
+          return cluster;
+        });
+  }
+
+  private static void read(Cluster cluster) {
+    ConfigurationReader.read(cluster);
+    UserPolicyRun.afterConfiguration(cluster);
+    StatusReader.read(cluster);
+    UserPolicyRun.afterStatus(cluster);
+  }
+
+  /** Computes a decision only to test whether it succeeds. Exceptions are propagated unchanged. */
+  void attempt(ClusterSnapshot snapshot) {
+    Cluster cluster = newCluster(snapshot, PlacementRecorder.NONE);
+    read(cluster);
+    plan(cluster, ScoreListener.NONE);
+    GraphBuilder.build(cluster);
+  }
+
+  /** Computes the decision for a snapshot. */
+  public Decision schedule(ClusterSnapshot snapshot) {
+    return decide(observe(snapshot), ScoreListener.NONE);
+  }
+
+  /** Computes the decision for an observed cluster. The cluster cannot be reused afterwards. */
+  public Decision decide(Cluster cluster, ScoreListener scores) {
+    return ChangedRuleGuard.run(
+        cluster,
+        () -> {
+          TransitionSummary summary = plan(cluster, scores);
+          return new Decision(cluster, GraphBuilder.build(cluster), summary);
+        });
+  }
+
+  /**
+   * Computes the decision for an observed cluster, streaming the transition graph because it may
+   * not fit in memory.
+   *
+   * @param synapses receives the synapses one at a time, in order; the graph of the returned
+   *     decision has none
+   */
+  public Decision decide(Cluster cluster, ScoreListener scores, Consumer<Synapse> synapses) {
+    return ChangedRuleGuard.run(
+        cluster,
+        () -> {
+          TransitionSummary summary = plan(cluster, scores);
+          return new Decision(cluster, GraphBuilder.build(cluster, synapses), summary);
+        });
+  }
+
+  private TransitionSummary plan(Cluster cluster, ScoreListener scores) {
+    Constraints.read(cluster);
+    NodeCriteria.apply(cluster);
+    ImplicitOrderings.add(cluster);
+    ConfigurationChanges.check(cluster);
+    Assignment.assignAll(cluster, scores);
+    ConfigurationChanges.checkDeferred(cluster);
+    ResourceActions.create(cluster);
+    RemoteConnections.order(cluster);
+    FencingActions.schedule(cluster);
+    OrderingFixpoint.apply(cluster);
+    PlanFinalizer.apply(cluster);
+    return TransitionSummary.of(cluster);
+  }
+}

@@ -1,0 +1,48 @@
+package io.rulemaker.scheduler;
+
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.PlacementRecorder;
+import io.rulemaker.scheduler.place.ScoreListener;
+import io.rulemaker.scheduler.policy.UserRules;
+import io.rulemaker.scheduler.status.RecordedHistories;
+
+/**
+ * Computes successive decisions for one cluster as it changes. Each result equals that of {@link
+ * Scheduler#schedule}, but unchanged parts of the CIB are not parsed again.
+ *
+ * <p>Between decisions, the CIB may be modified in place or replaced by one that shares parts with
+ * it. Not thread-safe.
+ */
+public final class SchedulerSession {
+  private final Scheduler scheduler;
+  private final RecordedHistories histories = new RecordedHistories();
+  private final UserRules rules;
+
+  public SchedulerSession(Scheduler scheduler) {
+    this.scheduler = scheduler;
+    this.rules = scheduler.userRules();
+  }
+
+  /** Computes the decision for a snapshot. */
+  public Decision decide(ClusterSnapshot snapshot) {
+    return decide(observe(snapshot, PlacementRecorder.NONE), ScoreListener.NONE);
+  }
+
+  /**
+   * Computes the decision for a cluster that was observed in this session. The cluster cannot be
+   * reused afterwards.
+   */
+  public Decision decide(Cluster cluster, ScoreListener scores) {
+    return scheduler.decide(cluster, scores);
+  }
+
+  /** Like {@link Scheduler#observe(ClusterSnapshot, PlacementRecorder)}. */
+  public Cluster observe(ClusterSnapshot snapshot, PlacementRecorder recorder) {
+    Cluster cluster = scheduler.newCluster(snapshot, recorder);
+    histories.begin();
+    cluster.part(RecordedHistories.class, c -> histories);
+    cluster.part(UserRules.class, c -> rules);
+    scheduler.observe(cluster);
+    return cluster;
+  }
+}

@@ -1,0 +1,116 @@
+package io.rulemaker.scheduler.act;
+
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.scheduler.model.Action;
+import io.rulemaker.scheduler.model.ActionKey;
+import io.rulemaker.scheduler.model.Clone;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Kind;
+import io.rulemaker.scheduler.request.ActionFactory;
+import io.rulemaker.scheduler.request.Actions;
+import io.rulemaker.scheduler.request.Orderings;
+
+/** Creates the pseudo-actions that enclose a clone's notifications (AC-50). */
+final class NotificationEvents {
+  private final Cluster cluster;
+  private final Clone clone;
+  private Set start;
+  private Set stop;
+  private Set promote;
+
+  /** The four notification pseudo-actions of one task. */
+  record Set(Action before, Action beforeDone, Action after, Action afterDone) {
+    /** Marks all four as required, because the task applies to at least one instance. */
+    void require() {
+      before.require();
+      beforeDone.require();
+      after.require();
+      afterDone.require();
+    }
+  }
+
+  NotificationEvents(Cluster cluster, Clone clone) {
+    this.cluster = cluster;
+    this.clone = clone;
+  }
+
+  /**
+   * Returns the notification pseudo-actions created for a clone's task, or null if there are none.
+   */
+  static Set of(Clone clone, Task task) {
+    Task completion = completion(task);
+    Action before = find(clone, "pre_notify_" + task);
+    return before == null
+        ? null
+        : new Set(
+            before,
+            find(clone, "confirmed-pre_notify_" + task),
+            find(clone, "post_notify_" + completion),
+            find(clone, "confirmed-post_notify_" + completion));
+  }
+
+  private static Action find(Clone clone, String notification) {
+    var known = clone.plan.keyed(ActionKey.text(clone.id, notification, 0));
+    return known == null ? null : known.oldest();
+  }
+
+  void addForStartAndStop() {
+    start = add(Task.START);
+    stop = add(Task.STOP);
+    Orderings.link(stop.afterDone, start.before, Kind.ORDER);
+  }
+
+  void addForPromote() {
+    promote = add(Task.PROMOTE);
+    Orderings.link(stop.afterDone, promote.before, Kind.ORDER);
+    Orderings.link(start.afterDone, promote.before, Kind.ORDER);
+  }
+
+  void addForDemote() {
+    Set demote = add(Task.DEMOTE);
+    Orderings.link(demote.afterDone, promote.before, Kind.ORDER);
+    Orderings.link(demote.afterDone, start.before, Kind.ORDER);
+    Orderings.link(demote.afterDone, stop.before, Kind.ORDER);
+  }
+
+  private Set add(Task task) {
+    Task completion = completion(task);
+    Action action = Actions.oldest(clone, task, null);
+    Action completed = Actions.oldest(clone, completion, null);
+    Action before = event("pre", "pre", Task.NOTIFY, task, task, action);
+    Action beforeDone = event("confirmed-pre", "pre", Task.NOTIFIED, task, task, action);
+    Orderings.link(before, beforeDone, Kind.ORDER);
+    Orderings.link(beforeDone, action, Kind.ORDER);
+    Action after = event("post", "post", Task.NOTIFY, completion, task, completed);
+    Action afterDone = event("confirmed-post", "post", Task.NOTIFIED, completion, task, completed);
+    if (!completed.runnable()) {
+      after.forbid();
+      afterDone.forbid();
+    }
+    Orderings.link(completed, after, Kind.FORCE);
+    Orderings.link(after, afterDone, Kind.FORCE);
+    Orderings.link(beforeDone, after, Kind.ORDER);
+    return new Set(before, beforeDone, after, afterDone);
+  }
+
+  private Action event(
+      String keyType, String type, Task task, Task keyTask, Task aboutTask, Action about) {
+    String key = ActionKey.text(clone.id, keyType + "_notify_" + keyTask, 0);
+    Action event = ActionFactory.pseudo(cluster, clone, key, task.toString());
+    event.requireIf(about.required());
+    event.meta.put("notify_key_type", keyType);
+    event.meta.put("notify_key_operation", keyTask.toString());
+    event.meta.put("notify_type", type);
+    event.meta.put("notify_operation", aboutTask.toString());
+    return event;
+  }
+
+  private static Task completion(Task task) {
+    return switch (task) {
+      case START -> Task.RUNNING;
+      case STOP -> Task.STOPPED;
+      case PROMOTE -> Task.PROMOTED;
+      default -> Task.DEMOTED;
+    };
+  }
+}

@@ -1,0 +1,199 @@
+package io.rulemaker.scheduler.act;
+
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.rules.Phase;
+import io.rulemaker.rules.act.ActiveTwice;
+import io.rulemaker.rules.act.StopInstances;
+import io.rulemaker.scheduler.model.Action;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.CurrentNode;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Placement;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Role;
+import io.rulemaker.scheduler.request.ActionFactory;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * Creates all actions that take one primitive from its current role and nodes to the planned ones
+ * (AC-14).
+ */
+final class PrimitiveActions {
+  private final Cluster cluster;
+  private final Primitive resource;
+  private final Placement placement;
+  private final Node current;
+  private final RoleActions steps;
+  private boolean needStop;
+  private boolean needPromote;
+  private boolean migrates;
+
+  private PrimitiveActions(Cluster cluster, Primitive resource) {
+    this.cluster = cluster;
+    this.resource = resource;
+    this.placement = resource.placement;
+    this.current = CurrentNode.of(resource);
+    this.steps = new RoleActions(cluster, resource);
+  }
+
+  /** Creates the actions of a primitive, which may be a clone instance or a group member. */
+  static void create(Cluster cluster, Primitive resource) {
+    new PrimitiveActions(cluster, resource).create();
+  }
+
+  private void create() {
+    stopDanglingMigrations();
+    boolean moves =
+        current != null
+            && placement.assigned() != null
+            && current != placement.assigned()
+            && !resource.nextRole().below(Role.STARTED);
+    if (moves) {
+      needStop = true;
+      migrates = MigrationActions.mayMigrate(cluster, resource, current);
+    }
+    resumeOrAbandonMigration();
+    if (resource.seen.startPending()) {
+      ActionFactory.request(cluster, resource, Task.START, placement.assigned(), true)
+          .keepInGraph();
+    }
+    if (!moves) {
+      checkRestartRequired();
+    }
+    restart();
+    changeRole();
+    repeatPendingPromotion();
+    RecurringOperations.create(cluster, resource);
+    if (migrates) {
+      MigrationActions.create(cluster, resource, current);
+    }
+  }
+
+  /**
+   * A pending promotion counts as the promoted role, so that no other instance is promoted. It is
+   * requested again, or its dependents would start before it has completed. The node runs the
+   * repetition after the pending operation.
+   */
+  private void repeatPendingPromotion() {
+    if (resource.seen.pendingTask() == Task.PROMOTE
+        && resource.seen.pendingNode() == placement.assigned()
+        && resource.nextRole() == Role.PROMOTED) {
+      steps.perform(RoleStep.Kind.PROMOTE, false);
+    }
+  }
+
+  private void stopDanglingMigrations() {
+    for (Node source : List.copyOf(resource.seen.danglingSources)) {
+      ActionFactory.request(cluster, resource, Task.STOP, source, false);
+    }
+  }
+
+  /**
+   * Resumes or abandons an interrupted migration, and handles a resource that is multiple active
+   * (AC-14 steps 4 and 5).
+   */
+  private void resumeOrAbandonMigration() {
+    Node source = resource.migrationSource();
+    Node target = resource.migrationTarget();
+    boolean goesOn =
+        source != null
+            && target != null
+            && migrates
+            && resource.seen.activeOn.size() == 2
+            && current == source
+            && placement.assigned() == target;
+    if (goesOn) {
+      return;
+    }
+    if (source != null || target != null) {
+      needStop = true;
+      migrates = false;
+      resource.plan.abandonMigration();
+    } else if (isActiveTwice()) {
+      String policy = resource.config.multipleActive().name().toLowerCase(Locale.ROOT);
+      StopInstances response =
+          cluster.policies.askOne(Phase.ACT, new ActiveTwice(policy), StopInstances.class);
+      if (response != null) {
+        needStop = true;
+        if (response.keepExpected()) {
+          resource.plan.markUnexpectedStop();
+        }
+      }
+    }
+  }
+
+  /**
+   * Returns whether the resource is multiple active. Unclean and offline nodes are not counted if
+   * it does not require fencing (F-21).
+   */
+  private boolean isActiveTwice() {
+    List<Node> active = resource.seen.activeOn;
+    if (active.size() < 2 || resource.config.needsFencing()) {
+      return active.size() > 1;
+    }
+    int clean = 0;
+    for (Node node : active) {
+      if (node.online() && !node.unclean()) {
+        clean++;
+      }
+    }
+    return clean > 1;
+  }
+
+  /** Determines whether a resource that does not move must still restart (AC-14 step 7). */
+  private void checkRestartRequired() {
+    if (resource.hasFailed()) {
+      if (resource.stopsToRecover()) {
+        needStop = true;
+      } else if (resource.nextRole() == Role.PROMOTED) {
+        needPromote = true;
+      }
+    } else if (resource.isBlocked()) {
+      needStop = true;
+    } else if (resource.role().above(Role.STARTED)
+        && current != null
+        && placement.assigned() != null) {
+      Action start =
+          ActionFactory.request(cluster, resource, Task.START, placement.assigned(), true);
+      needStop |= start.required();
+    }
+  }
+
+  /**
+   * Creates the actions of a restart (AC-15). Every active resource gets at least an optional stop
+   * and start.
+   */
+  private void restart() {
+    Role now = resource.role();
+    steps.restarting = true;
+    Role role = now;
+    while (role != Role.STOPPED) {
+      RoleStep step = RoleStep.nextStepToward(role, Role.STOPPED);
+      steps.perform(step.kind(), !needStop);
+      role = step.reached();
+    }
+    if (!now.above(resource.nextRole()) && !resource.isBlocked()) {
+      while (role != now) {
+        RoleStep step = RoleStep.nextStepToward(role, now);
+        boolean promotion = step.kind() == RoleStep.Kind.PROMOTE;
+        steps.perform(step.kind(), !needStop && !(promotion && needPromote));
+        role = step.reached();
+      }
+    }
+    steps.restarting = false;
+  }
+
+  /** Creates the actions that lead from the current role to the next role (AC-16). */
+  private void changeRole() {
+    Role role = resource.role();
+    while (role != resource.nextRole()) {
+      RoleStep step = RoleStep.nextStepToward(role, resource.nextRole());
+      if (step == null) {
+        return;
+      }
+      steps.perform(step.kind(), false);
+      role = step.reached();
+    }
+  }
+}

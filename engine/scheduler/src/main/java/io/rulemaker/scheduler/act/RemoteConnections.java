@@ -1,0 +1,73 @@
+package io.rulemaker.scheduler.act;
+
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.scheduler.model.Action;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.CurrentNode;
+import io.rulemaker.scheduler.model.Kind;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.request.Orderings;
+import java.util.List;
+
+/** Phase 14: orders and routes actions on remote, guest and bundle nodes (BR-38 to BR-42). */
+public final class RemoteConnections {
+  private RemoteConnections() {}
+
+  /** Orders every action on a remote-type node relative to that node's connection (P8). */
+  public static void order(Cluster cluster) {
+    if (!cluster.hasRemoteNodes()) {
+      return;
+    }
+    ConnectionOrderings orderings = new ConnectionOrderings(cluster);
+    List<Action> actions = cluster.actions;
+    for (int i = actions.size() - 1; i >= 0; i--) {
+      Action action = actions.get(i);
+      if (action.resource == null) {
+        continue;
+      }
+      if (action.is(Task.CLEAR_FAILCOUNT) && action.resource.config.remoteConnection()) {
+        clearBeforeStart(cluster, action);
+      } else if (!action.pseudo()
+          && action.node() != null
+          && action.node().remote
+          && action.node().connection() != null) {
+        orderings.add(action);
+      }
+    }
+  }
+
+  /** Orders the clearing of a connection's fail count before its start (AC-45). */
+  private static void clearBeforeStart(Cluster cluster, Action clear) {
+    Orderings.store(cluster, clear, clear.resource, Task.START, Kind.ORDER);
+  }
+
+  /**
+   * Returns the cluster node through which an action on a remote-type node is routed, or null if
+   * there is none (BR-42).
+   */
+  public static Node router(Action action) {
+    if (action.node() == null || !action.node().remote || action.node().connection() == null) {
+      return null;
+    }
+    Primitive connection = action.node().connection();
+    Node current = CurrentNode.of(connection);
+    Node assigned = connection.placement.assigned();
+    if (current == null || assigned == null || current == assigned) {
+      return current == null ? assigned : current;
+    }
+    boolean migrating = action.node().isRemoteNode() && connection.migrationTarget() != null;
+    return runsBeforeConnectionMove(action) && !migrating ? current : assigned;
+  }
+
+  /** Returns whether an action is executed before its connection moves. */
+  private static boolean runsBeforeConnectionMove(Action action) {
+    Task task =
+        action.is(Task.NOTIFY) ? Task.of(action.meta.get("notify_operation")) : action.task();
+    return task != null
+        && switch (task) {
+          case CANCEL, STOP, DEMOTE, MIGRATE_TO, MIGRATE_FROM -> true;
+          default -> false;
+        };
+  }
+}

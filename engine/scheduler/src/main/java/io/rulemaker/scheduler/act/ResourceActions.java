@@ -1,0 +1,69 @@
+package io.rulemaker.scheduler.act;
+
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.scheduler.model.Action;
+import io.rulemaker.scheduler.model.Bundle;
+import io.rulemaker.scheduler.model.Clone;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Group;
+import io.rulemaker.scheduler.model.Kind;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.request.ActionFactory;
+import io.rulemaker.scheduler.request.Orderings;
+import io.rulemaker.scheduler.status.FailCounts;
+
+/**
+ * Phase 13: creates the probes, the fail count cleanup of removed resources, and the actions of
+ * every resource (P7).
+ */
+public final class ResourceActions {
+  private ResourceActions() {}
+
+  /** Creates all actions that the assignment requires. */
+  public static void create(Cluster cluster) {
+    if (cluster.options().startupProbes) {
+      ProbeCreation.create(cluster);
+    }
+    if (cluster.options().stopRemovedResources) {
+      clearFailuresOfRemoved(cluster);
+    }
+    for (Resource resource : cluster.resources) {
+      create(cluster, resource);
+    }
+  }
+
+  /** Creates the actions of a resource and its descendants. */
+  static void create(Cluster cluster, Resource resource) {
+    if (resource instanceof Primitive primitive) {
+      PrimitiveActions.create(cluster, primitive);
+    } else if (resource instanceof Group group) {
+      GroupActions.create(cluster, group);
+    } else if (resource instanceof Clone clone) {
+      CloneActions.create(cluster, clone);
+    } else if (resource instanceof Bundle bundle) {
+      BundleActions.create(cluster, bundle);
+    }
+  }
+
+  /**
+   * Clears the fail counts of resources that are no longer configured, since no later event would
+   * clear them (M-5).
+   */
+  private static void clearFailuresOfRemoved(Cluster cluster) {
+    for (Resource resource : cluster.resources) {
+      if (!resource.seen.removed()) {
+        continue;
+      }
+      for (Node node : cluster.nodes) {
+        if (node.online() && FailCounts.of(cluster, resource, node, true, false) > 0) {
+          Action clear =
+              ActionFactory.clearFailCount(
+                  cluster, resource, node, "it is not configured any more");
+          Orderings.store(cluster, clear, resource, Task.STOP, Kind.ORDER);
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,46 @@
+package io.rulemaker.scheduler.act;
+
+import static io.rulemaker.scheduler.model.Role.PROMOTED;
+import static io.rulemaker.scheduler.model.Role.STARTED;
+import static io.rulemaker.scheduler.model.Role.STOPPED;
+import static io.rulemaker.scheduler.model.Role.UNPROMOTED;
+
+import io.rulemaker.scheduler.model.Role;
+
+/**
+ * One step of a role change, as given by the role matrix (AC-17).
+ *
+ * @param kind the operation to perform
+ * @param reached the resulting role
+ */
+record RoleStep(Kind kind, Role reached) {
+  /** The operations that change the role of a primitive. */
+  enum Kind {
+    START,
+    STOP,
+    PROMOTE,
+    DEMOTE
+  }
+
+  private static final RoleStep START = new RoleStep(Kind.START, STARTED);
+  private static final RoleStep START_UNPROMOTED = new RoleStep(Kind.START, UNPROMOTED);
+  private static final RoleStep STOP = new RoleStep(Kind.STOP, STOPPED);
+  private static final RoleStep PROMOTE = new RoleStep(Kind.PROMOTE, PROMOTED);
+  private static final RoleStep DEMOTE = new RoleStep(Kind.DEMOTE, UNPROMOTED);
+
+  /**
+   * Rows are the current role. Columns are the target role: Stopped, Started, Unpromoted, Promoted.
+   */
+  private static final RoleStep[][] MATRIX = {
+    /* unknown    */ {STOP, STOP, STOP, STOP},
+    /* Stopped    */ {null, START, START_UNPROMOTED, START_UNPROMOTED},
+    /* Started    */ {STOP, null, null, PROMOTE},
+    /* Unpromoted */ {STOP, STOP, null, PROMOTE},
+    /* Promoted   */ {DEMOTE, DEMOTE, DEMOTE, null},
+  };
+
+  /** Returns the next step from one role toward another, or null if no step is needed. */
+  static RoleStep nextStepToward(Role from, Role target) {
+    return MATRIX[from.ordinal()][target.ordinal() - STOPPED.ordinal()];
+  }
+}

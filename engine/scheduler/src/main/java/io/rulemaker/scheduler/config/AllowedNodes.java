@@ -1,0 +1,96 @@
+package io.rulemaker.scheduler.config;
+
+import io.rulemaker.cib.value.Score;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Discovery;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.NodeTable;
+import io.rulemaker.scheduler.model.Resource;
+
+/** Initializes the allowed-node tables of resources (CF-46, PL-5, BR-9). */
+final class AllowedNodes {
+  private static final int BUNDLE_INSTANCE_SCORE = 500;
+
+  /**
+   * The cached initial table, or null if nodes or base scores may have changed since it was built.
+   */
+  private NodeTable initial;
+
+  private AllowedNodes() {}
+
+  private static AllowedNodes of(Cluster cluster) {
+    return cluster.part(AllowedNodes.class, c -> new AllowedNodes());
+  }
+
+  /** Invalidates the cached table because nodes or their base scores may have changed. */
+  static void nodesChanged(Cluster cluster) {
+    of(cluster).initial = null;
+  }
+
+  /**
+   * Fills a resource's table with the known nodes, after its children have been read. Bundle nodes
+   * are excluded: only the instance created for a bundle node may run there.
+   */
+  static void fill(Cluster cluster, Resource resource) {
+    if (cluster.options().symmetric) {
+      AllowedNodes begun = of(cluster);
+      if (begun.initial == null) {
+        begun.initial = initial(cluster, false);
+      }
+      // Copy the cached table: filling a thousand entries for each of many instances would dominate
+      // the run time.
+      resource.placement.allow(begun.initial.copy());
+      return;
+    }
+    boolean guestConnection =
+        resource.config.remoteConnection() && resource.config.meta("container") != null;
+    resource.placement.allow(
+        guestConnection ? initial(cluster, true) : new NodeTable(cluster.nodes));
+  }
+
+  private static NodeTable initial(Cluster cluster, boolean withBundleNodes) {
+    NodeTable table = new NodeTable(cluster.nodes);
+    for (Node node : cluster.nodes) {
+      if (withBundleNodes || node.baseDiscovery() != Discovery.NEVER) {
+        table.put(node, node.baseScore());
+      }
+    }
+    return table;
+  }
+
+  /**
+   * Bans a resource and its descendants from a bundle node. Used for resources that were read
+   * before the node became a bundle node.
+   */
+  static void banFromBundleNode(Resource resource, Node node) {
+    NodeTable table = resource.placement.allowed();
+    if (table.contains(node)) {
+      table.put(node, -Score.INFINITY);
+      table.setDiscovery(node, Discovery.NEVER);
+    }
+    for (Resource child : resource.children()) {
+      banFromBundleNode(child, node);
+    }
+  }
+
+  /** Binds the inner instance of a replica to its bundle node. */
+  static void bindInstance(Resource instance, Node node) {
+    instance.placement.enableExclusiveDiscovery();
+    for (Resource part : instance.primitives()) {
+      NodeTable table = part.placement.allowed();
+      table.clear();
+      table.put(node, BUNDLE_INSTANCE_SCORE);
+      table.setDiscovery(node, Discovery.EXCLUSIVE);
+    }
+  }
+
+  /** Bans a bundle's connection resource from remote-type nodes. */
+  static void banFromRemoteNodes(Cluster cluster, Resource connection) {
+    NodeTable table = connection.placement.allowed();
+    for (Node node : cluster.nodes) {
+      if (node.remote && table.contains(node)) {
+        table.put(node, -Score.INFINITY);
+      }
+    }
+  }
+}

@@ -1,0 +1,260 @@
+package io.rulemaker.scheduler.config;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Booleans;
+import io.rulemaker.cib.value.Integers;
+import io.rulemaker.scheduler.model.Clone;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.ResourceConfig;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Reads the limits of a clone and creates its instances (CF-48 to CF-51, CL-1 to CL-5). */
+final class CloneReader {
+  /**
+   * The maximum number of instances of one clone. A larger {@code clone-max} is assumed to be a
+   * mistake, and would exhaust the scheduler's memory.
+   */
+  static final int MAX_INSTANCES = 10_000;
+
+  /** The maximum total number of instances across all clones. */
+  static final int MAX_TOTAL_INSTANCES = 200_000;
+
+  private final Cluster cluster;
+  private final ResourceConfig config;
+  private Element child;
+  private int max;
+  private int nodeMax;
+  private boolean forcedAnonymous;
+
+  /** Counts the instances created so far across all clones. */
+  private static final class InstanceCounter {
+    private int instances;
+  }
+
+  private static InstanceCounter made(Cluster cluster) {
+    return cluster.part(InstanceCounter.class, c -> new InstanceCounter());
+  }
+
+  private CloneReader(Cluster cluster, ResourceConfig config) {
+    this.cluster = cluster;
+    this.config = config;
+  }
+
+  /** Reads the limits and modes of a clone. Returns null if the clone is invalid. */
+  static Clone.Settings read(Cluster cluster, ResourceConfig config) {
+    return new CloneReader(cluster, config).read();
+  }
+
+  private Clone.Settings read() {
+    if (!readChild()) {
+      return null;
+    }
+    readLimits();
+    if (!applyAgentRestrictions()) {
+      return null;
+    }
+    bound();
+    config.meta().putIfAbsent("resource-stickiness", "1");
+    config.meta().put("globally-unique", Boolean.toString(isUnique()));
+    boolean promotable = config.promotable();
+    return new Clone.Settings(
+        child,
+        max,
+        nodeMax,
+        promotable ? count(valueOrLegacy("promoted-max", "master-max"), 1) : 0,
+        promotable ? count(valueOrLegacy("promoted-node-max", "master-node-max"), 1) : 0,
+        Booleans.isTrue(config.meta("ordered")),
+        Booleans.isTrue(config.meta("interleave")),
+        forcedAnonymous);
+  }
+
+  private boolean isUnique() {
+    return config.unique() && !forcedAnonymous;
+  }
+
+  /** Creates the instances of a clone. Returns false if they are invalid. */
+  static boolean createInstances(Cluster cluster, Clone clone) {
+    int max = clone.settings.max();
+    for (int i = 0; i < Math.max(1, max); i++) {
+      if (createInstance(cluster, clone, max == 0) == null) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private boolean readChild() {
+    for (Element written : config.definition().children()) {
+      if (written.is("primitive") || written.is("group")) {
+        child = expanded(written);
+        return child != null;
+      }
+    }
+    return problem(
+        "the clone is ignored because it contains no primitive or group",
+        "add a primitive or group");
+  }
+
+  /** Returns the child with all templates expanded. This is done once for all instances. */
+  private Element expanded(Element child) {
+    if (child.is("primitive")) {
+      return TemplateExpansion.expand(cluster, child);
+    }
+    if (child.children().stream().noneMatch(member -> member.has("template"))) {
+      return child;
+    }
+    Element group = new Element(child.name());
+    child.forEachAttribute(group::set);
+    for (Element part : child.children()) {
+      Element member = part.is("primitive") ? TemplateExpansion.expand(cluster, part) : part;
+      if (member != null) {
+        group.add(member == part ? part.copy() : member);
+      }
+    }
+    return group;
+  }
+
+  private void readLimits() {
+    max = count("clone-max", Math.max(1, cluster.nodes.size()));
+    nodeMax = count("clone-node-max", 1);
+    if (!isUnique() && nodeMax > 1) {
+      problem(
+          "clone-node-max [" + nodeMax + "] is not supported for an anonymous clone; using 1",
+          "set globally-unique=true");
+      nodeMax = 1;
+    }
+  }
+
+  private String valueOrLegacy(String name, String older) {
+    return config.meta(name) == null && config.meta(older) != null ? older : name;
+  }
+
+  private int count(String name, int absent) {
+    String text = config.meta(name);
+    if (text != null && Integers.parse(text).orElse(-1) < 0) {
+      problem("invalid " + name + " [" + text + "]; using 0", "use a non-negative integer");
+    }
+    return Integers.count(text, absent);
+  }
+
+  /**
+   * Applies the restrictions of the agent classes (CF-44). A member that cannot be promoted is
+   * dropped from its group. Returns false if the clone's primitive cannot be promoted.
+   */
+  private boolean applyAgentRestrictions() {
+    List<Element> leaving = new ArrayList<>();
+    for (Element primitive : child.is("primitive") ? List.of(child) : child.children("primitive")) {
+      String agentClass = primitive.get("class", "");
+      if (isUnique() && !mayBeUnique(agentClass)) {
+        problem(
+            "agents of class ["
+                + agentClass
+                + "] do not support unique clones; treating the clone as anonymous",
+            "set globally-unique=false");
+        forceAnonymous();
+      }
+      if (config.promotable() && !agentClass.equalsIgnoreCase("ocf")) {
+        problem(
+            "promotable is ignored because ["
+                + primitive.id()
+                + "] uses an agent of class ["
+                + agentClass
+                + "]",
+            "only ocf agents can be promoted");
+        leaving.add(primitive);
+      }
+    }
+    if (leaving.isEmpty()) {
+      return true;
+    }
+    if (child.is("primitive")) {
+      return false;
+    }
+    Element remaining = new Element(child.name());
+    child.forEachAttribute(remaining::set);
+    for (Element part : child.children()) {
+      if (!leaving.contains(part)) {
+        remaining.add(part.copy());
+      }
+    }
+    child = remaining;
+    return true;
+  }
+
+  private void forceAnonymous() {
+    forcedAnonymous = true;
+    nodeMax = 1;
+    max = Math.min(max, cluster.nodes.size());
+  }
+
+  /** Caps the number of instances so that an excessive value cannot exhaust memory. */
+  private void bound() {
+    int useful = (int) Math.min(MAX_INSTANCES, (long) cluster.nodes.size() * nodeMax);
+    int room = MAX_TOTAL_INSTANCES - made(cluster).instances;
+    int bound = max <= Math.min(MAX_INSTANCES, room) ? max : Math.min(useful, room);
+    if (bound < max) {
+      problem(
+          "clone-max [" + max + "] exceeds the limit; creating [" + bound + "] instances",
+          "use at most " + MAX_INSTANCES);
+      max = bound;
+    }
+  }
+
+  private boolean problem(String message, String remedy) {
+    cluster.error(config.definition(), message, remedy);
+    return false;
+  }
+
+  /** Implements {@link ResourceReader#createInstance}. Returns null if the child is invalid. */
+  static Resource createInstance(Cluster cluster, Clone clone, boolean removed) {
+    String number = Integer.toString(clone.instances.size());
+    Resource instance = ResourceReader.read(cluster, clone.settings.child(), clone, number);
+    if (instance == null) {
+      return null;
+    }
+    made(cluster).instances++;
+    instance.config.meta().put("clone-max", Integer.toString(clone.settings.max()));
+    if (clone.settings.forcedAnonymous()) {
+      propagateAnonymity(clone, instance);
+    }
+    clone.instances.add(instance);
+    if (removed) {
+      markRemoved(instance);
+    }
+    return instance;
+  }
+
+  private static void markRemoved(Resource resource) {
+    resource.seen.remove();
+    resource.children().forEach(CloneReader::markRemoved);
+  }
+
+  /**
+   * Propagates anonymity in a clone that was forced to be anonymous. A primitive whose agent does
+   * not allow unique instances makes itself and all earlier instances anonymous; other members of
+   * the newest instance stay unique until the next instance is created. The history and display of
+   * such clones depend on this behavior.
+   */
+  private static void propagateAnonymity(Clone clone, Resource latest) {
+    for (Resource earlier : clone.instances) {
+      forbidUnique(earlier);
+    }
+    for (Primitive primitive : latest.primitives()) {
+      if (!mayBeUnique(primitive.config.agent().agentClass())) {
+        primitive.makeAnonymous();
+      }
+    }
+  }
+
+  private static void forbidUnique(Resource resource) {
+    resource.makeAnonymous();
+    resource.children().forEach(CloneReader::forbidUnique);
+  }
+
+  private static boolean mayBeUnique(String agentClass) {
+    return agentClass.equalsIgnoreCase("ocf") || agentClass.equalsIgnoreCase("stonith");
+  }
+}

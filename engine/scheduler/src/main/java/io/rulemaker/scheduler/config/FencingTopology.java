@@ -1,0 +1,79 @@
+package io.rulemaker.scheduler.config;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Integers;
+import io.rulemaker.scheduler.model.Cluster;
+
+/** Validates {@code fencing-topology}; decisions do not depend on it (phase P8). */
+final class FencingTopology {
+  private static final int LEVELS = 9;
+
+  private FencingTopology() {}
+
+  static void check(Cluster cluster) {
+    Element topology = cluster.document.configuration("fencing-topology");
+    if (topology == null) {
+      return;
+    }
+    for (Element level : topology.children("fencing-level")) {
+      long index = Integers.parse(level.get("index")).orElse(0);
+      if (index < 1 || index > LEVELS) {
+        problem(
+            cluster,
+            level,
+            "invalid fencing level index [" + level.get("index") + "]",
+            "use 1 to " + LEVELS);
+      }
+      if (!level.has("target") && !level.has("target-pattern") && !level.has("target-attribute")) {
+        problem(
+            cluster,
+            level,
+            "the fencing level has no target",
+            "set target, target-pattern or target-attribute");
+      }
+      String target = level.get("target");
+      if (target != null && cluster.nodes.named(target) == null) {
+        cluster.warn(
+            level,
+            "target [" + target + "] is not a configured node, so the level has no effect",
+            "specify a configured node, or remove the level");
+      }
+      checkDevices(cluster, level);
+    }
+  }
+
+  private static void checkDevices(Cluster cluster, Element level) {
+    for (String device : level.get("devices", "").split(",")) {
+      String id = device.strip();
+      if (id.isEmpty()) {
+        problem(
+            cluster,
+            level,
+            "the device list [" + level.get("devices") + "] contains an empty entry",
+            "list the ids of fence devices, separated by commas");
+        continue;
+      }
+      if (!isDevice(cluster, id)) {
+        problem(
+            cluster,
+            level,
+            "[" + id + "] is not a configured fence device",
+            "specify a primitive of class stonith");
+      }
+    }
+  }
+
+  /**
+   * Returns whether an ID names a fence device. Matches on the definition ID, because old
+   * configurations clone their devices and levels refer to the cloned primitive.
+   */
+  private static boolean isDevice(Cluster cluster, String id) {
+    return cluster.resources.stream()
+        .flatMap(resource -> resource.primitives().stream())
+        .anyMatch(p -> p.config.fenceDevice() && id.equals(p.config.definition().id()));
+  }
+
+  private static void problem(Cluster cluster, Element level, String message, String remedy) {
+    cluster.error(level, message, remedy);
+  }
+}

@@ -1,0 +1,123 @@
+package io.rulemaker.scheduler.config;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Integers;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Node;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.OptionalInt;
+
+/** Reads the {@code nodes} section (CF-29, CF-30). */
+public final class NodeReader {
+  private NodeReader() {}
+
+  static void read(Cluster cluster) {
+    Element section = cluster.document.section("nodes");
+    if (section == null) {
+      return;
+    }
+    for (Element xml : section.children()) {
+      if (!xml.is("node")) {
+        continue;
+      }
+      String type = xml.get("type", "member");
+      boolean remote = type.equals("remote");
+      if (!remote && !type.equalsIgnoreCase("member")) {
+        cluster.error(
+            xml,
+            "unknown node type [" + type + "]; this and all later nodes are ignored",
+            "use member or remote");
+        break;
+      }
+      create(cluster, xml, remote);
+    }
+  }
+
+  private static void create(Cluster cluster, Element xml, boolean remote) {
+    String id = xml.id();
+    if (id == null || id.isEmpty()) {
+      cluster.error(xml, "the node is ignored because it has no id", "add an id");
+      return;
+    }
+    String name = xml.get("uname", id);
+    if (cluster.nodes.named(name) != null || cluster.nodes.withId(id) != null) {
+      cluster.error(
+          xml,
+          "duplicate node name [" + name + "] or id [" + id + "]; the later node is ignored",
+          "remove one of the nodes");
+      return;
+    }
+    Node node = cluster.nodes.create(id, name, remote);
+    node.baseScore(score(cluster, xml));
+    node.unclean(!remote && cluster.options().startupFencing);
+    addBuiltIns(cluster, node);
+    Map<String, String> attributes = new LinkedHashMap<>(node.attributes);
+    NvSets.merge(cluster, xml, "instance_attributes", RuleInput.none(), attributes, null);
+    attributes.forEach(node.attributes::putIfAbsent);
+    addSiteName(cluster, node);
+    node.utilization.putAll(utilization(cluster, xml));
+    node.remaining.putAll(node.utilization);
+  }
+
+  private static int score(Cluster cluster, Element xml) {
+    String text = xml.get("score");
+    OptionalInt score = cluster.options().score(text);
+    if (text != null && score.isEmpty()) {
+      cluster.error(xml, "invalid score [" + text + "]; using 0", "use an integer");
+    }
+    return score.orElse(0);
+  }
+
+  /**
+   * Sets the built-in attributes of a configured node, or of a node whose status is being read
+   * (CF-30). A guest node gets the kind {@code container} only once its connection is linked to its
+   * launcher.
+   */
+  public static void addBuiltIns(Cluster cluster, Node node) {
+    node.attributes.put("#uname", node.name);
+    node.attributes.put("#id", node.id);
+    node.attributes.put("#kind", kind(node));
+    String dc = cluster.cib.get("dc-uuid");
+    node.attributes.put("#is_dc", Boolean.toString(dc != null && dc.equalsIgnoreCase(node.id)));
+    if (cluster.options().clusterName != null) {
+      node.attributes.put("#cluster-name", cluster.options().clusterName);
+    }
+  }
+
+  /**
+   * Sets {@code #site-name} if it is absent. Must be called after all other attributes are known
+   * (CF-30).
+   */
+  public static void addSiteName(Cluster cluster, Node node) {
+    String site = node.attributes.getOrDefault("site-name", cluster.options().clusterName);
+    if (site != null) {
+      node.attributes.putIfAbsent("#site-name", site);
+    }
+  }
+
+  private static String kind(Node node) {
+    if (!node.remote) {
+      return "cluster";
+    }
+    return node.isGuest() || "container".equals(node.attribute("#kind")) ? "container" : "remote";
+  }
+
+  /** Merges the utilization blocks of an element. Invalid amounts count as 0 (PL-47). */
+  static Map<String, Integer> utilization(Cluster cluster, Element owner) {
+    Map<String, Integer> amounts = new LinkedHashMap<>();
+    Map<String, String> texts = new LinkedHashMap<>();
+    NvSets.merge(cluster, owner, "utilization", RuleInput.none(), texts, null);
+    texts.forEach(
+        (name, text) -> {
+          if (Integers.parse(text).isEmpty()) {
+            cluster.error(
+                owner,
+                "utilization " + name + " [" + text + "] is not an integer; using 0",
+                "use an integer");
+          }
+          amounts.put(name, Integers.parse(text, 0));
+        });
+    return amounts;
+  }
+}

@@ -1,0 +1,115 @@
+package io.rulemaker.scheduler.config;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Integers;
+import io.rulemaker.rules.Phase;
+import io.rulemaker.rules.observe.QuorumPosture;
+import io.rulemaker.rules.observe.QuorumSetting;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.LocalTime;
+import io.rulemaker.scheduler.model.Options;
+import io.rulemaker.scheduler.model.Options.QuorumPolicy;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** Reads the cluster options, and derives settings from them (CF-25 to CF-28). */
+final class OptionsReader {
+  private static final List<String> QUORUM_POLICIES =
+      List.of("stop", "freeze", "ignore", "demote", "fence", "suicide");
+
+  private final Cluster cluster;
+  private final Element section;
+  private final Map<String, String> texts = new LinkedHashMap<>();
+
+  private OptionsReader(Cluster cluster) {
+    this.cluster = cluster;
+    this.section = cluster.document.section("crm_config");
+  }
+
+  static void read(Cluster cluster) {
+    new OptionsReader(cluster).read();
+  }
+
+  private void read() {
+    ClusterProperties.merge(cluster, texts);
+    cluster.configure(
+        new Options(Collections.unmodifiableMap(texts), this::problem), unfencingInUse());
+    readQuorumPolicy();
+    checkTimeZone();
+  }
+
+  private void checkTimeZone() {
+    String zone = texts.get(LocalTime.OPTION);
+    if (zone != null && LocalTime.parse(zone).isEmpty()) {
+      invalid(LocalTime.OPTION, zone, "use a name such as Europe/Berlin");
+    }
+  }
+
+  private String quorumPolicy() {
+    String text = texts.getOrDefault("no-quorum-policy", "stop");
+    String policy = text.toLowerCase(Locale.ROOT);
+    if (!QUORUM_POLICIES.contains(policy)) {
+      invalid("no-quorum-policy", text, "use one of " + String.join(" ", QUORUM_POLICIES));
+      return "stop";
+    }
+    return policy;
+  }
+
+  private void readQuorumPolicy() {
+    String policy = quorumPolicy();
+    boolean everQuorate = Integers.parse(cluster.cib.get("no-quorum-panic"), 0) != 0;
+    QuorumPosture posture =
+        cluster.policies.answer(
+            Phase.OBSERVE,
+            new QuorumSetting(
+                policy, cluster.quorate, cluster.options().fencingEnabled, everQuorate),
+            QuorumPosture.class);
+    cluster.noQuorumPolicy(QuorumPolicy.valueOf(posture.policy().toUpperCase(Locale.ROOT)));
+    if (!cluster.options().fencingEnabled && (policy.equals("fence") || policy.equals("suicide"))) {
+      cluster.error(
+          section,
+          "no-quorum-policy [" + policy + "] requires fencing; using stop",
+          "enable fencing or choose another policy");
+    }
+  }
+
+  /**
+   * Returns whether any resource or the resource defaults require or provide unfencing. Rules are
+   * ignored (CF-28).
+   */
+  private boolean unfencingInUse() {
+    Element resources = cluster.document.configuration("resources");
+    Element defaults = cluster.document.section("rsc_defaults");
+    return (resources != null && mentionsUnfencing(resources, true))
+        || (defaults != null && mentionsUnfencing(defaults, false));
+  }
+
+  private static boolean mentionsUnfencing(Element element, boolean deep) {
+    for (Element child : element.children()) {
+      if (child.is("meta_attributes")) {
+        for (Element pair : child.children()) {
+          String name = pair.get("name");
+          if (pair.is("nvpair")
+              && ("requires".equals(name) || "provides".equals(name))
+              && "unfencing".equals(pair.get("value"))) {
+            return true;
+          }
+        }
+      } else if (deep && mentionsUnfencing(child, true)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private void invalid(String name, String value, String remedy) {
+    problem("option " + name + " [" + value + "] is invalid; the default applies", remedy);
+  }
+
+  private void problem(String message, String remedy) {
+    cluster.error(section, message, remedy);
+  }
+}

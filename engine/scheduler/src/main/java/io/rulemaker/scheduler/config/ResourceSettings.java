@@ -1,0 +1,264 @@
+package io.rulemaker.scheduler.config;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Booleans;
+import io.rulemaker.cib.value.Durations;
+import io.rulemaker.cib.value.Integers;
+import io.rulemaker.cib.value.Score;
+import io.rulemaker.rules.Phase;
+import io.rulemaker.rules.observe.Management;
+import io.rulemaker.rules.observe.ManagementSetting;
+import io.rulemaker.rules.observe.Requirement;
+import io.rulemaker.rules.observe.RequiresSetting;
+import io.rulemaker.scheduler.model.ActionPrerequisite;
+import io.rulemaker.scheduler.model.AgentName;
+import io.rulemaker.scheduler.model.Clone;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.MultipleActive;
+import io.rulemaker.scheduler.model.Options.QuorumPolicy;
+import io.rulemaker.scheduler.model.Problem.Severity;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.ResourceConfig;
+import io.rulemaker.scheduler.model.Role;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalInt;
+
+/**
+ * Derives the numeric settings and flags of a resource from its effective meta-attributes (CF-37 to
+ * CF-43).
+ */
+final class ResourceSettings {
+  private final Cluster cluster;
+  private final Element definition;
+  private final AgentName agent;
+  private final Resource parent;
+  private final Map<String, String> meta;
+
+  private ResourceSettings(
+      Cluster cluster, Element definition, AgentName agent, Resource parent, String number) {
+    this.cluster = cluster;
+    this.definition = definition;
+    this.agent = agent;
+    this.parent = parent;
+    this.meta = MetaTable.of(cluster, definition, agent, parent, number);
+  }
+
+  /**
+   * Reads all settings that do not depend on children.
+   *
+   * @param definition the resource definition, with templates expanded
+   * @param number the instance number; null outside clones
+   */
+  static ResourceConfig read(
+      Cluster cluster, Element definition, AgentName agent, Resource parent, String number) {
+    return new ResourceSettings(cluster, definition, agent, parent, number).read();
+  }
+
+  private ResourceConfig read() {
+    boolean remoteNode = agent.isRemoteConnection() && meta.get("container") == null;
+    String reconnect =
+        remoteNode
+            ? Parameters.generic(cluster, definition, parent).get("reconnect_interval")
+            : null;
+    long reconnectIntervalMs = duration("reconnect_interval", reconnect);
+    long failureTimeoutMs = duration("failure-timeout", meta.get("failure-timeout"));
+    boolean inClone =
+        definition.is("clone")
+            || parent != null && (parent instanceof Clone || parent.enclosingClone() != null);
+    boolean promotable = inClone && flag("promotable", false);
+    Management management = management();
+    Requirement required = required();
+    return new ResourceConfig(
+        definition,
+        agent,
+        meta,
+        NodeReader.utilization(cluster, definition),
+        score("priority", 0),
+        score("resource-stickiness", 0),
+        threshold(),
+        reconnect == null ? failureTimeoutMs : reconnectIntervalMs,
+        reconnectIntervalMs,
+        flag("critical", true),
+        flag("notify", false),
+        flag("allow-migrate", remoteNode),
+        promotable,
+        !inClone || evaluatedUnique(),
+        multipleActive(),
+        management.managed(),
+        management.maintenance(),
+        needs(required),
+        required.requires().equals("unfencing"),
+        requestedRole(promotable));
+  }
+
+  private int threshold() {
+    int threshold = score("migration-threshold", Score.INFINITY);
+    if (threshold < 0) {
+      invalid("migration-threshold", "use 0 or more");
+      return Score.INFINITY;
+    }
+    return threshold;
+  }
+
+  /**
+   * Returns the value of {@code globally-unique}, which defaults to true if a node may run several
+   * instances (CF-43).
+   */
+  private boolean evaluatedUnique() {
+    String text = meta.get("globally-unique");
+    return text != null
+        ? flag("globally-unique", false)
+        : Integers.parse(meta.get("clone-node-max"), 1) > 1;
+  }
+
+  private MultipleActive multipleActive() {
+    String text = meta.get("multiple-active");
+    switch (text == null ? "stop_start" : text.toLowerCase(Locale.ROOT)) {
+      case "stop_only":
+        return MultipleActive.STOP_ONLY;
+      case "block":
+        return MultipleActive.BLOCK;
+      case "stop_unexpected":
+        return MultipleActive.STOP_UNEXPECTED;
+      case "stop_start":
+        return MultipleActive.STOP_START;
+      default:
+        invalid("multiple-active", "use stop_start, stop_only, stop_unexpected or block");
+        return MultipleActive.STOP_START;
+    }
+  }
+
+  private Management management() {
+    String managed = meta.get("is-managed");
+    boolean given = managed != null && !managed.equalsIgnoreCase("default");
+    if (given && Booleans.parse(managed).isEmpty()) {
+      invalid("is-managed", "use true or false; the resource is unmanaged until this is fixed");
+    }
+    return cluster.policies.answer(
+        Phase.OBSERVE,
+        new ManagementSetting(
+            given && !Booleans.isTrue(managed),
+            flag("maintenance", false),
+            cluster.options().maintenanceMode),
+        Management.class);
+  }
+
+  private Requirement required() {
+    String text = meta.get("requires");
+    Requirement required =
+        text == null
+            ? null
+            : cluster.policies.askOne(
+                Phase.OBSERVE, setting(text.toLowerCase(Locale.ROOT)), Requirement.class);
+    if (required == null) {
+      if (text != null) {
+        invalid("requires", "use nothing, quorum, fencing or unfencing");
+      }
+      required = cluster.policies.answer(Phase.OBSERVE, setting(""), Requirement.class);
+    }
+    if (text != null
+        && needs(required) == ActionPrerequisite.FENCING
+        && !cluster.options().fencingEnabled) {
+      warn("requires [" + text + "] has no effect while fencing is disabled", "enable fencing");
+    }
+    return required;
+  }
+
+  private static ActionPrerequisite needs(Requirement required) {
+    return switch (required.requires()) {
+      case "fencing", "unfencing" -> ActionPrerequisite.FENCING;
+      case "quorum" -> ActionPrerequisite.QUORUM;
+      default -> ActionPrerequisite.NOTHING;
+    };
+  }
+
+  private RequiresSetting setting(String requires) {
+    return new RequiresSetting(
+        requires,
+        agent.isFenceDevice(),
+        agent.isRemoteConnection(),
+        cluster.unfencingInUse(),
+        cluster.options().fencingEnabled,
+        cluster.noQuorumPolicy() == QuorumPolicy.IGNORE);
+  }
+
+  /**
+   * Returns the role requested by {@code target-role}, or null. Only {@code Stopped} and, for a
+   * promotable resource, {@code Unpromoted} have an effect (CF-42).
+   */
+  private Role requestedRole(boolean promotable) {
+    String text = meta.get("target-role");
+    if (text == null || text.equalsIgnoreCase("default")) {
+      return null;
+    }
+    Role role = Role.parse(text).orElse(Role.UNKNOWN);
+    if (role == Role.STOPPED || role == Role.UNPROMOTED && promotable) {
+      return role;
+    }
+    if (role == Role.UNKNOWN) {
+      invalid("target-role", "use Started, Stopped, Promoted or Unpromoted");
+    } else if (role != Role.STARTED && !promotable && !definition.is("bundle")) {
+      invalid("target-role", "this role is only valid for promotable clones");
+    }
+    return null;
+  }
+
+  private boolean flag(String name, boolean otherwise) {
+    String text = meta.get(name);
+    if (text == null) {
+      return otherwise;
+    }
+    if (Booleans.parse(text).isEmpty()) {
+      invalid(name, "use true or false");
+    }
+    return Booleans.isTrue(text);
+  }
+
+  private int score(String name, int otherwise) {
+    String text = meta.get(name);
+    if (text == null || text.equalsIgnoreCase("default")) {
+      return otherwise;
+    }
+    OptionalInt score = cluster.options().score(text);
+    if (score.isEmpty()) {
+      invalid(name, "use an integer, INFINITY or -INFINITY");
+    }
+    return score.orElse(otherwise);
+  }
+
+  private long duration(String name, String text) {
+    if (text == null) {
+      return 0;
+    }
+    if (Durations.interval(text).isEmpty()) {
+      problem(Severity.ERROR, name, text, "use a duration such as 60s");
+    }
+    return Durations.intervalMs(text);
+  }
+
+  private void invalid(String name, String remedy) {
+    problem(Severity.ERROR, name, meta.get(name), remedy);
+  }
+
+  /** Reports an invalid value on the resource that sets it, not on those that inherit it. */
+  private void problem(Severity severity, String name, String value, String remedy) {
+    if (!inherited(name)) {
+      String text = name + " [" + value + "] is invalid; the default applies";
+      cluster.problem(severity, definition, text, remedy);
+    }
+  }
+
+  private void warn(String message, String remedy) {
+    if (!inherited("requires")) {
+      cluster.warn(definition, message, remedy);
+    }
+  }
+
+  private boolean inherited(String name) {
+    return parent != null
+        && meta.get(name) != null
+        && Objects.equals(meta.get(name), parent.config.meta(name));
+  }
+}

@@ -1,0 +1,38 @@
+package io.rulemaker.scheduler.config;
+
+import io.rulemaker.scheduler.model.AgentName;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+
+/**
+ * The data available to a rule (CF-19, CF-21). Unavailable parts are null.
+ *
+ * @param nodeAttribute looks up a node attribute, returning null if it is unset; null if the rule
+ *     is not evaluated for a node
+ * @param parameter looks up a resource parameter, for {@code value-source="param"}
+ * @param meta looks up a meta-attribute, for {@code value-source="meta"}
+ * @param agent the agent of the resource
+ * @param operation the name of the operation
+ * @param intervalMs the interval of the operation
+ * @param matches the submatches of the constraint's {@code rsc-pattern}; index 0 is the whole match
+ */
+public record RuleInput(
+    UnaryOperator<String> nodeAttribute,
+    UnaryOperator<String> parameter,
+    UnaryOperator<String> meta,
+    AgentName agent,
+    String operation,
+    Long intervalMs,
+    List<String> matches) {
+
+  /** Returns an input without any data, so that a rule can use only the time. */
+  public static RuleInput none() {
+    return new RuleInput(null, null, null, AgentName.NONE, null, null, null);
+  }
+
+  /** Returns an input with only the attributes of a node. */
+  public static RuleInput ofNode(Map<String, String> attributes) {
+    return new RuleInput(attributes::get, null, null, AgentName.NONE, null, null, null);
+  }
+}

@@ -1,0 +1,124 @@
+package io.rulemaker.scheduler.config;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Durations;
+import io.rulemaker.scheduler.model.Problem;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Finds invalid or unsafe settings of the failure timeout and of watchdog fencing. {@code verify}
+ * reports them; the leader and {@code replay} reject a configuration with errors.
+ */
+public final class TimeoutCheck {
+  /**
+   * Properties that must not depend on rules: members evaluate them at different times and could
+   * disagree.
+   */
+  private static final Set<String> UNCONDITIONAL =
+      Set.of(FailureTimeout.PROPERTY, "stonith-watchdog-timeout", "fencing-watchdog-timeout");
+
+  private final Element section;
+  private final ClusterProperties properties;
+  private final WatchdogOptions watchdog;
+  private final List<Problem> problems = new ArrayList<>();
+
+  private TimeoutCheck(Element cib, Element section) {
+    this.section = section;
+    this.properties = ClusterProperties.of(cib, 0);
+    this.watchdog = new WatchdogOptions(properties::value);
+  }
+
+  /**
+   * Returns the errors and warnings of a CIB.
+   *
+   * @param minMs the shortest failure timeout that the cluster's bus supports
+   */
+  public static List<Problem> problems(Element cib, long minMs) {
+    Element configuration = cib.child("configuration");
+    Element section = configuration == null ? null : configuration.child("crm_config");
+    if (section == null) {
+      return List.of();
+    }
+    TimeoutCheck check = new TimeoutCheck(cib, section);
+    check.failureTimeout(minMs);
+    check.watchdogTimeout();
+    check.checkConditionalProperties();
+    check.noQuorumPolicy();
+    return check.problems;
+  }
+
+  /** Returns only the errors of {@link #problems}, each as one line with its remedy. */
+  public static List<String> errors(Element cib, long minMs) {
+    return problems(cib, minMs).stream()
+        .filter(problem -> problem.severity() == Problem.Severity.ERROR)
+        .map(problem -> problem.message() + "; " + problem.remedy())
+        .toList();
+  }
+
+  private void failureTimeout(long minMs) {
+    String value = properties.value(FailureTimeout.PROPERTY);
+    long ms = Durations.intervalMs(value);
+    if (value != null && (!FailureTimeout.isValid(ms) || ms < minMs)) {
+      error(
+          "invalid " + FailureTimeout.PROPERTY + " [" + value + "]",
+          "specify a duration from " + new FailureTimeout(minMs) + " to 10min");
+    }
+  }
+
+  private void watchdogTimeout() {
+    String value = watchdog.value();
+    if (value != null && !watchdog.isEnabled() && Durations.interval(value).isEmpty()) {
+      error(
+          "invalid " + watchdog.property() + " [" + value + "]",
+          "specify a minimum wait such as 10s, -1 to derive the wait, or 0 to disable watchdog"
+              + " fencing");
+    }
+  }
+
+  private void checkConditionalProperties() {
+    for (Element set : section.children("cluster_property_set")) {
+      if (set.child("rule") == null) {
+        continue;
+      }
+      for (Element pair : set.children("nvpair")) {
+        String name = pair.get("name", "");
+        if (UNCONDITIONAL.contains(name)) {
+          error(
+              name + " depends on a rule in [" + set.id() + "], so members could disagree on it",
+              "move it to a property set without a rule");
+        }
+      }
+    }
+  }
+
+  private void noQuorumPolicy() {
+    if (!watchdog.isEnabled()) {
+      return;
+    }
+    String policy = "no-quorum-policy [" + properties.value("no-quorum-policy") + "]";
+    if (watchdog.noQuorumPolicyIs("ignore")) {
+      error(
+          policy
+              + " cannot be combined with watchdog fencing: a partition without quorum would assume"
+              + " that the other nodes were reset, and start their resources a second time",
+          "set no-quorum-policy=stop, or use fence devices and set " + watchdog.property() + "=0");
+    } else if (watchdog.noQuorumPolicyIs("freeze") || watchdog.noQuorumPolicyIs("demote")) {
+      add(
+          Problem.Severity.WARNING,
+          policy
+              + " does not keep resources running with watchdog fencing: a node that runs"
+              + " resources without quorum is reset",
+          "to keep them running, use fence devices and set " + watchdog.property() + "=0");
+    }
+  }
+
+  private void error(String text, String remedy) {
+    add(Problem.Severity.ERROR, text, remedy);
+  }
+
+  private void add(Problem.Severity severity, String text, String remedy) {
+    problems.add(new Problem(severity, section.toString(), text, remedy));
+  }
+}

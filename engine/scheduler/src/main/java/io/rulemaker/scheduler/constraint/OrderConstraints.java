@@ -1,0 +1,189 @@
+package io.rulemaker.scheduler.constraint;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Booleans;
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.scheduler.model.Clone;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Colocation;
+import io.rulemaker.scheduler.model.Kind;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Role;
+import io.rulemaker.scheduler.request.Orderings;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Reads configured ordering constraints (OG-4 to OG-11, CL-41). */
+public final class OrderConstraints {
+  private OrderConstraints() {}
+
+  /** Reads one {@code <rsc_order>}. */
+  public static void read(Cluster cluster, Element constraint) {
+    List<Element> sets = constraint.children("resource_set");
+    String first = constraint.get("first");
+    String then = constraint.get("then");
+    if (!sets.isEmpty()) {
+      readSets(cluster, constraint, sets);
+    } else if (OrderReferences.namesSeveral(cluster, first)
+        || OrderReferences.namesSeveral(cluster, then)) {
+      List<Element> expanded = new ArrayList<>();
+      expanded.add(asSet(cluster, first, constraint.get("first-action")));
+      expanded.add(asSet(cluster, then, constraint.get("then-action")));
+      readSets(cluster, constraint, expanded);
+    } else {
+      readSimple(cluster, constraint, first, then);
+    }
+  }
+
+  private static void readSimple(
+      Cluster cluster, Element constraint, String firstId, String thenId) {
+    List<Resource> firsts = OrderReferences.resolve(cluster, constraint, firstId);
+    List<Resource> thens = OrderReferences.resolve(cluster, constraint, thenId);
+    if (firsts == null || thens == null) {
+      return;
+    }
+    Resource first = firsts.get(0);
+    Resource then = thens.get(0);
+    Task firstTask = task(constraint, "first-action", Task.START);
+    Task thenTask = task(constraint, "then-action", firstTask);
+    OrderingSemantics meaning = OrderingSemantics.of(cluster, constraint);
+    int kinds = meaning.kinds(false, firstTask);
+    int minimum = minimum(constraint, first);
+    if (minimum > 0) {
+      MinimumRunnableAction enough =
+          MinimumRunnableAction.of(cluster, "clone-one-or-more:" + constraint.id(), minimum);
+      first.children().forEach(instance -> enough.count(instance, firstTask));
+      enough.allow(then, thenTask, kinds | Kind.BLOCK);
+    } else {
+      Orderings.store(cluster, first, firstTask, then, thenTask, kinds);
+    }
+    Task firstInverse = InverseTasks.of(firstTask);
+    Task thenInverse = InverseTasks.of(thenTask);
+    if (meaning.symmetric() && firstInverse != null && thenInverse != null) {
+      int inverse = meaning.kinds(true, thenInverse);
+      Orderings.store(cluster, then, thenInverse, first, firstInverse, inverse);
+    }
+  }
+
+  private static Task task(Element element, String attribute, Task otherwise) {
+    String text = element.get(attribute);
+    return text == null ? otherwise : Task.of(text);
+  }
+
+  /**
+   * Returns how many instances of a clone must be runnable, or 0 if the ordering applies to the
+   * clone as a whole (CL-41).
+   */
+  private static int minimum(Element constraint, Resource first) {
+    if (!(first instanceof Clone clone)) {
+      return 0;
+    }
+    String minimum = clone.config.meta("clone-min");
+    if (minimum != null) {
+      return leadingInteger(minimum);
+    }
+    String requireAll = constraint.get("require-all");
+    return requireAll == null || Booleans.isTrue(requireAll) ? 0 : 1;
+  }
+
+  private static int leadingInteger(String text) {
+    int value = 0;
+    for (int i = 0; i < text.length() && Character.isDigit(text.charAt(i)); i++) {
+      value = Math.min(value * 10 + text.charAt(i) - '0', 1_000_000);
+    }
+    return value;
+  }
+
+  /**
+   * Converts one side of a simple constraint to a resource set. Used when either side refers to a
+   * tag or template.
+   */
+  private static Element asSet(Cluster cluster, String id, String action) {
+    Element set = new Element("resource_set").set("id", id).set("action", action);
+    if (OrderReferences.namesSeveral(cluster, id)) {
+      set.set("sequential", "false");
+    }
+    set.add(new Element("resource_ref").set("id", id));
+    return set;
+  }
+
+  private static void readSets(Cluster cluster, Element constraint, List<Element> elements) {
+    OrderingSemantics meaning = OrderingSemantics.of(cluster, constraint);
+    OrderSet previous = null;
+    for (Element element : elements) {
+      OrderSet set = readSet(cluster, constraint, element);
+      if (set == null) {
+        return;
+      }
+      set.storeInternalOrderings(cluster);
+      if (previous != null) {
+        previous.storeBefore(cluster, set, meaning);
+      }
+      previous = set;
+    }
+  }
+
+  private static OrderSet readSet(Cluster cluster, Element constraint, Element element) {
+    List<Resource> members = new ArrayList<>();
+    for (Element reference : element.children("resource_ref")) {
+      List<Resource> named = OrderReferences.resolve(cluster, constraint, reference.id());
+      if (named == null) {
+        return null;
+      }
+      members.addAll(named);
+    }
+    String sequential = element.get("sequential");
+    String requireAll = element.get("require-all");
+    return new OrderSet(
+        element.id(),
+        members,
+        task(element, "action", Task.START),
+        sequential == null ? null : Booleans.isTrue(sequential),
+        requireAll == null || Booleans.isTrue(requireAll),
+        OrderingSemantics.ofSet(cluster, constraint, element));
+  }
+
+  /**
+   * Orders two resources that must never share a node: one may start on a node only after the other
+   * has left it (OG-11).
+   */
+  public static void addForAntiColocation(Cluster cluster, Colocation colocation) {
+    storeAntiColocationOrdering(
+        cluster,
+        colocation.dependent(),
+        colocation.dependentRole(),
+        colocation.primary(),
+        colocation.primaryRole());
+    storeAntiColocationOrdering(
+        cluster,
+        colocation.primary(),
+        colocation.primaryRole(),
+        colocation.dependent(),
+        colocation.dependentRole());
+  }
+
+  private static void storeAntiColocationOrdering(
+      Cluster cluster, Resource leaver, Role left, Resource comer, Role entered) {
+    for (Task leave : leavingTasks(left)) {
+      for (Task enter : enteringTasks(entered)) {
+        Orderings.store(cluster, leaver, leave, comer, enter, Kind.ANTI);
+      }
+    }
+  }
+
+  private static List<Task> leavingTasks(Role role) {
+    return switch (role) {
+      case PROMOTED -> List.of(Task.DEMOTE);
+      case UNPROMOTED -> List.of(Task.STOP, Task.PROMOTE);
+      default -> List.of(Task.STOP);
+    };
+  }
+
+  private static List<Task> enteringTasks(Role role) {
+    return switch (role) {
+      case PROMOTED -> List.of(Task.PROMOTE);
+      case UNPROMOTED -> List.of(Task.START, Task.DEMOTE);
+      default -> List.of(Task.START);
+    };
+  }
+}

@@ -1,0 +1,83 @@
+package io.rulemaker.scheduler.constraint;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Booleans;
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.rules.Phase;
+import io.rulemaker.rules.PolicySet;
+import io.rulemaker.rules.order.OrderSetting;
+import io.rulemaker.rules.order.OrderStrictness;
+import io.rulemaker.rules.order.Strictness;
+import io.rulemaker.rules.order.SymmetricOrder;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Kind;
+import io.rulemaker.scheduler.request.Actions;
+
+/**
+ * The semantics of a configured ordering, which the policies derive from its attributes (OG-4 to
+ * OG-6).
+ *
+ * @param strictness optional, mandatory or serializing
+ * @param symmetric whether the inverse actions are ordered too
+ */
+record OrderingSemantics(Strictness strictness, boolean symmetric) {
+  /** Returns the semantics given by a constraint's own attributes. */
+  static OrderingSemantics of(Cluster cluster, Element constraint) {
+    return of(cluster.policies, constraint, constraint.get("symmetrical"));
+  }
+
+  /**
+   * Returns the semantics of one resource set. Attributes that the set lacks come from its
+   * constraint.
+   */
+  static OrderingSemantics ofSet(Cluster cluster, Element constraint, Element set) {
+    boolean own = set.has("kind") || set.has("score");
+    String symmetrical = set.get("symmetrical", constraint.get("symmetrical"));
+    return of(cluster.policies, own ? set : constraint, symmetrical);
+  }
+
+  private static OrderingSemantics of(PolicySet policies, Element source, String symmetrical) {
+    OrderSetting setting =
+        new OrderSetting(
+            source.get("kind"),
+            isZero(source.get("score")),
+            symmetrical == null ? "unset" : Boolean.toString(Booleans.isTrue(symmetrical)));
+    OrderStrictness strictness = policies.answer(Phase.ORDER, setting, OrderStrictness.class);
+    boolean symmetric = !policies.ask(Phase.ORDER, setting, SymmetricOrder.class).isEmpty();
+    return new OrderingSemantics(strictness.strictness(), symmetric);
+  }
+
+  /**
+   * Returns the ordering kinds for the forward or inverse direction, given the task of the first
+   * action (OG-6).
+   */
+  int kinds(boolean inverse, Task firstTask) {
+    return switch (strictness) {
+      case OPTIONAL -> Kind.ORDER;
+      case SERIALIZE -> Kind.SERIAL;
+      case MANDATORY -> {
+        if (!symmetric) {
+          yield Kind.ORDER | Kind.ASYM;
+        } else if (inverse) {
+          yield Kind.ORDER | Kind.NEED;
+        }
+        yield Actions.isUp(firstTask)
+            ? Kind.ORDER | Kind.FORCE | Kind.BLOCK
+            : Kind.ORDER | Kind.FORCE;
+      }
+    };
+  }
+
+  /** Returns whether the ordering only serializes its actions. */
+  boolean serializes() {
+    return strictness == Strictness.SERIALIZE;
+  }
+
+  private static boolean isZero(String score) {
+    if (score == null) {
+      return false;
+    }
+    String digits = score.startsWith("-") || score.startsWith("+") ? score.substring(1) : score;
+    return !digits.isEmpty() && digits.chars().allMatch(c -> c == '0');
+  }
+}

@@ -1,0 +1,91 @@
+package io.rulemaker.scheduler.fence;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Score;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Role;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Finds the resources that are fence devices and the nodes that may use them (L-28). */
+public final class DeviceResources {
+  private DeviceResources() {}
+
+  /** Returns one primitive for each device, highest priority first; a clone counts once. */
+  public static List<Primitive> all(Cluster cluster) {
+    Map<String, Primitive> devices = new LinkedHashMap<>();
+    for (Resource resource : cluster.resources) {
+      for (Primitive primitive : resource.primitives()) {
+        if (primitive.config.fenceDevice()) {
+          devices.putIfAbsent(id(primitive), primitive);
+        }
+      }
+    }
+    List<Primitive> sorted = new ArrayList<>(devices.values());
+    sorted.sort(Comparator.comparingInt((Primitive device) -> device.config.priority()).reversed());
+    return sorted;
+  }
+
+  /** Returns the devices whose target-role is not Stopped, highest priority first. */
+  public static List<Primitive> enabled(Cluster cluster) {
+    return all(cluster).stream().filter(DeviceResources::isEnabled).toList();
+  }
+
+  /** Returns whether the target-role of a device is not Stopped. */
+  public static boolean isEnabled(Primitive device) {
+    return device.config.requestedRole() != Role.STOPPED;
+  }
+
+  /** Returns the id by which fencing levels name a device: without a clone's instance number. */
+  public static String id(Resource device) {
+    return id(device.id);
+  }
+
+  /** Returns a resource id without a clone's instance number. */
+  public static String id(String resource) {
+    return resource.replaceFirst(":\\d+$", "");
+  }
+
+  /** Returns whether the meta attributes require a device to unfence nodes that join. */
+  public static boolean providesUnfencing(Primitive device) {
+    return "unfencing".equalsIgnoreCase(device.config.meta("provides"))
+        || "unfencing".equalsIgnoreCase(device.config.meta("requires"));
+  }
+
+  /** Returns the names of the members that may use a device. */
+  public static List<String> users(Cluster cluster, Primitive device) {
+    List<String> users = new ArrayList<>();
+    for (Node node : cluster.nodes) {
+      if (!node.remote && isUsableBy(cluster, device, node.name)) {
+        users.add(node.name);
+      }
+    }
+    return users;
+  }
+
+  /** Returns false if a constraint gives the device, its group or its clone a negative score. */
+  public static boolean isUsableBy(Cluster cluster, Primitive device, String node) {
+    Element constraints = cluster.document.configuration("constraints");
+    if (constraints == null) {
+      return true;
+    }
+    for (Element location : constraints.children("rsc_location")) {
+      if (isOrContains(location.get("rsc"), device)
+          && node.equalsIgnoreCase(location.get("node", ""))
+          && Score.parse(location.get("score")).orElse(0) < 0) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static boolean isOrContains(String id, Resource resource) {
+    return resource != null && (id(resource).equals(id) || isOrContains(id, resource.parent));
+  }
+}

@@ -1,0 +1,60 @@
+package io.rulemaker.scheduler.fence;
+
+import io.rulemaker.scheduler.model.Action;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Kind;
+import io.rulemaker.scheduler.request.Orderings;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Orders fencings and shutdowns relative to each other (F-17). The designated controller goes last,
+ * because it must execute the others.
+ */
+final class FenceSerialization {
+  private final Cluster cluster;
+
+  /** Fencings of other nodes: all of them if fencing is concurrent, otherwise only the last one. */
+  private final List<Action> fencings = new ArrayList<>();
+
+  private final List<Action> shutdowns = new ArrayList<>();
+  private Action controllerFencing;
+  private boolean controllerShutsDown;
+
+  FenceSerialization(Cluster cluster) {
+    this.cluster = cluster;
+  }
+
+  /** Adds a fencing action; must be called in node order. */
+  void fencing(Action fencing) {
+    if (fencing.node() == cluster.dc()) {
+      controllerFencing = fencing;
+    } else if (cluster.options().concurrentFencing || fencings.isEmpty()) {
+      fencings.add(fencing);
+    } else {
+      Orderings.link(fencings.get(0), fencing, Kind.ORDER);
+      fencings.set(0, fencing);
+    }
+  }
+
+  /** Adds a shutdown action; must be called in node order. */
+  void shutdown(Action shutdown) {
+    if (shutdown.node() == cluster.dc()) {
+      controllerFencing = shutdown;
+      controllerShutsDown = true;
+    } else {
+      shutdowns.add(shutdown);
+    }
+  }
+
+  /** Orders the controller's own fencing or shutdown after the others. */
+  void finish() {
+    if (controllerFencing == null) {
+      return;
+    }
+    if (controllerShutsDown) {
+      shutdowns.forEach(shutdown -> Orderings.link(shutdown, controllerFencing, Kind.ORDER));
+    }
+    fencings.forEach(fencing -> Orderings.link(fencing, controllerFencing, Kind.ORDER));
+  }
+}

@@ -1,0 +1,159 @@
+package io.rulemaker.scheduler.fence;
+
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.rules.Phase;
+import io.rulemaker.rules.fence.NeedyAction;
+import io.rulemaker.rules.fence.WaitForFencing;
+import io.rulemaker.scheduler.act.Notifications;
+import io.rulemaker.scheduler.model.Action;
+import io.rulemaker.scheduler.model.ActionPrerequisite;
+import io.rulemaker.scheduler.model.Clone;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Kind;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.request.Actions;
+import io.rulemaker.scheduler.request.Orderings;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Applies the effects of a fencing to resource actions (F-18): starts on other nodes wait for it,
+ * and stops on the fenced node become pseudo-actions because the node can no longer execute them.
+ */
+final class FencedResources {
+  private final Cluster cluster;
+
+  /**
+   * The managed primitives in resource order, each with its actions that require quorum or fencing.
+   */
+  private final List<AffectedResource> concerned = new ArrayList<>();
+
+  private record AffectedResource(Primitive resource, List<Action> needy) {}
+
+  FencedResources(Cluster cluster) {
+    this.cluster = cluster;
+  }
+
+  /**
+   * Orders the actions of all resources relative to the fencing of a cluster, remote or guest node.
+   */
+  void order(Action fencing) {
+    if (concerned.isEmpty()) {
+      collect(cluster.resources);
+    }
+    for (AffectedResource one : concerned) {
+      orderStarts(one, fencing);
+      markStopsImplied(one.resource, fencing);
+    }
+  }
+
+  private void collect(List<? extends Resource> resources) {
+    for (Resource resource : resources) {
+      if (resource instanceof Primitive primitive) {
+        if (primitive.isManaged()) {
+          concerned.add(new AffectedResource(primitive, needy(primitive)));
+        }
+      } else {
+        collect(resource.children());
+      }
+    }
+  }
+
+  private static List<Action> needy(Primitive resource) {
+    List<Action> needy = new ArrayList<>(2);
+    List<Action> all = resource.plan.actions;
+    for (int i = all.size() - 1; i >= 0; i--) {
+      if (needs(all.get(i)) != ActionPrerequisite.NOTHING) {
+        needy.add(all.get(i));
+      }
+    }
+    return needy;
+  }
+
+  /**
+   * Returns an action's prerequisite. The first step of a live migration has the same prerequisite
+   * as the start it replaces.
+   */
+  private static ActionPrerequisite needs(Action action) {
+    boolean begins =
+        action.is(Task.MIGRATE_TO)
+            || (action.is(Task.MIGRATE_FROM) && action.resource.migrationTarget() != null);
+    return begins && action.migratable() ? action.resource.config.needs() : action.needs();
+  }
+
+  private void orderStarts(AffectedResource one, Action fencing) {
+    Node target = fencing.node();
+    for (Action action : one.needy) {
+      // An action that requires fencing always waits, so skip the costly per-pair node table
+      // lookup.
+      WaitForFencing wait =
+          needs(action) == ActionPrerequisite.FENCING
+              ? ask(new NeedyAction(true, action.is(Task.START), false, false))
+              : ask(
+                  new NeedyAction(
+                      false,
+                      action.is(Task.START),
+                      one.resource.placement.allowed().contains(target),
+                      isUnknownOn(one.resource, target)));
+      if (wait != null) {
+        // A guest's launcher starts after the guest is "fenced", even though it brings the guest
+        // up.
+        int kinds = Kind.ORDER | Kind.GUEST_OK | (wait.blocking() ? Kind.BLOCK : Kind.NONE);
+        Orderings.link(fencing, action, kinds);
+      }
+    }
+  }
+
+  private WaitForFencing ask(NeedyAction situation) {
+    return cluster.policies.askOne(Phase.FENCE, situation, WaitForFencing.class);
+  }
+
+  /**
+   * Returns whether a resource's state on a node is unknown. An anonymous instance counts as known
+   * if its clone is (F-18). This does not apply to group members: a probe of one member does not
+   * show whether another is running.
+   */
+  private static boolean isUnknownOn(Primitive resource, Node node) {
+    if (resource.seen.knownOn(node)) {
+      return false;
+    }
+    return resource.isUnique()
+        || !(resource.parent instanceof Clone)
+        || !resource.parent.seen.knownOn(node);
+  }
+
+  private void markStopsImplied(Primitive resource, Action fencing) {
+    Node target = fencing.node();
+    boolean implied = resource.config.needsFencing() || target.isGuest();
+    boolean bundled = resource.enclosingBundle() != null;
+    List<Action> stops = Actions.withTask(resource, Task.STOP, target);
+    for (int i = stops.size() - 1; i >= 0; i--) {
+      Action stop = stops.get(i);
+      stop.makePseudo();
+      stop.allow();
+      if (implied) {
+        if (!bundled) {
+          Orderings.link(fencing, stop, Kind.ORDER);
+        }
+        Orderings.link(fencing, Actions.newest(resource.top(), Task.STOP, null), Kind.ORDER);
+      }
+      if (resource.notifies()) {
+        Notifications.createForFencing(cluster, resource, stop, fencing);
+      }
+    }
+    if (target.online() && !target.unclean() && !resource.hasFailed()) {
+      return;
+    }
+    List<Action> demotes = Actions.withTask(resource, Task.DEMOTE, target);
+    for (int i = demotes.size() - 1; i >= 0; i--) {
+      Action demote = demotes.get(i);
+      demote.makePseudo();
+      demote.allow();
+      if (implied && !bundled) {
+        Orderings.link(fencing, demote, Kind.ORDER);
+      }
+    }
+  }
+}

@@ -1,0 +1,2 @@
+/** Schedules fencing, unfencing and shutdown of nodes (chapter 08). */
+package io.rulemaker.scheduler.fence;

@@ -1,0 +1,134 @@
+package io.rulemaker.scheduler.graph;
+
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.scheduler.config.BundleAddress;
+import io.rulemaker.scheduler.config.Parameters;
+import io.rulemaker.scheduler.model.Action;
+import io.rulemaker.scheduler.model.Bundle;
+import io.rulemaker.scheduler.model.Clone;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.CurrentNode;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Computes the parameters and meta-attributes of an action (AC-54). */
+public final class ActionAttributes {
+  /** The feature set version passed to agents and executors. */
+  private static final String FEATURE_SET = "3.20.0";
+
+  private final Cluster cluster;
+
+  ActionAttributes(Cluster cluster) {
+    this.cluster = cluster;
+  }
+
+  /** Returns the agent and operation parameters, by name. */
+  SortedMap<String, String> parameters(Action action) {
+    SortedMap<String, String> parameters = new TreeMap<>(action.parameters());
+    if (action.resource instanceof Primitive primitive) {
+      Parameters.of(cluster, primitive, action.node()).forEach(parameters::putIfAbsent);
+      BundleAddress.resolve(primitive, parameters);
+      String address = Bundle.addressOf(primitive);
+      if (address != null) {
+        parameters.put("pcmk_external_ip", address);
+      }
+    }
+    parameters.put("crm_feature_set", FEATURE_SET);
+    return parameters;
+  }
+
+  /** Returns the meta-attributes, by name. */
+  static SortedMap<String, String> meta(Action action) {
+    Node node = ActionRecords.includesNode(action) ? action.node() : null;
+    SortedMap<String, String> meta = meta(action.meta, action.resource, node);
+    if (action.resource != null && action.node() != null && action.node().isGuest()) {
+      addGuest(action, meta);
+    }
+    return meta;
+  }
+
+  /**
+   * Returns an operation's meta-attributes, extended by those that describe its resource and node.
+   * The resource and the node may be null.
+   */
+  public static SortedMap<String, String> meta(
+      Map<String, String> operation, Resource resource, Node node) {
+    SortedMap<String, String> meta = new TreeMap<>();
+    operation.forEach(
+        (name, value) -> {
+          if (name.indexOf('#') < 0 && name.indexOf(':') < 0) {
+            meta.put(name.replace('-', '_'), value);
+          }
+        });
+    for (Resource r = resource; r != null; r = r.parent) {
+      addHierarchyAttributes(r, meta);
+    }
+    if (node != null) {
+      meta.put("on_node", node.name);
+      meta.put("on_node_uuid", node.id);
+    }
+    return meta;
+  }
+
+  private static void addHierarchyAttributes(Resource resource, Map<String, String> into) {
+    if (resource instanceof Primitive primitive) {
+      put(into, "clone", ActionRecords.instanceNumber(primitive));
+      put(into, "remote_node", primitive.config.meta("remote-node"));
+      put(into, "container", containerOf(primitive));
+    } else if (resource instanceof Clone clone) {
+      put(into, "globally_unique", Boolean.toString(clone.isUnique()));
+      put(into, "notify", Boolean.toString(clone.notifies()));
+      put(into, "clone_max", Integer.toString(clone.settings.max()));
+      put(into, "clone_node_max", Integer.toString(clone.settings.nodeMax()));
+      if (clone.config.promotable()) {
+        put(into, "promoted_max", Integer.toString(clone.settings.promotedMax()));
+        put(into, "promoted_node_max", Integer.toString(clone.settings.promotedNodeMax()));
+        put(into, "master_max", Integer.toString(clone.settings.promotedMax()));
+        put(into, "master_node_max", Integer.toString(clone.settings.promotedNodeMax()));
+      }
+    }
+  }
+
+  /** Returns the id of the outermost launcher of a resource or its ancestors, or null if none. */
+  private static String containerOf(Resource resource) {
+    String id = null;
+    for (Resource r = resource; r != null; r = r.parent) {
+      id = r.launcher() == null ? id : r.launcher().id;
+    }
+    return id;
+  }
+
+  private static void addGuest(Action action, Map<String, String> into) {
+    Node host = physicalHost(action);
+    if (host == null) {
+      return;
+    }
+    put(
+        into,
+        "container_attribute_target",
+        action.resource.config.meta("container-attribute-target"));
+    put(into, "physical_host", host.name);
+  }
+
+  /** Returns the node that hosts a guest at the time the action is executed (BR-42). */
+  private static Node physicalHost(Action action) {
+    Resource container = action.node().connection().launcher();
+    boolean tells = action.is(Task.NOTIFY) || action.is(Task.NOTIFIED);
+    Task task = tells ? Task.of(action.meta.get("notify_operation")) : action.task();
+    return switch (task) {
+      case STOP, STOPPED, DEMOTE, DEMOTED -> CurrentNode.of(container);
+      case START, RUNNING, MONITOR, PROMOTE, PROMOTED -> container.placement.assigned();
+      default -> null;
+    };
+  }
+
+  private static void put(Map<String, String> into, String name, String value) {
+    if (value != null) {
+      into.put(name, value);
+    }
+  }
+}

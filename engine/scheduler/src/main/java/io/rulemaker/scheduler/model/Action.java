@@ -1,0 +1,275 @@
+package io.rulemaker.scheduler.model;
+
+import io.rulemaker.cib.value.Task;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/** An operation to execute, or an anchor for orderings (chapter 06 §2). */
+public final class Action {
+  /** The sequence number in creation order, starting at 1. */
+  public final int id;
+
+  /** {@code <resource>_<task>_<interval>}, or the name of a pseudo-action (AC-1). */
+  public final String key;
+
+  /** The resource it belongs to; null for node-level and counting actions. */
+  public final Resource resource;
+
+  /** Interval in ms, from the key; 0 for one-time operations. */
+  public final long intervalMs;
+
+  private Task task;
+  private final String name;
+  private Node node;
+  private boolean required;
+  private boolean runnable = true;
+  private boolean pseudo;
+  private boolean alwaysInGraph;
+  private boolean inGraph;
+  private boolean migratable;
+  private boolean reissued;
+  private int minRunnablePredecessors;
+  private String reason;
+  private Map<String, String> parameters;
+
+  /** Meta-attributes of the operation, printed as {@code CRM_meta_*}. */
+  public final CopyOnWriteSortedMap meta = new CopyOnWriteSortedMap();
+
+  /**
+   * The links to this action's predecessors, oldest first. The rules of chapter 07 traverse them in
+   * reverse.
+   */
+  public final List<Link> inputs = new ArrayList<>();
+
+  /** The links to this action's successors, oldest first. */
+  public final List<Link> outputs = new ArrayList<>();
+
+  /**
+   * Creates an action.
+   *
+   * @param operation the name of its task
+   */
+  Action(int id, String key, Resource resource, String operation, long intervalMs, Node node) {
+    this.id = id;
+    this.key = key;
+    this.resource = resource;
+    this.task = Task.of(operation);
+    this.name = operation;
+    this.intervalMs = intervalMs;
+    this.node = node;
+  }
+
+  /**
+   * The number of outputs at which they get indexed; a fencing may precede every action in a
+   * cluster.
+   */
+  private static final int OUTPUT_INDEX_THRESHOLD = 16;
+
+  private Map<Action, int[]> outputIndex;
+
+  /**
+   * Returns the union of the kinds of all output links to an action, or {@link Kind#NONE} if there
+   * are none (OG-3).
+   */
+  public int outputKinds(Action then) {
+    if (outputIndex != null) {
+      int[] known = outputIndex.get(then);
+      return known == null ? Kind.NONE : known[0];
+    }
+    int kinds = Kind.NONE;
+    for (Link link : outputs) {
+      if (link.other == then) {
+        kinds |= link.kinds();
+      }
+    }
+    return kinds;
+  }
+
+  /** Appends an output link. The kinds of an output link never change (OG-1). */
+  public void addOutput(Action then, int kinds) {
+    Link link = new Link(then, kinds);
+    outputs.add(link);
+    if (outputIndex != null) {
+      index(link);
+    } else if (outputs.size() == OUTPUT_INDEX_THRESHOLD) {
+      outputIndex = new IdentityHashMap<>();
+      outputs.forEach(this::index);
+    }
+  }
+
+  private void index(Link link) {
+    outputIndex.computeIfAbsent(link.other, key -> new int[1])[0] |= link.kinds();
+  }
+
+  /** Returns the task. A recurring operation may be turned into its own cancellation. */
+  public Task task() {
+    return task;
+  }
+
+  /** Turns a recurring operation into its cancellation. */
+  public void cancel() {
+    task = Task.CANCEL;
+  }
+
+  /** Returns the node where the action runs, or null if it is unknown or there is none. */
+  public Node node() {
+    return node;
+  }
+
+  /** Assigns the action to a node, unless it already has one. */
+  public void adopt(Node where) {
+    node = node == null ? where : node;
+  }
+
+  /** Returns whether the action must be executed. An optional action only anchors orderings. */
+  public boolean required() {
+    return required;
+  }
+
+  public void require() {
+    required = true;
+  }
+
+  /** Marks the action as required if the condition holds. */
+  public void requireIf(boolean condition) {
+    required |= condition;
+  }
+
+  /** Marks the action as optional. */
+  public void makeOptional() {
+    required = false;
+  }
+
+  /** Returns whether the action can be executed. */
+  public boolean runnable() {
+    return runnable;
+  }
+
+  public void allow() {
+    runnable = true;
+  }
+
+  /** Marks the action as unrunnable. */
+  public void forbid() {
+    runnable = false;
+  }
+
+  /** Returns whether this is a pseudo-action, which executes nothing. */
+  public boolean pseudo() {
+    return pseudo;
+  }
+
+  public void makePseudo() {
+    pseudo = true;
+  }
+
+  /** Turns a pseudo-action into one that is actually executed. */
+  public void makeReal() {
+    pseudo = false;
+  }
+
+  /** Returns whether the action may be part of a live migration. */
+  public boolean migratable() {
+    return migratable;
+  }
+
+  public void allowMigration() {
+    migratable = true;
+  }
+
+  public void forbidMigration() {
+    migratable = false;
+  }
+
+  /** Returns whether the action is included in the graph even if it is optional. */
+  public boolean alwaysInGraph() {
+    return alwaysInGraph;
+  }
+
+  public void keepInGraph() {
+    alwaysInGraph = true;
+  }
+
+  public boolean inGraph() {
+    return inGraph;
+  }
+
+  /** Marks the action as part of the graph; called when the plan is finalized. */
+  public void select() {
+    inGraph = true;
+  }
+
+  /** Returns whether an active recurring operation must be reissued. */
+  public boolean reissued() {
+    return reissued;
+  }
+
+  /** Marks an active recurring operation to be reissued. */
+  public void reissue() {
+    reissued = true;
+  }
+
+  /** Returns how many predecessors must be runnable (kind MIN); 0 if there is no minimum. */
+  public int minRunnablePredecessors() {
+    return minRunnablePredecessors;
+  }
+
+  /** Sets how many predecessors must be runnable for this action to be runnable (kind MIN). */
+  public void setMinRunnablePredecessors(int minimum) {
+    minRunnablePredecessors = minimum;
+  }
+
+  /**
+   * Returns the action's prerequisite. Only starts and promotions have one, because only they can
+   * make a resource active twice (CF-58).
+   */
+  public ActionPrerequisite needs() {
+    boolean up = task == Task.START || task == Task.PROMOTE;
+    return up && resource instanceof Primitive
+        ? resource.config.needs()
+        : ActionPrerequisite.NOTHING;
+  }
+
+  /** Returns the reason shown to operators, or null if none was recorded. */
+  public String reason() {
+    return reason;
+  }
+
+  /** Sets the reason, replacing any previous one; null clears it. */
+  public void explain(String why) {
+    reason = why;
+  }
+
+  /** Sets the reason, unless one is already recorded. */
+  public void setReasonIfAbsent(String why) {
+    reason = reason == null ? why : reason;
+  }
+
+  /** Returns the operation-specific parameters (AC-13); empty until they have been evaluated. */
+  public Map<String, String> parameters() {
+    return parameters == null ? Map.of() : parameters;
+  }
+
+  /** Evaluates the parameters, unless they have already been evaluated. */
+  public void evaluate(Supplier<Map<String, String>> evaluation) {
+    parameters = parameters == null ? evaluation.get() : parameters;
+  }
+
+  /** Returns whether the action has the given task. */
+  public boolean is(Task wanted) {
+    return task == wanted;
+  }
+
+  /** Returns the name of the task as passed to agents. */
+  public String operation() {
+    return task == Task.OTHER ? name : task.toString();
+  }
+
+  @Override
+  public String toString() {
+    return key + (node == null ? "" : " on " + node.name);
+  }
+}

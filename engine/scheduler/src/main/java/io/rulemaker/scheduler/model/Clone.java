@@ -1,0 +1,58 @@
+package io.rulemaker.scheduler.model;
+
+import io.rulemaker.cib.Element;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Several instances of one primitive or group (chapter 04). */
+public final class Clone extends Resource {
+  /**
+   * The instances in their current order. The order is significant, and placement re-sorts them (CL
+   * trap 2).
+   */
+  public final List<Resource> instances = new ArrayList<>();
+
+  public final Settings settings;
+
+  /**
+   * The limits and modes of a clone.
+   *
+   * @param child the definition from which instances are created, with templates merged in
+   * @param ordered whether its instances start sequentially
+   * @param interleave whether its instances wait only for other clones' instances on the same node
+   * @param forcedAnonymous whether it requests unique instances but its agents do not support them
+   *     (CF-44)
+   */
+  public record Settings(
+      Element child,
+      int max,
+      int nodeMax,
+      int promotedMax,
+      int promotedNodeMax,
+      boolean ordered,
+      boolean interleave,
+      boolean forcedAnonymous) {}
+
+  public Clone(String id, Resource parent, ResourceConfig config, Settings settings) {
+    super(id, parent, config);
+    this.settings = settings;
+    if (settings.forcedAnonymous()) {
+      makeAnonymous();
+    }
+  }
+
+  @Override
+  public List<Resource> children() {
+    return instances;
+  }
+
+  /**
+   * Returns whether notifications are enabled. The clone in a bundle inherits this from its inner
+   * primitive.
+   */
+  @Override
+  public boolean notifies() {
+    return config.notifies()
+        || parent instanceof Bundle && !instances.isEmpty() && instances.get(0).notifies();
+  }
+}

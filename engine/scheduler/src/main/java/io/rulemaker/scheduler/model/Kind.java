@@ -1,0 +1,74 @@
+package io.rulemaker.scheduler.model;
+
+/**
+ * Bit flags for the kinds of an ordering or link between two actions, {@code first} and {@code
+ * then} (OG-2).
+ */
+public final class Kind {
+  public static final int NONE = 0;
+
+  /** Plain ordering: {@code first} runs before {@code then}. */
+  public static final int ORDER = 1;
+
+  /** If {@code first} is required, {@code then} becomes required. */
+  public static final int FORCE = 1 << 1;
+
+  /** {@code then} needs {@code first}. */
+  public static final int NEED = 1 << 2;
+
+  /** Like NEED, for a currently promoted resource. */
+  public static final int NEED_PROMOTED = 1 << 3;
+
+  /** If {@code first} is unrunnable, {@code then} becomes unrunnable. */
+  public static final int BLOCK = 1 << 4;
+
+  /** Couples the two actions for restarts. */
+  public static final int RESTART = 1 << 5;
+
+  /** A user-configured asymmetric mandatory ordering. */
+  public static final int ASYM = 1 << 6;
+
+  /** The two actions must not run concurrently. */
+  public static final int SERIAL = 1 << 7;
+
+  /** {@code then} is runnable once enough of its predecessors are. */
+  public static final int MIN = 1 << 8;
+
+  /** Ignored if both nodes are known and differ. */
+  public static final int SAME_NODE = 1 << 9;
+
+  /** Becomes FORCE, limited to the node of {@code first}. */
+  public static final int FORCE_SAME_NODE = 1 << 10;
+
+  /** Applies only on the same node or on the migration target. */
+  public static final int LOAD = 1 << 11;
+
+  /** Applies only if {@code first} is required and on the same node. */
+  public static final int ANTI = 1 << 12;
+
+  /** Applies only if {@code first} is not migratable. */
+  public static final int IF_UNMIG = 1 << 13;
+
+  /** {@code first} is runnable only if {@code then} is runnable and migratable. */
+  public static final int MIG_GATE = 1 << 14;
+
+  /** An unrunnable {@code first} clears the pseudo and migratable flags of {@code then}. */
+  public static final int ELSE_REAL = 1 << 15;
+
+  /** Like BLOCK, but ignored if {@code first} is unrunnable and its resource is active. */
+  public static final int REMOTE_PROBE = 1 << 16;
+
+  /** If {@code then} is required, {@code first} is included in the graph. */
+  public static final int GRAPH_FIRST = 1 << 17;
+
+  /** If {@code first} is required and runnable, {@code then} is included in the graph. */
+  public static final int GRAPH_THEN = 1 << 18;
+
+  /** If {@code then} is required, {@code first} becomes optional. */
+  public static final int CANCEL_FIRST = 1 << 19;
+
+  /** Exempt from the guest inversion check (OG-35). */
+  public static final int GUEST_OK = 1 << 20;
+
+  private Kind() {}
+}

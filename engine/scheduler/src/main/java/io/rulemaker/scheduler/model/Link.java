@@ -1,0 +1,67 @@
+package io.rulemaker.scheduler.model;
+
+/**
+ * One end of a link between two actions (OG-1). The {@code first} action holds one copy among its
+ * outputs and the {@code then} action holds another among its inputs, each with its own kinds.
+ * Disabling a link sets the kinds of the input copy to {@link Kind#NONE}.
+ */
+public final class Link {
+  /** The action at the other end. */
+  public final Action other;
+
+  private int kinds;
+  private boolean inGraph;
+  private int appliedAt = -1;
+
+  public Link(Action other, int kinds) {
+    this.other = other;
+    this.kinds = kinds;
+  }
+
+  /** Returns the kinds of this copy. */
+  public int kinds() {
+    return kinds;
+  }
+
+  /** Returns whether this link has any of the given kinds. */
+  public boolean has(int some) {
+    return (kinds & some) != 0;
+  }
+
+  /** Clears all kinds, so that {@code then} no longer waits for {@code first}. */
+  public void disable() {
+    kinds = Kind.NONE;
+  }
+
+  /** Removes the kinds in {@code some} and adds those in {@code others}. */
+  public void replace(int some, int others) {
+    kinds = (kinds & ~some) | others;
+  }
+
+  /** Returns whether {@code then} waits for {@code first} in the graph. */
+  public boolean inGraph() {
+    return inGraph;
+  }
+
+  /** Marks this link as an edge of the graph; called when the plan is finalized. */
+  public void select() {
+    inGraph = true;
+  }
+
+  /**
+   * Returns whether either action has changed since this link was last applied. If so, marks the
+   * link as applied now.
+   *
+   * @param changedAt when either action last changed, in ticks of the fixed-point iteration
+   */
+  public boolean isDue(int changedAt, int now) {
+    boolean due = changedAt > appliedAt;
+    appliedAt = due ? now : appliedAt;
+    return due;
+  }
+
+  /** Forces this link to be applied again. */
+  public void reset() {
+    appliedAt = -1;
+  }
+}

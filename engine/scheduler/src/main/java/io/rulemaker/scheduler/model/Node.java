@@ -1,0 +1,294 @@
+package io.rulemaker.scheduler.model;
+
+import io.rulemaker.cib.value.Score;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A place where resources can run: a cluster node, a remote node, a guest or a bundle node. Its
+ * configuration is set when the node is read; the remaining state is set by the status reader and
+ * during assignment.
+ */
+public final class Node {
+  /** The configured node id. */
+  public final String id;
+
+  public final String name;
+
+  /** The node's position in creation order, used as its slot in every {@link NodeTable}. */
+  public final int index;
+
+  /** True for remote, guest and bundle nodes; false for members of the cluster. */
+  public final boolean remote;
+
+  /** The list that contains this node; null if it was created outside a cluster. */
+  NodeList list;
+
+  /**
+   * The static attributes, overridden by transient ones, plus built-in attributes such as {@code
+   * #uname}.
+   */
+  public final Map<String, String> attributes = new HashMap<>();
+
+  public final Map<String, Integer> utilization = new HashMap<>();
+
+  /** The remaining capacity, by utilization attribute; initially a copy of {@link #utilization}. */
+  public final Map<String, Integer> remaining = new HashMap<>();
+
+  /** The primitives active on this node, in the order in which their history was read. */
+  public final List<Primitive> active = new ArrayList<>();
+
+  Primitive connection;
+  private int baseScore;
+  private Discovery baseDiscovery = Discovery.ALWAYS;
+  private boolean online;
+  private boolean unclean;
+  private boolean pending;
+  private boolean standby;
+  private boolean standbyOnFail;
+  private boolean maintenance;
+  private boolean recordedMaintenance;
+  private boolean shuttingDown;
+  private boolean unseen = true;
+  private boolean resetNeeded;
+  private boolean wasFenced;
+  private boolean expectedUp;
+  private boolean historyRead;
+  private long memberSince;
+  private int prioritySum;
+  private int assignedCount;
+  private FailureAttributes failures;
+
+  public Node(String id, String name, int index, boolean remote) {
+    this.id = id;
+    this.name = name;
+    this.index = index;
+    this.remote = remote;
+  }
+
+  /** Returns whether this is a guest or bundle node, which a resource brings up (BR-26). */
+  public boolean isGuest() {
+    return remote && connection != null && connection.launcher() != null;
+  }
+
+  /** Returns whether this is a remote node with no launcher, including one with no connection. */
+  public boolean isRemoteNode() {
+    return remote && !isGuest();
+  }
+
+  /** Returns whether the node belongs to a bundle. */
+  public boolean isBundleNode() {
+    return isGuest() && connection.enclosingBundle() != null;
+  }
+
+  /**
+   * Returns whether the node is online and not shutting down, unclean, in standby or in maintenance
+   * (PL-2).
+   */
+  public boolean available() {
+    return online && !shuttingDown && !unclean && !standby && !maintenance;
+  }
+
+  /** Returns the value of a node attribute, or null if it is not set. */
+  public String attribute(String attribute) {
+    return attributes.get(attribute);
+  }
+
+  /** Adds attributes, replacing existing ones with the same names. */
+  public void override(Map<String, String> others) {
+    attributes.putAll(others);
+    failures = null;
+  }
+
+  /** Returns the failures recorded in the node's attributes (ST-40). */
+  public FailureAttributes failures() {
+    failures = failures == null ? FailureAttributes.of(attributes) : failures;
+    return failures;
+  }
+
+  /**
+   * Returns the {@code ocf:pacemaker:remote} primitive of a remote-type node, or null if there is
+   * none.
+   */
+  public Primitive connection() {
+    return connection;
+  }
+
+  /**
+   * Returns the node's initial score in every table; -INFINITY while it is offline or shutting
+   * down.
+   */
+  public int baseScore() {
+    return baseScore;
+  }
+
+  public void baseScore(int score) {
+    baseScore = score;
+  }
+
+  /** Returns the node's default probe mode, which a constraint may override. */
+  public Discovery baseDiscovery() {
+    return baseDiscovery;
+  }
+
+  /** Reserves this bundle node for the bundle's own resources. */
+  public void reserve() {
+    baseScore = -Score.INFINITY;
+    baseDiscovery = Discovery.NEVER;
+  }
+
+  public boolean online() {
+    return online;
+  }
+
+  public void online(boolean is) {
+    online = is;
+  }
+
+  /** Returns whether the node must be fenced before its resources may start elsewhere. */
+  public boolean unclean() {
+    return unclean;
+  }
+
+  public void unclean(boolean is) {
+    unclean = is;
+  }
+
+  public boolean pending() {
+    return pending;
+  }
+
+  public void pending(boolean is) {
+    pending = is;
+  }
+
+  public boolean standby() {
+    return standby;
+  }
+
+  /** Returns whether a failure put the node in standby. */
+  public boolean standbyOnFail() {
+    return standbyOnFail;
+  }
+
+  public void standBy(boolean afterFailure) {
+    standby = true;
+    standbyOnFail |= afterFailure;
+  }
+
+  public boolean maintenance() {
+    return maintenance;
+  }
+
+  public void maintain() {
+    maintenance = true;
+  }
+
+  /**
+   * Returns whether a remote-type node's executor has not been informed of a maintenance change
+   * (M-7).
+   */
+  public boolean maintenanceChanged() {
+    return remote && maintenance != recordedMaintenance;
+  }
+
+  /** Records the maintenance state last known to a remote-type node's executor. */
+  public void recordMaintenance(boolean is) {
+    recordedMaintenance = is;
+  }
+
+  /** Returns whether the node is shutting down or its connection will be stopped. */
+  public boolean shuttingDown() {
+    return shuttingDown;
+  }
+
+  public void shutDown() {
+    shuttingDown = true;
+  }
+
+  /**
+   * Returns whether no state was read for the node. The fencing of an unseen remote node can be
+   * revoked.
+   */
+  public boolean unseen() {
+    return unseen;
+  }
+
+  public void unseen(boolean is) {
+    unseen = is;
+  }
+
+  /** Returns whether the node must be reset before actions can run over its connection. */
+  public boolean resetNeeded() {
+    return resetNeeded;
+  }
+
+  public void resetNeeded(boolean is) {
+    resetNeeded = is;
+  }
+
+  /** Returns whether the state of a remote-type node records a completed fencing. */
+  public boolean wasFenced() {
+    return wasFenced;
+  }
+
+  public void wasFenced(boolean is) {
+    wasFenced = is;
+  }
+
+  /**
+   * Returns when the node joined, in seconds since the Unix epoch; 0 if it is not a member, -1 if
+   * unknown.
+   */
+  public long memberSince() {
+    return memberSince;
+  }
+
+  /** Returns whether the node is expected to be a member. */
+  public boolean expectedUp() {
+    return expectedUp;
+  }
+
+  public void member(long since, boolean expected) {
+    memberSince = since;
+    expectedUp = expected;
+  }
+
+  public boolean historyRead() {
+    return historyRead;
+  }
+
+  public void readHistory() {
+    historyRead = true;
+  }
+
+  /**
+   * Returns the total priority of the resources active here, used for priority-fencing-delay
+   * (F-24).
+   */
+  public int prioritySum() {
+    return prioritySum;
+  }
+
+  /** Adds the priority of a resource that is active on this node. */
+  public void addPriority(int priority) {
+    prioritySum = Score.add(prioritySum, priority);
+  }
+
+  /** Returns the number of primitives assigned to this node so far in this run (PL-39). */
+  public int assignedCount() {
+    return assignedCount;
+  }
+
+  /** Adjusts the number of assigned primitives; a negative value decreases it. */
+  public void adjustAssignedCount(int more) {
+    assignedCount += more;
+  }
+
+  @Override
+  public String toString() {
+    return name;
+  }
+}

@@ -1,0 +1,211 @@
+package io.rulemaker.scheduler.model;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Task;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The observed state of a resource, from the status section (chapter 02). It changes only while the
+ * status is being read.
+ */
+public final class Observation {
+  private final List<Node> active = new ArrayList<>();
+  private final Set<Node> known = new NodeSet();
+  private final List<Node> dangling = new ArrayList<>();
+  private final List<Element> expired = new ArrayList<>(0);
+
+  /** The nodes where the resource is active, in the order in which their history was read. */
+  public final List<Node> activeOn = Collections.unmodifiableList(active);
+
+  /** The nodes where the resource's state is known (ST-48). */
+  public final Set<Node> knownOn = Collections.unmodifiableSet(known);
+
+  /** The source nodes of completed migrations that still need a stop (ST-37). */
+  public final List<Node> danglingSources = Collections.unmodifiableList(dangling);
+
+  /**
+   * The expired results of recurring operations, which must be reissued (ST-47); their restart
+   * digest is treated as changed.
+   */
+  public final List<Element> expiredResults = Collections.unmodifiableList(expired);
+
+  Role role = Role.STOPPED;
+  boolean managed;
+  boolean blocked;
+  boolean failed;
+
+  /** Whether the failure requires a stop; false for a failure that is recovered by demotion. */
+  boolean stopIfFailed;
+
+  Node migrationSource;
+  Node migrationTarget;
+  boolean migrationRuledOut;
+  private boolean removed;
+  private boolean maintenance;
+  private boolean failureIgnored;
+  private boolean startPending;
+  private String historyName;
+  private Task pendingTask;
+  private Node pendingNode;
+  private Lock lock;
+  private long failureTimeoutMs;
+
+  Observation(ResourceConfig config) {
+    this.managed = config.managed();
+    this.maintenance = config.maintenance();
+    this.failureTimeoutMs = config.failureTimeoutMs();
+  }
+
+  /** Returns whether the resource is active on any node. */
+  public boolean active() {
+    return !active.isEmpty();
+  }
+
+  /** Records that the resource is active on a node. */
+  public void addActive(Node node) {
+    active.add(node);
+  }
+
+  /** Records that the resource's state on a node is known. */
+  public void addKnown(Node node) {
+    known.add(node);
+  }
+
+  /** Records that a migration source still needs a stop. */
+  public void addDanglingSource(Node node) {
+    dangling.add(node);
+  }
+
+  /** Records that a result of a recurring operation has expired. */
+  public void addExpiredResult(Element result) {
+    expired.add(result);
+  }
+
+  /** Returns whether the resource's state on a node is known. */
+  public boolean knownOn(Node node) {
+    return known.contains(node);
+  }
+
+  public void setRole(Role now) {
+    role = now;
+  }
+
+  /** Returns the instance's name in the operation history, or null if that is its id (ST-20). */
+  public String historyName() {
+    return historyName;
+  }
+
+  /** Sets the instance's name in the operation history; null if that is its id. */
+  public void setHistoryName(String name) {
+    historyName = name;
+  }
+
+  /** Returns whether the resource appears only in the status, not in the configuration. */
+  public boolean removed() {
+    return removed;
+  }
+
+  /** Records that the resource is no longer configured. */
+  public void remove() {
+    removed = true;
+  }
+
+  public boolean maintenance() {
+    return maintenance;
+  }
+
+  /** Records that the resource's node is in maintenance. */
+  public void maintain() {
+    managed = false;
+    maintenance = true;
+  }
+
+  /** Marks the resource as unmanaged. */
+  public void leaveAlone() {
+    managed = false;
+  }
+
+  /** Marks the resource as blocked until an operator intervenes. */
+  public void block() {
+    managed = false;
+    blocked = true;
+  }
+
+  /**
+   * Records a failure.
+   *
+   * @param needsStop false if a demotion is enough to recover
+   */
+  public void fail(boolean needsStop) {
+    failed = true;
+    stopIfFailed |= needsStop;
+  }
+
+  /** Returns whether a failure occurred and is being ignored. */
+  public boolean failureIgnored() {
+    return failureIgnored;
+  }
+
+  public void ignoreFailure() {
+    failureIgnored = true;
+  }
+
+  /** Returns whether a start is pending. */
+  public boolean startPending() {
+    return startPending;
+  }
+
+  public void expectStart() {
+    startPending = true;
+  }
+
+  /** Returns the first pending non-probe operation found, or null if there is none. */
+  public Task pendingTask() {
+    return pendingTask;
+  }
+
+  public Node pendingNode() {
+    return pendingNode;
+  }
+
+  /** Records a pending operation, unless one is already recorded. */
+  public void expect(Task task, Node node) {
+    if (pendingTask == null) {
+      pendingTask = task;
+      pendingNode = node;
+    }
+  }
+
+  /** Records a migration in progress. */
+  public void migrate(Node source, Node target) {
+    migrationSource = source;
+    migrationTarget = target;
+  }
+
+  /** Disallows live migration even if it is configured (ST-37). */
+  public void disallowMigration() {
+    migrationRuledOut = true;
+  }
+
+  /** Returns the failure timeout in ms, or 0 if failures do not expire. */
+  public long failureTimeoutMs() {
+    return failureTimeoutMs;
+  }
+
+  /** Prevents failures from expiring, as required for a blocking failure (ST-41). */
+  public void preventFailureExpiry() {
+    failureTimeoutMs = 0;
+  }
+
+  /** Returns the shutdown lock recorded in the history, or null if there is none. */
+  public Lock lock() {
+    return lock;
+  }
+
+  public void lock(Lock recorded) {
+    lock = recorded;
+  }
+}

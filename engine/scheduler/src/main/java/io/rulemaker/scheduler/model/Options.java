@@ -1,0 +1,147 @@
+package io.rulemaker.scheduler.model;
+
+import io.rulemaker.cib.value.HealthScores;
+import io.rulemaker.cib.value.Integers;
+import io.rulemaker.cib.value.Score;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.function.BiConsumer;
+
+/**
+ * The effective cluster options (CF-25): the validated values and all raw values. The behaviour
+ * without quorum depends on additional factors; see {@link Cluster#noQuorumPolicy}.
+ */
+public final class Options {
+  /** The default values of all options. */
+  public static final Options DEFAULT = new Options(Map.of(), (problem, remedy) -> {});
+
+  /** All configured properties, by name as written. */
+  public final Map<String, String> texts;
+
+  public final boolean symmetric;
+  public final boolean maintenanceMode;
+  public final boolean stopAllResources;
+  public final boolean startFailureIsFatal;
+  public final boolean startupProbes;
+  public final boolean stopRemovedResources;
+  public final boolean cancelRemovedActions;
+  public final boolean fencingEnabled;
+  public final String fencingAction;
+
+  /** The raw value, which is copied to the graph unchanged. */
+  public final String fencingTimeout;
+
+  public final boolean haveWatchdog;
+  public final boolean concurrentFencing;
+
+  /** True only if fencing is also enabled. */
+  public final boolean startupFencing;
+
+  public final long priorityFencingDelayMs;
+  public final boolean fenceRemoteWithoutQuorum;
+  public final long nodePendingTimeoutMs;
+  public final boolean shutdownLock;
+  public final long shutdownLockLimitMs;
+  public final Placement placementStrategy;
+
+  /** One of {@code none migrate-on-red only-green progressive custom}. */
+  public final String healthStrategy;
+
+  public final int healthBase;
+
+  /** The scores of the words {@code red}, {@code yellow} and {@code green} (CF-27). */
+  public final HealthScores healthColours;
+
+  /** The raw value, which is copied to the graph unchanged. */
+  public final String clusterDelay;
+
+  public final String batchLimit;
+  public final int migrationLimit;
+
+  /** The cluster name; null if it is not set. */
+  public final String clusterName;
+
+  /**
+   * Parses the options. An invalid value is replaced by its default.
+   *
+   * @param texts the configured values, by name
+   * @param problems receives a description of each invalid value and its remedy
+   */
+  public Options(Map<String, String> texts, BiConsumer<String, String> problems) {
+    this.texts = texts;
+    OptionValues given = new OptionValues(texts, problems);
+    fencingEnabled = given.flag("fencing-enabled", "stonith-enabled", true);
+    fencingAction = given.parseChoice("fencing-action", "stonith-action", List.of("reboot", "off"));
+    fencingTimeout = given.duration("fencing-timeout", "stonith-timeout", "60s");
+    haveWatchdog = given.flag("have-watchdog", false);
+    concurrentFencing = given.flag("concurrent-fencing", true);
+    startupFencing = fencingEnabled && given.flag("startup-fencing", true);
+    priorityFencingDelayMs = given.durationMs("priority-fencing-delay");
+    fenceRemoteWithoutQuorum = given.flag("fence-remote-without-quorum", false);
+    symmetric = given.flag("symmetric-cluster", true);
+    maintenanceMode = given.flag("maintenance-mode", false);
+    stopAllResources = given.flag("stop-all-resources", false);
+    startFailureIsFatal = given.flag("start-failure-is-fatal", true);
+    startupProbes = given.flag("enable-startup-probes", true);
+    stopRemovedResources = given.flag("stop-removed-resources", "stop-orphan-resources", true);
+    cancelRemovedActions = given.flag("cancel-removed-actions", "stop-orphan-actions", true);
+    nodePendingTimeoutMs = given.durationMs("node-pending-timeout");
+    shutdownLock = given.flag("shutdown-lock", false);
+    shutdownLockLimitMs = given.durationMs("shutdown-lock-limit");
+    placementStrategy =
+        Placement.valueOf(
+            given
+                .word(
+                    "placement-strategy", List.of("default", "utilization", "minimal", "balanced"))
+                .toUpperCase(Locale.ROOT));
+    clusterName = given.text("cluster-name", null);
+    healthStrategy =
+        given.word(
+            "node-health-strategy",
+            List.of("none", "migrate-on-red", "only-green", "progressive", "custom"));
+    healthBase = given.score("node-health-base", 0);
+    healthColours = colours(healthStrategy, given);
+    clusterDelay = given.duration("cluster-delay", null, "60s");
+    batchLimit = given.integer("batch-limit", "0");
+    migrationLimit = Integers.parse(given.integer("migration-limit", "-1"), -1);
+  }
+
+  /** Returns the scores of red, yellow and green under a health strategy (CF-27). */
+  private static HealthScores colours(String strategy, OptionValues given) {
+    HealthScores chosen =
+        new HealthScores(
+            given.score("node-health-red", -Score.INFINITY),
+            given.score("node-health-yellow", 0),
+            given.score("node-health-green", 0));
+    return switch (strategy) {
+      case "none" -> new HealthScores(0, 0, 0);
+      case "migrate-on-red" -> new HealthScores(-Score.INFINITY, 0, 0);
+      case "only-green" -> new HealthScores(-Score.INFINITY, -Score.INFINITY, 0);
+      default -> chosen;
+    };
+  }
+
+  /** Parses a score, including the health colours; empty if the text is invalid (CF-6). */
+  public OptionalInt score(String text) {
+    return Score.parse(text, healthColours);
+  }
+
+  /** The values of {@code no-quorum-policy}; {@code suicide} maps to FENCE. */
+  public enum QuorumPolicy {
+    STOP,
+    FREEZE,
+    IGNORE,
+    DEMOTE,
+    FENCE
+  }
+
+  /** The values of {@code placement-strategy}. */
+  public enum Placement {
+    DEFAULT,
+    UTILIZATION,
+    MINIMAL,
+    BALANCED
+  }
+}

@@ -1,0 +1,82 @@
+package io.rulemaker.scheduler.model;
+
+/**
+ * Receives placement reasons as they arise: what contributed to a resource's score on a node, which
+ * colocations were ignored, and which criterion decided. Tentative assignments of clone instances
+ * are also reported, between {@link #trial} and {@link #tentativePlacementEnded}.
+ */
+public interface PlacementRecorder {
+  /** A no-op recorder; when it is used, no reasons are computed. */
+  PlacementRecorder NONE = new PlacementRecorder() {};
+
+  /** The criterion that ranked the chosen node above the next best (PL-39, PL-40). */
+  enum Criterion {
+    /** There was no other node. */
+    ONLY_NODE,
+    /** The node has the higher score, or the other node is unavailable. */
+    SCORE,
+    /** The node has more spare capacity. */
+    SPARE_CAPACITY,
+    /** Fewer resources were assigned to the node. */
+    FEWER_RESOURCES,
+    /** The resource currently runs on the node. */
+    CURRENT_NODE,
+    /** The node's name sorts first. */
+    NAME,
+    /** The node was preferred, and no other is better. */
+    PREFERRED,
+    /** The resource is unmanaged and stays where it is. */
+    UNMANAGED,
+    /** No node is available with a score of at least 0. */
+    NONE_USABLE,
+    /** The resource is unmanaged and inactive, or all resources are being stopped. */
+    NOT_WANTED
+  }
+
+  /**
+   * Called when a score is added to a resource's score on a node.
+   *
+   * @param score the added score; -INFINITY is a veto
+   * @param source a constraint's id, or a name such as {@code stickiness} or {@code __fail_limit__}
+   */
+  default void contributed(Resource resource, Node node, int score, String source) {}
+
+  /** Called when a score is overwritten, as for structural bans, exclusive discovery and limits. */
+  default void replaced(Resource resource, Node node, int score, String source) {}
+
+  /**
+   * Called when a colocation changes the score of a node.
+   *
+   * @param wish true if the change comes from the preferences of the dependent and of its own
+   *     dependents (PL-35); false if it comes from the primary's location (PL-33)
+   */
+  default void colocated(
+      Resource resource, Colocation by, Node node, int before, int after, boolean wish) {}
+
+  /** Called when a colocation is ignored because it would have left no usable node. */
+  default void setAside(Resource resource, Colocation by) {}
+
+  /** Called when a colocation changes the promotion priority of an instance (CL-31, CL-32). */
+  default void promotionChanged(Resource instance, Colocation by, int score) {}
+
+  /**
+   * Called when node selection for a primitive is finished.
+   *
+   * @param node the chosen node; null if there is none
+   * @param over the next best node; null if there is none
+   * @param by the deciding criterion
+   */
+  default void chosen(Resource resource, Node node, Node over, Criterion by) {}
+
+  /**
+   * Called when a tentative assignment of an instance to its current node begins; it may be undone
+   * (CL-19).
+   */
+  default void trial(Resource instance, Node node) {}
+
+  /** Called when the tentative assignment is kept or undone. */
+  default void tentativePlacementEnded(Resource instance, boolean kept) {}
+
+  /** Called when an instance is chosen or rejected for promotion (CL-35). */
+  default void promotion(Resource instance, boolean promoted, int score, String why) {}
+}

@@ -1,0 +1,125 @@
+package io.rulemaker.scheduler.model;
+
+import io.rulemaker.cib.value.Task;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The actions that take a resource from its observed state to its {@link Placement}. Final once all
+ * orderings have been applied.
+ */
+public final class Plan {
+  private boolean stopsUnexpected;
+
+  /** Whether the resource is restarted to reset the node that it brings up (F-8). */
+  boolean resetsNode;
+
+  /** Whether a migration in progress is abandoned (AC-14). */
+  boolean migrationForgotten;
+
+  /** Whether promotion is denied for lack of quorum, regardless of placement. */
+  boolean notPromoted;
+
+  /**
+   * The nodes where the resource is not probed, because a constraint marks other nodes as {@code
+   * exclusive}.
+   */
+  final Set<Node> unprobed = new HashSet<>();
+
+  /** The actions of this resource, oldest first; appended to by {@link Cluster#newAction} only. */
+  public final List<Action> actions = new ArrayList<>();
+
+  private final List<KeyedActions> byKey = new ArrayList<>();
+
+  /** Returns the actions with this key, ignoring case, or null if there are none. */
+  public KeyedActions keyed(String key) {
+    for (int i = 0, n = byKey.size(); i < n; i++) {
+      KeyedActions keyed = byKey.get(i);
+      if (keyed.key.equalsIgnoreCase(key)) {
+        return keyed;
+      }
+    }
+    return null;
+  }
+
+  /** Returns the actions for a non-recurring task, or null if none was ever requested. */
+  public KeyedActions oneTime(Task task) {
+    for (int i = 0, n = byKey.size(); i < n; i++) {
+      KeyedActions keyed = byKey.get(i);
+      if (keyed.intervalMs == 0 && keyed.task == task) {
+        return keyed;
+      }
+    }
+    return null;
+  }
+
+  /** Returns the actions with this key, ignoring case, creating an empty group if necessary. */
+  public KeyedActions getOrCreateKeyed(String key, Task task) {
+    KeyedActions known = keyed(key);
+    if (known != null) {
+      return known;
+    }
+    KeyedActions keyed = new KeyedActions(key, task);
+    byKey.add(keyed);
+    return keyed;
+  }
+
+  /**
+   * Returns the actions created for a task, with any interval, oldest first; callers must not
+   * modify the list. A later change of {@link Action#task} (to {@code cancel}) is not reflected.
+   */
+  public List<Action> actionsCreatedFor(Task task) {
+    List<Action> found = List.of();
+    for (int i = 0, n = byKey.size(); i < n; i++) {
+      KeyedActions keyed = byKey.get(i);
+      if (keyed.task == task) {
+        found = found.isEmpty() ? keyed.list() : merged(found, keyed.list());
+      }
+    }
+    return found;
+  }
+
+  private static List<Action> merged(List<Action> some, List<Action> others) {
+    List<Action> merged = new ArrayList<>(some);
+    merged.addAll(others);
+    merged.sort(Comparator.comparingInt(action -> action.id));
+    return merged;
+  }
+
+  void add(Action action, KeyedActions keyed) {
+    actions.add(action);
+    keyed.add(action);
+  }
+
+  /** Returns whether only unexpected instances are stopped (AC-14). */
+  public boolean hasUnexpectedStop() {
+    return stopsUnexpected;
+  }
+
+  public void markUnexpectedStop() {
+    stopsUnexpected = true;
+  }
+
+  /** Marks the resource for a restart that resets the node that it brings up. */
+  public void resetNode() {
+    resetsNode = true;
+  }
+
+  /** Abandons a migration in progress. */
+  public void abandonMigration() {
+    migrationForgotten = true;
+  }
+
+  /** Keeps the resource unpromoted because there is no quorum. */
+  public void denyPromotion() {
+    notPromoted = true;
+  }
+
+  /** Excludes a node, so that the resource is not even probed there. */
+  public void excludeFromProbing(Node node) {
+    unprobed.add(node);
+  }
+}

@@ -1,0 +1,39 @@
+package io.rulemaker.scheduler.model;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** A resource that is managed by a single resource agent. */
+public final class Primitive extends Resource {
+  /** Configured operations in order, templates merged (CF-35, CF-53). */
+  public final List<OperationDefinition> operations = new ArrayList<>();
+
+  private Node connectsTo;
+
+  public Primitive(String id, Resource parent, ResourceConfig config) {
+    super(id, parent, config);
+  }
+
+  /**
+   * Returns the remote-type node that this resource connects to, or null if it is not a connection.
+   */
+  public Node connectsTo() {
+    return connectsTo;
+  }
+
+  /** Makes this resource the connection to a node. */
+  public void connectTo(Node node) {
+    connectsTo = node;
+    node.connection = this;
+  }
+
+  @Override
+  public List<Resource> children() {
+    return List.of();
+  }
+
+  /** Returns whether this is a connection to a remote node that has no launcher. */
+  public boolean isRemoteNodeConnection() {
+    return connectsTo != null && launcher() == null && config.remoteConnection();
+  }
+}

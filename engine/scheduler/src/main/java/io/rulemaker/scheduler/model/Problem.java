@@ -1,0 +1,34 @@
+package io.rulemaker.scheduler.model;
+
+/**
+ * A problem found in a configuration.
+ *
+ * @param severity an error overrides or invalidates the configured value; a warning does not
+ * @param where the affected element, with its id; null for the whole CIB
+ * @param message a description of the problem, with values in [brackets]
+ * @param remedy how to fix it
+ */
+public record Problem(Severity severity, String where, String message, String remedy) {
+  /**
+   * Returns whether a user-defined rule caused the problem; such a message starts with the rule and
+   * its file.
+   */
+  public boolean isCausedByPolicy() {
+    return message.startsWith("rule \"");
+  }
+
+  /** The severity of a problem. */
+  public enum Severity {
+    WARNING,
+    ERROR
+  }
+
+  @Override
+  public String toString() {
+    return severity.name().toLowerCase(java.util.Locale.ROOT)
+        + ": "
+        + (where == null ? "" : where + ": ")
+        + message
+        + (remedy == null ? "" : " (" + remedy + ")");
+  }
+}

@@ -1,0 +1,132 @@
+package io.rulemaker.scheduler.order;
+
+import io.rulemaker.scheduler.model.Action;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Resource;
+import java.util.Arrays;
+import java.util.IdentityHashMap;
+import java.util.Map;
+
+/**
+ * Changes action flags, records the reasons (AC-55), and maintains a logical clock of changes. A
+ * link need not be applied again if neither of its actions has changed since, which saves the
+ * fixed-point iteration most of its work. The view of a collective's action depends on all its
+ * descendants, so each change is also recorded on all ancestors.
+ */
+final class Changes {
+  private int clock;
+  private int globalChangeAt;
+
+  /** The time of each action's last change, indexed by action id. */
+  private int[] changedAt = new int[64];
+
+  /** The time of the last change to an action of each collective or its descendants. */
+  private final Map<Resource, Integer> subtreeChangedAt = new IdentityHashMap<>();
+
+  /** Returns the current logical time, counted in changes. */
+  int now() {
+    return clock;
+  }
+
+  /** Returns when the flags of an action, or anything that its view depends on, last changed. */
+  int last(Action action) {
+    Resource resource = action.resource;
+    int changed;
+    if (resource == null || !resource.isCollective()) {
+      changed = action.id < changedAt.length ? changedAt[action.id] : 0;
+    } else {
+      changed = subtreeChangedAt.getOrDefault(resource, 0);
+    }
+    return Math.max(changed, globalChangeAt);
+  }
+
+  /** Records that the flags of an action changed. */
+  void changed(Action action) {
+    if (action.id >= changedAt.length) {
+      changedAt = Arrays.copyOf(changedAt, 2 * action.id);
+    }
+    changedAt[action.id] = ++clock;
+    for (Resource r = action.resource; r != null; r = r.parent) {
+      if (r.isCollective()) {
+        subtreeChangedAt.put(r, clock);
+      }
+    }
+  }
+
+  /** Records a change that may affect any action, such as a changed assignment. */
+  void markAllChanged() {
+    globalChangeAt = ++clock;
+  }
+
+  void require(Action action, Action because) {
+    if (!action.required()) {
+      explain(action, "required", because);
+      require(action);
+    }
+  }
+
+  /** Marks an action as required without recording a reason. */
+  void require(Action action) {
+    if (!action.required()) {
+      action.require();
+      changed(action);
+    }
+  }
+
+  void forbid(Action action, Action because) {
+    if (action.runnable()) {
+      explain(action, "unrunnable", because);
+      forbid(action);
+    }
+  }
+
+  /** Marks an action as unrunnable without recording a reason. */
+  void forbid(Action action) {
+    if (action.runnable()) {
+      action.forbid();
+      changed(action);
+    }
+  }
+
+  void forbidMigration(Action action, Action because) {
+    if (action.migratable()) {
+      action.forbidMigration();
+      explain(action, "unmigrateable", because);
+      changed(action);
+    }
+  }
+
+  void makeReal(Action action) {
+    if (action.pseudo()) {
+      action.makeReal();
+      changed(action);
+    }
+  }
+
+  void makeOptional(Action action) {
+    if (action.required()) {
+      action.makeOptional();
+      changed(action);
+    }
+  }
+
+  private static void explain(Action action, String what, Action because) {
+    if (action.reason() == null && action.resource != because.resource) {
+      String who = because.resource == null ? "" : because.resource.id + " ";
+      action.explain(what + " " + who + because.operation());
+    }
+  }
+
+  /** Returns the flags that orderings can change, as a bit mask for comparison. */
+  static int flags(Action action) {
+    return (action.required() ? 1 : 0)
+        | (action.runnable() ? 2 : 0)
+        | (action.migratable() ? 4 : 0)
+        | (action.pseudo() ? 8 : 0);
+  }
+
+  /** Returns whether both nodes are known and differ. */
+  static boolean differ(Node a, Node b) {
+    return a != null && b != null && a != b;
+  }
+}

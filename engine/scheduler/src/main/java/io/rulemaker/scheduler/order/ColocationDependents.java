@@ -1,0 +1,72 @@
+package io.rulemaker.scheduler.order;
+
+import io.rulemaker.cib.value.Score;
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.scheduler.model.Action;
+import io.rulemaker.scheduler.model.Colocation;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Role;
+import io.rulemaker.scheduler.place.ColocationLists;
+import java.util.List;
+
+/** Blocks the mandatory colocation dependents of a resource that cannot run (OG-19, CL-27). */
+final class ColocationDependents {
+  private final Propagation propagation;
+  private final Changes changes;
+
+  ColocationDependents(Propagation propagation, Changes changes) {
+    this.propagation = propagation;
+    this.changes = changes;
+  }
+
+  /** Blocks the mandatory dependents of an action if it is an unrunnable start or promotion. */
+  void blockColocatedDependents(Action action) {
+    if (action.runnable()
+        || action.resource == null
+        || !(action.is(Task.START) || action.is(Task.PROMOTE))) {
+      return;
+    }
+    Resource top = action.resource.rootIncludingBundle();
+    // For a group this includes colocations with its members, since no member runs where another
+    // cannot.
+    List<Colocation> colocations = ColocationLists.primaryColocations(top);
+    if (colocations.isEmpty() || someChildMayStillRun(top, action.task())) {
+      return;
+    }
+    for (Colocation colocation : colocations) {
+      boolean mandatory = colocation.score() >= Score.INFINITY;
+      boolean applies = action.is(Task.START) || colocation.primaryRole() == Role.PROMOTED;
+      if (mandatory && applies) {
+        boolean promoted = colocation.dependentRole() == Role.PROMOTED;
+        block(colocation.dependent(), promoted ? Task.PROMOTE : Task.START, action.resource);
+      }
+    }
+  }
+
+  private static boolean someChildMayStillRun(Resource top, Task task) {
+    for (Resource child : top.children()) {
+      Action action = Tasks.newest(child, task, null);
+      if (action == null || action.runnable()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private void block(Resource dependent, Task task, Resource because) {
+    List<Action> actions = dependent.plan.actionsCreatedFor(task);
+    for (int i = actions.size() - 1; i >= 0; i--) {
+      Action action = actions.get(i);
+      if (action.runnable() && action.intervalMs == 0) {
+        action.forbid();
+        action.setReasonIfAbsent("colocation with " + because.id);
+        changes.changed(action);
+        propagation.blockColocatedDependents(action);
+        propagation.update(action);
+      }
+    }
+    for (Resource child : dependent.children()) {
+      block(child, task, because);
+    }
+  }
+}

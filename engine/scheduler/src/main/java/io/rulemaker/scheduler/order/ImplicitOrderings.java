@@ -1,0 +1,283 @@
+package io.rulemaker.scheduler.order;
+
+import static io.rulemaker.scheduler.model.Kind.BLOCK;
+import static io.rulemaker.scheduler.model.Kind.CANCEL_FIRST;
+import static io.rulemaker.scheduler.model.Kind.FORCE;
+import static io.rulemaker.scheduler.model.Kind.GRAPH_FIRST;
+import static io.rulemaker.scheduler.model.Kind.GRAPH_THEN;
+import static io.rulemaker.scheduler.model.Kind.GUEST_OK;
+import static io.rulemaker.scheduler.model.Kind.NEED;
+import static io.rulemaker.scheduler.model.Kind.NEED_PROMOTED;
+import static io.rulemaker.scheduler.model.Kind.ORDER;
+import static io.rulemaker.scheduler.model.Kind.RESTART;
+import static io.rulemaker.scheduler.model.Kind.SAME_NODE;
+
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.scheduler.model.Bundle;
+import io.rulemaker.scheduler.model.Bundle.Replica;
+import io.rulemaker.scheduler.model.Clone;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Group;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Role;
+import io.rulemaker.scheduler.place.ImplicitColocations;
+import io.rulemaker.scheduler.request.Orderings;
+import io.rulemaker.scheduler.request.Unfencing;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * Phase 10 (B of chapter 07): adds the orderings implied by resource structure, in resource order.
+ * A collective's start precedes those of its children, and its {@code running} event follows them,
+ * so that anything waiting for the collective waits for all of them. The sequence in which
+ * orderings are stored affects the result (OG-18) and follows the specification.
+ */
+public final class ImplicitOrderings {
+  private final Cluster cluster;
+
+  private ImplicitOrderings(Cluster cluster) {
+    this.cluster = cluster;
+  }
+
+  /** Adds all implicit orderings, colocations and bans (OG-13 to OG-16). */
+  public static void add(Cluster cluster) {
+    ImplicitOrderings orderings = new ImplicitOrderings(cluster);
+    cluster.resources.forEach(orderings::addAll);
+  }
+
+  private void addAll(Resource resource) {
+    if (resource instanceof Primitive primitive) {
+      addPrimitive(primitive);
+    } else if (resource instanceof Group group) {
+      addGroup(group);
+    } else if (resource instanceof Clone clone) {
+      addClone(clone);
+    } else if (resource instanceof Bundle bundle) {
+      addBundle(bundle);
+    }
+    ImplicitColocations.add(cluster, resource);
+  }
+
+  private void order(Resource first, Task firstTask, Resource then, Task thenTask, int kinds) {
+    Orderings.store(cluster, first, firstTask, then, thenTask, kinds);
+  }
+
+  /** Adds the orderings of a primitive (OG-13). */
+  private void addPrimitive(Primitive x) {
+    if (!x.isManaged()) {
+      return;
+    }
+    order(x, Task.STOP, x, Task.START, ORDER | FORCE | RESTART);
+    if (x.role() == Role.PROMOTED || isPromotable(x.top())) {
+      order(x, Task.DEMOTE, x, Task.STOP, NEED_PROMOTED);
+      order(x, Task.START, x, Task.PROMOTE, BLOCK);
+    }
+    // A probe makes clearing the history on its node unnecessary.
+    order(x, Task.LRM_DELETE, x, Task.MONITOR, SAME_NODE | CANCEL_FIRST);
+    Unfencing.addImplicit(cluster, x);
+    CapacityOrderings.add(cluster, x);
+    if (x.launcher() != null) {
+      addLaunched(x, x.launcher());
+    }
+  }
+
+  /**
+   * Orders a launched resource to start after its launcher and stop before it. On a guest node, it
+   * is ordered relative to the connection instead (OG-13.6, BR-28, BR-29).
+   */
+  private void addLaunched(Primitive x, Resource launcher) {
+    if (x.config.remoteConnection()) {
+      order(launcher, Task.MONITOR, x, Task.STOP, ORDER);
+    }
+    if (!isConnection(launcher) && (x.config.remoteConnection() || !hasGuest(launcher))) {
+      order(launcher, Task.START, x, Task.START, FORCE | BLOCK);
+      order(x, Task.STOP, launcher, Task.STOP, NEED);
+    }
+  }
+
+  /** OG-14: members start in order and stop in reverse. */
+  private void addGroup(Group g) {
+    order(g, Task.STOP, g, Task.STOPPED, BLOCK);
+    order(g, Task.STOPPED, g, Task.START, ORDER);
+    order(g, Task.START, g, Task.RUNNING, BLOCK);
+    boolean promotable = isPromotable(g.top());
+    Primitive previous = null;
+    Primitive earlierActive = null;
+    for (Primitive m : g.members) {
+      addAll(m);
+      // The first member of an ordered group stops last, which completes the group's stop.
+      boolean last = g.ordered && previous == null;
+      int down = last ? GRAPH_FIRST | ORDER : GRAPH_FIRST;
+      int isDown = last ? FORCE : GRAPH_THEN;
+      if (promotable) {
+        order(g, Task.DEMOTE, m, Task.DEMOTE, down);
+        order(m, Task.DEMOTE, g, Task.DEMOTED, isDown);
+        order(m, Task.PROMOTE, g, Task.PROMOTED, BLOCK | FORCE | GRAPH_THEN);
+        order(g, Task.PROMOTE, m, Task.PROMOTE, GRAPH_FIRST);
+      }
+      order(g, Task.STOP, m, Task.STOP, down);
+      order(m, Task.STOP, g, Task.STOPPED, isDown);
+      order(g, Task.START, m, Task.START, GRAPH_FIRST);
+      order(m, Task.START, g, Task.RUNNING, BLOCK | FORCE | GRAPH_THEN);
+      if (!g.ordered) {
+        order(g, Task.START, m, Task.START, FORCE | BLOCK | GRAPH_FIRST);
+        if (promotable) {
+          order(g, Task.PROMOTE, m, Task.PROMOTE, FORCE | BLOCK | GRAPH_FIRST);
+        }
+      } else if (previous != null) {
+        addSuccessor(previous, m, earlierActive, promotable);
+      }
+      previous = m;
+      earlierActive = m.seen.active() ? m : earlierActive;
+    }
+  }
+
+  /** Orders member {@code m} of an ordered group relative to its predecessor {@code p}. */
+  private void addSuccessor(Primitive p, Primitive m, Primitive earlierActive, boolean promotable) {
+    boolean alone = m.seen.active() && !p.seen.active();
+    order(p, Task.START, m, Task.START, FORCE | BLOCK);
+    order(m, Task.STOP, p, Task.STOP, ORDER | RESTART);
+    if (alone) {
+      order(m, Task.STOP, p, Task.START, NEED | BLOCK);
+    }
+    if (promotable) {
+      order(p, Task.PROMOTE, m, Task.PROMOTE, FORCE | BLOCK);
+      order(m, Task.DEMOTE, p, Task.DEMOTE, ORDER);
+    }
+    if (alone && earlierActive != null) {
+      order(m, Task.STOP, earlierActive, Task.STOP, ORDER);
+    }
+  }
+
+  /**
+   * Adds the orderings of a clone (OG-15, CL-38). Permanently sorts an ordered clone's instances by
+   * number.
+   */
+  private void addClone(Clone c) {
+    order(c, Task.STOPPED, c, Task.START, ORDER);
+    order(c, Task.START, c, Task.RUNNING, BLOCK);
+    order(c, Task.STOP, c, Task.STOPPED, BLOCK);
+    if (c.config.promotable()) {
+      order(c, Task.DEMOTED, c, Task.STOP, ORDER);
+      order(c, Task.RUNNING, c, Task.PROMOTE, BLOCK);
+    }
+    if (c.settings.ordered()) {
+      c.instances.sort(Comparator.comparingInt(ImplicitOrderings::number));
+    }
+    List<Resource> instances = c.instances;
+    for (int i = 0; i < instances.size(); i++) {
+      Resource instance = instances.get(i);
+      addAll(instance);
+      order(c, Task.START, instance, Task.START, BLOCK | GRAPH_FIRST);
+      order(instance, Task.START, c, Task.RUNNING, GRAPH_THEN);
+      order(c, Task.STOP, instance, Task.STOP, GRAPH_FIRST);
+      order(instance, Task.STOP, c, Task.STOPPED, GRAPH_THEN);
+      for (int j = i + 1; c.settings.ordered() && j < instances.size(); j++) {
+        order(instance, Task.START, instances.get(j), Task.START, ORDER);
+        order(instances.get(j), Task.STOP, instance, Task.STOP, ORDER);
+      }
+    }
+    if (c.config.promotable()) {
+      addPromotion(c);
+      addInstancePromotion(c);
+    }
+  }
+
+  /**
+   * Orders promotions after all demotions and stops, because two promoted instances would both
+   * accept writes.
+   *
+   * @param c a promotable clone, or a bundle that contains one
+   */
+  private void addPromotion(Resource c) {
+    order(c, Task.STOPPED, c, Task.START, ORDER);
+    order(c, Task.STOPPED, c, Task.PROMOTE, ORDER);
+    order(c, Task.DEMOTED, c, Task.STOP, ORDER);
+    order(c, Task.DEMOTED, c, Task.START, ORDER);
+    order(c, Task.DEMOTED, c, Task.PROMOTE, ORDER);
+    order(c, Task.RUNNING, c, Task.PROMOTE, ORDER);
+    order(c, Task.DEMOTE, c, Task.DEMOTED, ORDER);
+  }
+
+  private void addInstancePromotion(Clone c) {
+    Resource previous = null;
+    for (Resource instance : c.instances) {
+      order(instance, Task.DEMOTE, instance, Task.PROMOTE, ORDER);
+      order(c, Task.PROMOTE, instance, Task.PROMOTE, ORDER);
+      order(instance, Task.PROMOTE, c, Task.PROMOTED, ORDER);
+      if (previous != null) {
+        order(previous, Task.PROMOTE, instance, Task.PROMOTE, ORDER);
+      }
+      order(c, Task.DEMOTE, instance, Task.DEMOTE, GRAPH_FIRST);
+      order(instance, Task.DEMOTE, c, Task.DEMOTED, GRAPH_THEN);
+      if (previous != null) {
+        order(instance, Task.DEMOTE, previous, Task.DEMOTE, ORDER);
+      }
+      previous = c.settings.ordered() ? instance : null;
+    }
+  }
+
+  /** Adds the orderings of a bundle (OG-16, BR-20). */
+  private void addBundle(Bundle b) {
+    for (Replica replica : b.replicas) {
+      addReplica(b, replica);
+    }
+    Clone inner = b.inner();
+    if (inner == null) {
+      return;
+    }
+    order(b, Task.START, inner, Task.START, GRAPH_FIRST);
+    order(inner, Task.RUNNING, b, Task.RUNNING, GRAPH_THEN);
+    order(b, Task.STOP, inner, Task.STOP, GRAPH_FIRST);
+    order(inner, Task.STOPPED, b, Task.STOPPED, GRAPH_THEN);
+    addAll(inner);
+    if (inner.config.promotable()) {
+      addPromotion(b);
+      order(b, Task.DEMOTE, inner, Task.DEMOTE, GRAPH_FIRST);
+      order(inner, Task.DEMOTED, b, Task.DEMOTED, GRAPH_THEN);
+      order(b, Task.PROMOTE, inner, Task.PROMOTE, GRAPH_FIRST);
+      order(inner, Task.PROMOTED, b, Task.PROMOTED, GRAPH_THEN);
+    }
+  }
+
+  private void addReplica(Bundle b, Replica replica) {
+    Primitive container = replica.container();
+    addAll(container);
+    order(b, Task.START, container, Task.START, BLOCK | GRAPH_FIRST);
+    if (replica.instance() != null) {
+      order(b, Task.STOP, replica.instance(), Task.STOP, GRAPH_FIRST);
+    }
+    order(b, Task.STOP, container, Task.STOP, GRAPH_FIRST);
+    order(container, Task.START, b, Task.RUNNING, GRAPH_THEN);
+    order(container, Task.STOP, b, Task.STOPPED, GRAPH_THEN);
+    Primitive address = replica.address();
+    if (address != null) {
+      addAll(address);
+      // The address starts before its container and stops after it.
+      order(address, Task.START, container, Task.START, BLOCK | GUEST_OK);
+      order(container, Task.STOP, address, Task.STOP, NEED | GUEST_OK);
+    }
+    if (replica.connection() != null) {
+      addAll(replica.connection());
+    }
+  }
+
+  private static boolean isPromotable(Resource resource) {
+    return resource instanceof Clone clone && clone.config.promotable();
+  }
+
+  private static boolean isConnection(Resource resource) {
+    return resource instanceof Primitive primitive && primitive.config.remoteConnection();
+  }
+
+  /** Returns whether a resource or one of its descendants launches a guest node. */
+  private static boolean hasGuest(Resource resource) {
+    return resource.launched.stream().anyMatch(ImplicitOrderings::isConnection)
+        || resource.children().stream().anyMatch(ImplicitOrderings::hasGuest);
+  }
+
+  private static int number(Resource instance) {
+    return Integer.parseInt(instance.id.substring(instance.id.lastIndexOf(':') + 1));
+  }
+}

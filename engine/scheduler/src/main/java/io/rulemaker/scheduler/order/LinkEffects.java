@@ -1,0 +1,183 @@
+package io.rulemaker.scheduler.order;
+
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.scheduler.model.Action;
+import io.rulemaker.scheduler.model.Kind;
+import io.rulemaker.scheduler.model.Link;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Resource;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Applies a link by applying each of its kinds in a fixed order (OG-26). */
+final class LinkEffects {
+  /** The kinds that have no effect on flags when neither action belongs to a collective. */
+  private static final int NO_EFFECT_KINDS =
+      Kind.ORDER | Kind.SERIAL | Kind.LOAD | Kind.ANTI | Kind.IF_UNMIG | Kind.GUEST_OK;
+
+  private static final int[] LATE_KINDS = {
+    Kind.MIG_GATE, Kind.ELSE_REAL, Kind.ORDER, Kind.SERIAL, Kind.ASYM
+  };
+
+  private final Changes changes;
+  private final ActionViews views;
+  private final LinkPropagation links;
+
+  /**
+   * The number of runnable predecessors found for each action that needs a minimum number of them.
+   */
+  private final Map<Action, Integer> runnablePredecessorCounts = new HashMap<>();
+
+  LinkEffects(Changes changes, ActionViews views, LinkPropagation links) {
+    this.changes = changes;
+    this.views = views;
+    this.links = links;
+  }
+
+  /**
+   * Applies a link.
+   *
+   * @param link the input copy held by {@code then}
+   * @param firstNode the node of {@code first}, used for the view of {@code then}
+   * @param thenNode the node of {@code then}, used for the view of {@code first}
+   * @return a combination of {@link ActionPairUpdater#FIRST} and {@link ActionPairUpdater#THEN}
+   *     that indicates whose flags changed
+   */
+  int apply(Link link, Action then, Node firstNode, Node thenNode) {
+    Action first = link.other;
+    if ((link.kinds() & ~NO_EFFECT_KINDS) == 0 && isSingle(first) && isSingle(then)) {
+      return 0;
+    }
+    int view = views.of(first, thenNode);
+    int thenView = views.of(then, firstNode);
+    Node node = then.node();
+    if ((link.kinds() & Kind.FORCE_SAME_NODE) != 0) {
+      link.replace(Kind.FORCE_SAME_NODE, Kind.FORCE);
+      node = first.node();
+    }
+    int changed = spread(link, first, then, node, view);
+    propagateGraphInclusion(link, first, then, view, thenView);
+    return changed | blockDependentsOfBlocked(link, first, then);
+  }
+
+  private static boolean isSingle(Action action) {
+    return action.resource == null || !action.resource.isCollective();
+  }
+
+  private int spread(Link link, Action first, Action then, Node node, int view) {
+    Resource resource = then.resource;
+    int changed = 0;
+    if (link.has(Kind.FORCE)) {
+      changed |=
+          resource != null
+              ? links.push(resource, first, then, node, view, Kind.FORCE)
+              : requireIf((view & ActionViews.OPTIONAL) == 0, then, first);
+    }
+    if (link.has(Kind.RESTART) && resource != null) {
+      changed |= links.push(resource, first, then, node, view, Kind.RESTART);
+    }
+    if (link.has(Kind.NEED)) {
+      changed |=
+          first.resource != null
+              ? links.push(first.resource, first, then, node, view, Kind.NEED)
+              : forbidNeeded(first, then, view);
+    }
+    if (link.has(Kind.NEED_PROMOTED) && resource != null) {
+      changed |= links.push(resource, first, then, node, view, Kind.NEED_PROMOTED);
+    }
+    if (link.has(Kind.MIN) && resource == null && (view & ActionViews.RUNNABLE) != 0) {
+      count(then);
+    }
+    changed |= propagateBlocking(link, first, then, node, view);
+    for (int kind : LATE_KINDS) {
+      if (link.has(kind) && resource != null) {
+        changed |= links.push(resource, first, then, node, view, kind);
+      }
+    }
+    return changed;
+  }
+
+  private int propagateBlocking(Link link, Action first, Action then, Node node, int view) {
+    boolean unrunnable = (view & ActionViews.RUNNABLE) == 0;
+    int changed = 0;
+    if (link.has(Kind.REMOTE_PROBE) && then.resource != null) {
+      if (unrunnable && first.resource != null && first.resource.seen.active()) {
+        link.disable();
+      } else {
+        changed |= links.push(then.resource, first, then, node, view, Kind.BLOCK);
+      }
+    }
+    if (link.has(Kind.BLOCK)) {
+      changed |=
+          then.resource != null
+              ? links.push(then.resource, first, then, node, view, Kind.BLOCK)
+              : forbidIf(unrunnable, then, first);
+    }
+    return changed;
+  }
+
+  private void count(Action then) {
+    if (runnablePredecessorCounts.merge(then, 1, Integer::sum) >= then.minRunnablePredecessors()) {
+      then.allow();
+    }
+  }
+
+  /** Resets the count of an action's runnable predecessors. */
+  void recount(Action then) {
+    runnablePredecessorCounts.remove(then);
+  }
+
+  private void propagateGraphInclusion(
+      Link link, Action first, Action then, int view, int thenView) {
+    if (link.has(Kind.GRAPH_THEN) && first.runnable() && (view & ActionViews.OPTIONAL) == 0) {
+      then.keepInGraph();
+    }
+    if (link.has(Kind.GRAPH_FIRST) && (thenView & ActionViews.OPTIONAL) == 0) {
+      first.keepInGraph();
+    }
+  }
+
+  /**
+   * Blocks actions that depend on the stop of a blocked resource, which is left untouched
+   * (OG-26.15). No reason is recorded: the resource is already shown as blocked, and any other
+   * reason for the action is more informative.
+   */
+  private int blockDependentsOfBlocked(Link link, Action first, Action then) {
+    boolean stuck =
+        (link.kinds() & (Kind.FORCE | Kind.NEED | Kind.RESTART)) != 0
+            && first.is(Task.STOP)
+            && !first.runnable()
+            && first.resource != null
+            && !first.resource.isManaged()
+            && first.resource.isBlocked();
+    if (!stuck || !then.runnable()) {
+      return 0;
+    }
+    changes.forbid(then);
+    return ActionPairUpdater.THEN;
+  }
+
+  private int requireIf(boolean condition, Action then, Action first) {
+    if (!condition || then.required()) {
+      return 0;
+    }
+    changes.require(then, first);
+    return ActionPairUpdater.THEN;
+  }
+
+  private int forbidIf(boolean condition, Action then, Action first) {
+    if (!condition || !then.runnable()) {
+      return 0;
+    }
+    changes.forbid(then, first);
+    return ActionPairUpdater.THEN;
+  }
+
+  private int forbidNeeded(Action first, Action then, int view) {
+    if ((view & ActionViews.OPTIONAL) != 0 || !first.runnable()) {
+      return 0;
+    }
+    changes.forbid(first, then);
+    return ActionPairUpdater.FIRST;
+  }
+}

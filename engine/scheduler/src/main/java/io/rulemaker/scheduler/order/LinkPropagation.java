@@ -1,0 +1,85 @@
+package io.rulemaker.scheduler.order;
+
+import io.rulemaker.scheduler.model.Action;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Kind;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
+
+/** Applies one kind of a link to a resource and its descendants (OG-27). */
+final class LinkPropagation {
+  private final Propagation propagation;
+  private final ActionViews views;
+  private final ActionPairUpdater pairs;
+  private final InterleavedPropagation interleaved;
+  private final ChildActions parts = new ChildActions();
+
+  LinkPropagation(Cluster cluster, Propagation propagation, Changes changes, ActionViews views) {
+    this.propagation = propagation;
+    this.views = views;
+    this.pairs = new ActionPairUpdater(changes);
+    this.interleaved = new InterleavedPropagation(cluster, this, changes, views);
+  }
+
+  /**
+   * Applies one link kind to a pair of actions.
+   *
+   * @param resource the resource that determines how far the effect reaches
+   * @param node restricts the actions of a collective's children to this node; null for any node
+   * @param view the view of {@code first}
+   * @param kind one bit of {@link Kind}
+   * @return a combination of {@link ActionPairUpdater#FIRST} and {@link ActionPairUpdater#THEN}
+   *     that indicates whose flags changed
+   */
+  int push(Resource resource, Action first, Action then, Node node, int view, int kind) {
+    if (resource instanceof Primitive) {
+      return pair(resource, first, then, view, kind);
+    }
+    boolean multiple = Tasks.isCloneOrBundle(resource);
+    if (multiple && Tasks.isInterleaved(first, then)) {
+      return interleaved.push(first, then, node, kind);
+    }
+    if (kind == Kind.ORDER || kind == Kind.SERIAL) {
+      // A plain ordering changes no flags, so the children need not be visited.
+      return 0;
+    }
+    return pair(resource, first, then, view, kind)
+        | (multiple
+            ? propagateToInstances(first, then, node, view, kind)
+            : propagateToMembers(first, then, node, view, kind));
+  }
+
+  private int pair(Resource resource, Action first, Action then, int view, int kind) {
+    int changed = pairs.apply(resource, first, then, view, kind);
+    if ((changed & ActionPairUpdater.THEN) != 0
+        && then.resource != null
+        && then.resource.parent != null) {
+      propagation.update(then);
+    }
+    return changed;
+  }
+
+  private int propagateToMembers(Action first, Action then, Node node, int view, int kind) {
+    int changed = 0;
+    for (Action action : parts.of(then, node)) {
+      changed |= push(action.resource, first, action, node, view, kind);
+    }
+    return changed;
+  }
+
+  private int propagateToInstances(Action first, Action then, Node node, int view, int kind) {
+    int changed = 0;
+    for (Action action : parts.of(then, node)) {
+      if ((views.instanceView(action, node) & ActionViews.RUNNABLE) == 0) {
+        continue;
+      }
+      int there = push(action.resource, first, action, node, view, kind);
+      changed |= there;
+      if ((there & ActionPairUpdater.THEN) != 0) {
+        propagation.updateOutputs(action);
+      }
+    }
+    return changed;
+  }
+}

@@ -1,0 +1,95 @@
+package io.rulemaker.scheduler.order;
+
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.scheduler.act.Notifications;
+import io.rulemaker.scheduler.model.Action;
+import io.rulemaker.scheduler.model.Bundle;
+import io.rulemaker.scheduler.model.Clone;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Kind;
+import io.rulemaker.scheduler.model.Link;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.request.ActionFactory;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * The final planning step. Creates the notifications, which depend on which actions will run, and
+ * then selects the actions and links of the graph. The plan does not change afterwards.
+ */
+public final class PlanFinalizer {
+  private static final Comparator<Link> BY_NUMBER =
+      Comparator.comparingInt((Link link) -> link.other.id);
+
+  private final Cluster cluster;
+  private final ActionViews views;
+
+  private PlanFinalizer(Cluster cluster) {
+    this.cluster = cluster;
+    this.views = new ActionViews(cluster);
+  }
+
+  /** Finalizes a plan after all orderings have been applied. */
+  public static void apply(Cluster cluster) {
+    PlanFinalizer completion = new PlanFinalizer(cluster);
+    cluster.resources.forEach(completion::notifyInstances);
+    completion.addMaintenanceAction();
+    cluster.actions.forEach(PlanFinalizer::select);
+  }
+
+  private void notifyInstances(Resource resource) {
+    if (resource instanceof Bundle bundle && bundle.inner() != null) {
+      notifyInstances(bundle.inner());
+    } else if (resource instanceof Clone clone) {
+      List<Action> own = clone.plan.actions;
+      for (int i = own.size() - 1; i >= 0; i--) {
+        views.of(own.get(i), null);
+      }
+      Notifications.createForInstances(cluster, clone);
+    }
+  }
+
+  /** M-7: adds the action that informs the executors of remote nodes about maintenance changes. */
+  private void addMaintenanceAction() {
+    for (Node node : cluster.nodes) {
+      if (node.maintenanceChanged()) {
+        String name = Task.MAINTENANCE_NODES.toString();
+        Action note = ActionFactory.pseudo(cluster, null, name, name);
+        note.keepInGraph();
+        return;
+      }
+    }
+  }
+
+  private static void select(Action action) {
+    mergeInputs(action.inputs);
+    if (GraphRelevance.includes(action)) {
+      action.select();
+      for (Link link : action.inputs) {
+        if (GraphRelevance.includes(link, action)) {
+          link.select();
+        }
+      }
+    }
+  }
+
+  /** Sorts inputs by action id and merges links from the same action (OG-38). */
+  static void mergeInputs(List<Link> inputs) {
+    if (inputs.size() < 2) {
+      return;
+    }
+    inputs.sort(BY_NUMBER);
+    int kept = 0;
+    for (int i = 1; i < inputs.size(); i++) {
+      Link link = inputs.get(i);
+      Link last = inputs.get(kept);
+      if (link.other == last.other) {
+        last.replace(Kind.NONE, link.kinds());
+      } else {
+        inputs.set(++kept, link);
+      }
+    }
+    inputs.subList(kept + 1, inputs.size()).clear();
+  }
+}

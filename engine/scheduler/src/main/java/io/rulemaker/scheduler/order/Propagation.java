@@ -1,0 +1,184 @@
+package io.rulemaker.scheduler.order;
+
+import io.rulemaker.scheduler.model.Action;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Kind;
+import io.rulemaker.scheduler.model.Link;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.request.Orderings;
+import java.util.ArrayDeque;
+import java.util.List;
+
+/**
+ * Propagates flags along links (OG-22, OG-25). An update examines all inputs of an action, and each
+ * change immediately triggers further updates. The update order affects the result, because the
+ * first recorded reason is kept.
+ *
+ * <p>Two measures keep this fast and safe without changing the result. An input is skipped if
+ * nothing that it depends on has changed since it was last applied. And the recursion is bounded:
+ * beyond a depth that only long chains of changes reach, an update is deferred until the stack has
+ * unwound.
+ */
+final class Propagation {
+  /** The maximum depth of nested updates; each uses about six stack frames. */
+  private static final int MAX_DEPTH = 250;
+
+  private final Changes changes = new Changes();
+  private final CompletionEvents completion;
+  private final LinkEffects effects;
+  private final ColocationDependents dependents;
+  private final ArrayDeque<Runnable> deferredUpdates = new ArrayDeque<>();
+  private int depth;
+
+  Propagation(Cluster cluster) {
+    ActionViews views = new ActionViews(cluster, changes);
+    completion = new CompletionEvents(cluster);
+    effects = new LinkEffects(changes, views, new LinkPropagation(cluster, this, changes, views));
+    dependents = new ColocationDependents(this, changes);
+  }
+
+  /** Phase E: unrunnable starts and promotions block their colocation dependents (OG-19). */
+  void blockDependents(List<Action> actions) {
+    for (int i = actions.size() - 1; i >= 0; i--) {
+      blockColocatedDependents(actions.get(i));
+      catchUp();
+    }
+  }
+
+  /** Phase G: updates every action once, newest first (OG-22). */
+  void updateAll(List<Action> actions) {
+    for (int i = actions.size() - 1; i >= 0; i--) {
+      update(actions.get(i));
+      catchUp();
+    }
+  }
+
+  private void catchUp() {
+    while (!deferredUpdates.isEmpty()) {
+      deferredUpdates.poll().run();
+    }
+  }
+
+  /** Updates an action and, transitively, all actions affected by its changes (OG-25). */
+  void update(Action then) {
+    if (depth == MAX_DEPTH) {
+      deferredUpdates.add(() -> update(then));
+      return;
+    }
+    depth++;
+    int before = Changes.flags(then);
+    boolean changed =
+        then.minRunnablePredecessors() > 0 ? countInputs(then, before) : applyInputs(then);
+    if (changed) {
+      if ((before & 2) != 0 && !then.runnable()) {
+        blockColocatedDependents(then);
+      }
+      update(then);
+      updateOutputs(then);
+    }
+    depth--;
+  }
+
+  /** Blocks the colocation dependents of an unrunnable action's resource (OG-19). */
+  void blockColocatedDependents(Action action) {
+    if (depth == MAX_DEPTH) {
+      deferredUpdates.add(() -> blockColocatedDependents(action));
+      return;
+    }
+    depth++;
+    dependents.blockColocatedDependents(action);
+    depth--;
+  }
+
+  /** Updates all actions that wait for an action, newest link first. */
+  void updateOutputs(Action first) {
+    List<Link> outputs = first.outputs;
+    for (int i = outputs.size() - 1; i >= 0; i--) {
+      update(outputs.get(i).other);
+    }
+  }
+
+  /**
+   * Re-evaluates an action that needs a minimum number of runnable predecessors, starting from
+   * unrunnable (kind MIN).
+   */
+  private boolean countInputs(Action then, int before) {
+    if (count(then)) {
+      // Count again to include the completion events that have just replaced starts.
+      count(then);
+    }
+    if (Changes.flags(then) == before) {
+      return false;
+    }
+    changes.changed(then);
+    return true;
+  }
+
+  private boolean count(Action then) {
+    effects.recount(then);
+    then.forbid();
+    for (Link link : then.inputs) {
+      link.reset();
+    }
+    return applyInputs(then);
+  }
+
+  private boolean applyInputs(Action then) {
+    List<Link> inputs = then.inputs;
+    boolean changed = false;
+    for (int i = inputs.size() - 1; i >= 0; i--) {
+      Link link = inputs.get(i);
+      int changedAt = Math.max(changes.last(link.other), changes.last(then));
+      if (link.kinds() != Kind.NONE && link.isDue(changedAt, changes.now())) {
+        changed |= applyInput(link, then);
+      }
+    }
+    return changed;
+  }
+
+  /** Applies one input; returns whether {@code then} changed. */
+  private boolean applyInput(Link link, Action then) {
+    Action first = link.other;
+    Node firstNode = Tasks.node(first);
+    Node thenNode = Tasks.node(then);
+    if ((link.kinds() & Kind.SAME_NODE) != 0 && Changes.differ(firstNode, thenNode)) {
+      link.disable();
+      return false;
+    }
+    boolean firstChanged = cancelFirst(link, first, then);
+    boolean thenChanged;
+    Action substitute = affectsOtherResources(first, then) ? completion.of(first) : first;
+    if (substitute == first) {
+      int changed = effects.apply(link, then, firstNode, thenNode);
+      firstChanged |= (changed & ActionPairUpdater.FIRST) != 0;
+      thenChanged = (changed & ActionPairUpdater.THEN) != 0;
+    } else {
+      thenChanged = Orderings.link(substitute, then, link.kinds());
+      if (thenChanged) {
+        link.disable();
+      }
+    }
+    if (firstChanged) {
+      updateOutputs(substitute);
+      update(substitute);
+    }
+    return thenChanged;
+  }
+
+  private static boolean affectsOtherResources(Action first, Action then) {
+    Resource resource = first.resource;
+    return resource != null
+        && then.resource != null
+        && resource != then.resource
+        && !resource.isAncestorOf(then.resource);
+  }
+
+  private boolean cancelFirst(Link link, Action first, Action then) {
+    if ((link.kinds() & Kind.CANCEL_FIRST) == 0 || !then.required() || !first.required()) {
+      return false;
+    }
+    changes.makeOptional(first);
+    return true;
+  }
+}

@@ -1,0 +1,162 @@
+package io.rulemaker.scheduler.order;
+
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.scheduler.constraint.InverseTasks;
+import io.rulemaker.scheduler.model.Action;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Group;
+import io.rulemaker.scheduler.model.Kind;
+import io.rulemaker.scheduler.model.Link;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Role;
+import io.rulemaker.scheduler.place.InstancePairing;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+
+/**
+ * Orders a resource's probes before the stops of the resources that would have to restart if a
+ * probe finds it active (OG-20.2).
+ *
+ * <p>These links affect only execution order, so they are added after flag propagation, and only
+ * for stops and demotions that will actually happen. Otherwise a long chain of orderings would get
+ * a link from every probe to every later resource. The search uses the links and assignments as
+ * they were before propagation.
+ */
+final class RestartProbes {
+  private final Cluster cluster;
+  private final int[] outputsBefore;
+  private final int[] visited;
+  private final ArrayDeque<Action> toVisit = new ArrayDeque<>();
+  private int visit;
+  private BitSet relevantActions;
+
+  /** Records the current links, before flag propagation. */
+  RestartProbes(Cluster cluster) {
+    this.cluster = cluster;
+    List<Action> actions = cluster.actions;
+    outputsBefore = new int[actions.size() + 1];
+    visited = new int[actions.size() + 1];
+    for (Action action : actions) {
+      outputsBefore[action.id] = action.outputs.size();
+    }
+  }
+
+  /** Adds the links; call once it is known which resources will stop. */
+  void add() {
+    relevantActions = findActionsLeadingToRestart();
+    if (!relevantActions.isEmpty()) {
+      cluster.resources.forEach(this::addFor);
+    }
+  }
+
+  /**
+   * Returns the actions from which links lead to the start or promotion of a resource that is being
+   * stopped or demoted.
+   */
+  private BitSet findActionsLeadingToRestart() {
+    BitSet leading = new BitSet();
+    for (Action action : cluster.actions) {
+      if (isStoppingOrDemoting(action)) {
+        for (Action up : action.resource.plan.actionsCreatedFor(InverseTasks.of(action.task()))) {
+          toVisit.push(up);
+        }
+      }
+    }
+    while (!toVisit.isEmpty()) {
+      Action action = toVisit.pop();
+      if (!leading.get(action.id)) {
+        leading.set(action.id);
+        for (Link link : action.inputs) {
+          toVisit.push(link.other);
+        }
+      }
+    }
+    return leading;
+  }
+
+  private static boolean isStoppingOrDemoting(Action action) {
+    return (action.is(Task.STOP) || action.is(Task.DEMOTE))
+        && !action.pseudo()
+        && (action.required() || action.alwaysInGraph())
+        && action.resource instanceof Primitive;
+  }
+
+  private void addFor(Resource resource) {
+    if (!(resource instanceof Primitive)) {
+      resource.children().forEach(this::addFor);
+      return;
+    }
+    for (Action probe : ProbeOrderings.probes(resource)) {
+      List<Link> outputs = probe.outputs;
+      for (int i = outputsBefore[probe.id] - 1; i >= 0; i--) {
+        for (Action down : findDeactivationsAfter(probe, outputs.get(i).other)) {
+          probe.addOutput(down, Kind.ORDER);
+          down.inputs.add(new Link(probe, Kind.ORDER));
+        }
+      }
+    }
+  }
+
+  /**
+   * Returns the stops and demotions of the resources that restart after an action that waits for a
+   * probe.
+   */
+  private List<Action> findDeactivationsAfter(Action probe, Action start) {
+    List<Action> downs = new ArrayList<>();
+    visit++;
+    toVisit.push(start);
+    while (!toVisit.isEmpty()) {
+      Action action = toVisit.pop();
+      if (visited[action.id] == visit || !relevantActions.get(action.id)) {
+        continue;
+      }
+      visited[action.id] = visit;
+      if (action.resource instanceof Primitive primitive && primitive != probe.resource) {
+        collectDeactivations(action, primitive, downs);
+      }
+      List<Link> outputs = action.outputs;
+      for (int i = 0, n = outputsBefore[action.id]; i < n; i++) {
+        if (shouldFollowLink(probe, action, outputs.get(i))) {
+          toVisit.push(outputs.get(i).other);
+        }
+      }
+    }
+    return downs;
+  }
+
+  private static void collectDeactivations(Action up, Primitive primitive, List<Action> into) {
+    if (up.is(Task.START) || up.is(Task.PROMOTE)) {
+      for (Action down : primitive.plan.actionsCreatedFor(InverseTasks.of(up.task()))) {
+        if (isStoppingOrDemoting(down)) {
+          into.add(down);
+        }
+      }
+    }
+  }
+
+  private boolean shouldFollowLink(Action probe, Action action, Link link) {
+    if ((link.kinds() & Kind.FORCE) != 0) {
+      return true;
+    }
+    Resource collective = action.resource;
+    Resource below = link.other.resource;
+    if (collective == null
+        || below == null
+        || below.parent != collective
+        || collective == probe.resource.parent
+        || !(below instanceof Primitive || below instanceof Group)) {
+      return false;
+    }
+    return !Tasks.interleaves(collective)
+        || InstancePairing.instance(
+                cluster,
+                probe.resource,
+                collective,
+                Role.UNKNOWN,
+                InstancePairing.PairingBasis.ASSIGNED_AT_FIRST)
+            == below;
+  }
+}

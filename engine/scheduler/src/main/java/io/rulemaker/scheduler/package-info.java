@@ -1,0 +1,5 @@
+/**
+ * The entry points of the scheduler: {@link io.rulemaker.scheduler.Scheduler} turns a cluster
+ * snapshot into a decision.
+ */
+package io.rulemaker.scheduler;

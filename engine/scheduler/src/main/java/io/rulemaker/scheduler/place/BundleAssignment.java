@@ -1,0 +1,142 @@
+package io.rulemaker.scheduler.place;
+
+import io.rulemaker.cib.value.Score;
+import io.rulemaker.cib.value.StableMergeSort;
+import io.rulemaker.rules.place.NodeBan;
+import io.rulemaker.scheduler.model.Bundle;
+import io.rulemaker.scheduler.model.Clone;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.NodeTable;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
+
+/**
+ * Assigns the components of a bundle (BR-12). Every call repeats the assignment, which is visible
+ * in the score lines; components that are already assigned keep their nodes.
+ */
+final class BundleAssignment {
+  private static final String NESTED = "#replica-remote-with-host-remote";
+
+  private final AssignmentRun run;
+
+  BundleAssignment(AssignmentRun run) {
+    this.run = run;
+  }
+
+  void assign(Bundle bundle, Node prefer, boolean last) {
+    boolean outermost = run.assigning.add(bundle);
+    emit(bundle);
+    StableMergeSort.sort(bundle.containers, new InstanceOrder(run, bundle));
+    new InstancePlacement(
+            run,
+            bundle,
+            bundle.containers,
+            bundle.replicas.size(),
+            bundle.settings().replicasPerHost())
+        .placeAll();
+    for (Bundle.Replica replica : bundle.replicas) {
+      assignReplica(bundle, replica, prefer, last);
+    }
+    if (bundle.inner() != null) {
+      assignInner(bundle, last);
+    }
+    if (outermost) {
+      run.assigning.remove(bundle);
+    }
+    bundle.placement.decide();
+  }
+
+  private void emit(Bundle bundle) {
+    if (bundle.seen.removed()) {
+      return;
+    }
+    ScoreTables lines = run.lines;
+    lines.of(ScoreTables.BUNDLE, bundle);
+    for (Bundle.Replica replica : bundle.replicas) {
+      lines.of(ScoreTables.BUNDLE, replica.container());
+      if (replica.address() != null) {
+        lines.of(ScoreTables.BUNDLE, replica.address());
+      }
+      if (replica.connection() != null) {
+        lines.of(ScoreTables.BUNDLE, replica.connection());
+      }
+    }
+    if (bundle.inner() != null) {
+      lines.ofTree(ScoreTables.BUNDLE, bundle.inner());
+    }
+  }
+
+  private void assignReplica(Bundle bundle, Bundle.Replica replica, Node prefer, boolean last) {
+    if (replica.address() != null) {
+      run.assign(replica.address(), prefer, last);
+    }
+    if (replica.connection() != null) {
+      followHostConnection(replica);
+      run.assign(replica.connection(), prefer, last);
+    }
+    if (replica.instance() != null) {
+      restrictToBundleNode(replica.instance(), replica.node());
+      Clone inner = bundle.inner();
+      boolean outermost = run.assigning.add(inner);
+      run.assign(replica.instance(), replica.node(), last);
+      if (outermost) {
+        run.assigning.remove(inner);
+      }
+    }
+  }
+
+  /**
+   * If the container runs on a remote node, colocates the replica's connection with that node's
+   * connection, through which the container is reached.
+   */
+  private void followHostConnection(Bundle.Replica replica) {
+    Node host = replica.container().placement.assigned();
+    if (host != null
+        && host.remote
+        && host.connection() != null
+        && !replica.connection().placement.decided()) {
+      ColocationLists.storeImplicit(
+          run.cluster, NESTED, replica.connection(), host.connection(), Score.INFINITY, true);
+    }
+  }
+
+  /**
+   * Restricts the inner instance to its own bundle node. The score there becomes INFINITY unless
+   * the instance has reached its failure limit on that node.
+   */
+  private void restrictToBundleNode(Primitive instance, Node own) {
+    NodeTable table = instance.placement.allowed();
+    for (Node node : table.nodes()) {
+      if (!table.contains(node)) {
+        continue;
+      }
+      if (node != own) {
+        table.put(node, -Score.INFINITY);
+      } else if (!hasReachedFailureThreshold(instance, own)) {
+        table.put(node, Score.INFINITY);
+      }
+    }
+  }
+
+  private boolean hasReachedFailureThreshold(Primitive instance, Node own) {
+    for (NodeBan ban : run.cluster.placeConclusions.of(NodeBan.class)) {
+      if (ban.source().equals(NodeBan.FAIL_LIMIT) && ban.node().equals(own.name)) {
+        Resource failed = run.cluster.resource(ban.resource());
+        if (failed == instance || (failed != null && failed.isAncestorOf(instance))) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private void assignInner(Bundle bundle, boolean last) {
+    NodeTable table = bundle.inner().placement.allowed();
+    for (Node node : table.nodes()) {
+      if (table.contains(node)) {
+        table.put(node, bundle.replicaOn(node) == null ? -Score.INFINITY : 0);
+      }
+    }
+    run.assign(bundle.inner(), null, last);
+  }
+}

@@ -1,0 +1,168 @@
+package io.rulemaker.scheduler.place;
+
+import io.rulemaker.cib.value.Score;
+import io.rulemaker.scheduler.model.Bundle;
+import io.rulemaker.scheduler.model.Clone;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Colocation;
+import io.rulemaker.scheduler.model.Group;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.NodeScores;
+import io.rulemaker.scheduler.model.NodeTable;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Role;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Bans a resource from nodes that lack capacity for it and the resources colocated with it (PL-49).
+ */
+final class CapacityBans {
+  private static final String SOURCE = "__limit_utilization__";
+
+  private final Cluster cluster;
+
+  CapacityBans(AssignmentRun run) {
+    this.cluster = run.cluster;
+  }
+
+  /**
+   * Bans a resource from nodes with insufficient capacity.
+   *
+   * @return the node with the most spare capacity if no node can hold the resource together with
+   *     its colocated resources; null otherwise
+   */
+  Node ban(Primitive resource) {
+    Map<String, Integer> need = requiredCapacity(together(resource));
+    List<Node> usable = new ArrayList<>();
+    boolean anyHasRoom = false;
+    Node roomiest = null;
+    NodeTable table = resource.placement.allowed();
+    for (Node node : cluster.nodes.hashed()) {
+      if (table.contains(node) && table.score(node) >= 0 && node.available()) {
+        usable.add(node);
+        anyHasRoom |= Capacity.hasRoom(node, need);
+        if (roomiest == null || Capacity.compareRemainingCapacity(node, roomiest) < 0) {
+          roomiest = node;
+        }
+      }
+    }
+    banInsufficientNodes(resource, usable, anyHasRoom ? need : resource.config.utilization());
+    return anyHasRoom ? null : roomiest;
+  }
+
+  private void banInsufficientNodes(
+      Primitive resource, List<Node> nodes, Map<String, Integer> need) {
+    for (Node node : nodes) {
+      if (!Capacity.hasRoom(node, need)) {
+        NodeScores.add(cluster, resource, node, -Score.INFINITY, SOURCE);
+      }
+    }
+  }
+
+  /** Returns the resource and all resources that must run on the same node. */
+  private static Set<Resource> together(Primitive resource) {
+    Set<Resource> together = new LinkedHashSet<>();
+    collect(resource, resource, together);
+    return together;
+  }
+
+  private static void collect(Resource from, Resource origin, Set<Resource> into) {
+    if (!into.add(from)) {
+      return;
+    }
+    if (from instanceof Group group) {
+      group.members.forEach(member -> collect(member, origin, into));
+    }
+    for (Colocation colocation : ColocationLists.dependentColocations(from)) {
+      if (binds(colocation) && colocation.primary() != origin) {
+        collect(colocation.primary(), origin, into);
+      }
+    }
+    for (Colocation colocation : ColocationLists.primaryColocations(from)) {
+      if (binds(colocation)
+          && colocation.dependent() != origin
+          && !(from instanceof Clone && !(colocation.dependent() instanceof Clone))) {
+        collect(colocation.dependent(), origin, into);
+      }
+    }
+  }
+
+  private static boolean binds(Colocation colocation) {
+    return colocation.score() >= Score.INFINITY
+        && matches(colocation.dependentRole(), colocation.dependent())
+        && matches(colocation.primaryRole(), colocation.primary());
+  }
+
+  private static boolean matches(Role wanted, Resource resource) {
+    return wanted == Role.UNKNOWN || wanted == resource.placement.nextRole();
+  }
+
+  private static Map<String, Integer> requiredCapacity(Set<Resource> together) {
+    Map<String, Integer> need = new HashMap<>();
+    for (Resource resource : together) {
+      if (!resource.placement.decided()) {
+        addUtilization(resource, together, need);
+      }
+    }
+    return need;
+  }
+
+  private static void addUtilization(
+      Resource resource, Set<Resource> together, Map<String, Integer> need) {
+    if (resource instanceof Primitive primitive) {
+      Capacity.addTo(need, primitive);
+    } else if (resource instanceof Group group) {
+      addMembers(group, together, need);
+    } else if (resource instanceof Clone clone) {
+      addInstance(clone, together, need);
+    } else if (resource instanceof Bundle bundle
+        && !bundle.containers.isEmpty()
+        && !together.contains(bundle.containers.get(0))) {
+      Capacity.addTo(need, bundle.containers.get(0));
+    }
+  }
+
+  /**
+   * Adds the utilization of the unassigned group members that are not already counted individually.
+   */
+  private static void addMembers(Group group, Set<Resource> together, Map<String, Integer> need) {
+    for (Primitive member : group.members) {
+      if (!member.placement.decided() && !together.contains(member)) {
+        Capacity.addTo(need, member);
+      }
+    }
+  }
+
+  /**
+   * Adds the utilization of one clone instance: the one known to share the node, or else the first.
+   */
+  private static void addInstance(Clone clone, Set<Resource> together, Map<String, Integer> need) {
+    for (Resource instance : clone.instances) {
+      if (together.contains(instance)) {
+        return;
+      }
+      if (instance instanceof Group group && !disjoint(group, together)) {
+        addMembers(group, together, need);
+        return;
+      }
+    }
+    if (!clone.instances.isEmpty()) {
+      addUtilization(clone.instances.get(0), together, need);
+    }
+  }
+
+  private static boolean disjoint(Group group, Set<Resource> together) {
+    for (Primitive member : group.members) {
+      if (together.contains(member)) {
+        return false;
+      }
+    }
+    return true;
+  }
+}

@@ -1,0 +1,238 @@
+package io.rulemaker.scheduler.place;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Booleans;
+import io.rulemaker.rules.place.ColocationConstraint;
+import io.rulemaker.rules.place.RoleFilter;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Resource;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Parses {@code <rsc_colocation>} (PL-22 to PL-24) into one fact per pair of resources. */
+final class ColocationConstraints {
+  private final Cluster cluster;
+  private final ConstraintIdResolver names;
+  private final PlaceFacts facts;
+
+  /** The constraint being read. */
+  private Element constraint;
+
+  private Boolean influence;
+
+  ColocationConstraints(Cluster cluster, ConstraintIdResolver names, PlaceFacts facts) {
+    this.cluster = cluster;
+    this.names = names;
+    this.facts = facts;
+  }
+
+  /**
+   * A resource set, or one side of a constraint that is treated as a set.
+   *
+   * @param sequential whether the members depend on each other in order
+   * @param reversed whether the deprecated {@code ordering} attribute has a value other than {@code
+   *     group}
+   * @param score the colocation score between members of the set
+   */
+  private record ColocationSet(
+      List<Resource> members, RoleFilter role, boolean sequential, boolean reversed, int score) {}
+
+  /** Reads one constraint. */
+  void read(Element element) {
+    constraint = element;
+    influence = Booleans.parse(element.get("influence")).orElse(null);
+    int score = score(element.get("score"));
+    List<Element> sets = element.children("resource_set");
+    String dependent = element.get("rsc");
+    String primary = element.get("with-rsc");
+    if (!sets.isEmpty()) {
+      addSets(readSets(sets, score), score);
+    } else if (names.isTemplateOrTag(dependent) && names.isTemplateOrTag(primary)) {
+      reportTwoCollections(dependent, primary);
+    } else if (names.isTemplateOrTag(dependent) || names.isTemplateOrTag(primary)) {
+      addSets(asSets(dependent, primary, score), score);
+    } else {
+      addSimple(dependent, primary, score);
+    }
+  }
+
+  private int score(String text) {
+    if (text == null) {
+      return 0;
+    }
+    return cluster
+        .options()
+        .score(text)
+        .orElseGet(
+            () -> {
+              cluster.error(
+                  constraint,
+                  "invalid score [" + text + "]; the constraint has no effect",
+                  "use a number from -1000000 to 1000000, INFINITY or -INFINITY");
+              return 0;
+            });
+  }
+
+  private void addSimple(String dependentId, String primaryId, int score) {
+    Resource dependent = names.one(constraint, dependentId);
+    Resource primary = names.one(constraint, primaryId);
+    if (dependent != null && primary != null) {
+      add(
+          dependent,
+          primary,
+          score,
+          constraint.get("node-attribute", NodeAttributeResolver.NAME),
+          names.role(constraint, constraint.get("rsc-role")),
+          names.role(constraint, constraint.get("with-rsc-role")),
+          dependent.config.critical());
+    }
+  }
+
+  /** Converts both sides to sets, as required when one of them is a template or tag (PL-24). */
+  private List<ColocationSet> asSets(String dependent, String primary, int score) {
+    return List.of(
+        asSet(dependent, constraint.get("rsc-role"), score),
+        asSet(primary, constraint.get("with-rsc-role"), score));
+  }
+
+  /**
+   * Converts one side to a set. Members of a template or tag are resolved individually, so one that
+   * cannot be referenced, such as the child of a clone, does not affect the others.
+   */
+  private ColocationSet asSet(String id, String role, int score) {
+    return new ColocationSet(
+        names.present(constraint, id),
+        names.role(constraint, role),
+        !names.isTemplateOrTag(id),
+        false,
+        score);
+  }
+
+  private List<ColocationSet> readSets(List<Element> elements, int score) {
+    List<ColocationSet> sets = new ArrayList<>();
+    for (Element written : elements) {
+      Element set = cluster.document.resolve(written);
+      if (set == null || !names.isComplete(set)) {
+        names.ofSet(constraint, set == null ? written : set);
+        break;
+      }
+      String ordering = set.get("ordering");
+      sets.add(
+          new ColocationSet(
+              names.ofSet(constraint, set),
+              names.role(constraint, set.get("role")),
+              !Booleans.isFalse(set.get("sequential")),
+              ordering != null && !ordering.equals("group"),
+              set.has("score") ? score(set.get("score")) : score));
+    }
+    return sets;
+  }
+
+  private void addSets(List<ColocationSet> sets, int score) {
+    ColocationSet previous = null;
+    for (ColocationSet set : sets) {
+      addWithinSet(set);
+      if (previous != null) {
+        addBetweenSets(previous, set, score);
+      }
+      previous = set;
+    }
+  }
+
+  /** Adds the colocations between the members of a sequential set. */
+  private void addWithinSet(ColocationSet set) {
+    if (!set.sequential()) {
+      return;
+    }
+    List<Resource> members = set.members();
+    for (int i = 1; i < members.size(); i++) {
+      Resource later = members.get(i);
+      if (set.score() < 0) {
+        for (int j = 0; j < i; j++) {
+          addWithinSet(set, later, members.get(j), later);
+        }
+      } else if (set.reversed()) {
+        addWithinSet(set, members.get(i - 1), later, later);
+      } else {
+        addWithinSet(set, later, members.get(i - 1), later);
+      }
+    }
+  }
+
+  private void addWithinSet(
+      ColocationSet set, Resource dependent, Resource primary, Resource influencing) {
+    add(
+        dependent,
+        primary,
+        set.score(),
+        NodeAttributeResolver.NAME,
+        set.role(),
+        set.role(),
+        influencing.config.critical());
+  }
+
+  /**
+   * Adds the colocations between two sets. A sequential set is represented by its first member as
+   * the dependent and by its last member as the primary.
+   */
+  private void addBetweenSets(ColocationSet dependents, ColocationSet primaries, int score) {
+    for (Resource dependent : dependents.sequential() ? first(dependents) : dependents.members()) {
+      for (Resource primary : primaries.sequential() ? last(primaries) : primaries.members()) {
+        add(
+            dependent,
+            primary,
+            score,
+            NodeAttributeResolver.NAME,
+            dependents.role(),
+            primaries.role(),
+            dependent.config.critical());
+      }
+    }
+  }
+
+  private static List<Resource> first(ColocationSet set) {
+    return set.members().isEmpty() ? List.of() : set.members().subList(0, 1);
+  }
+
+  private static List<Resource> last(ColocationSet set) {
+    int size = set.members().size();
+    return set.members().subList(Math.max(0, size - 1), size);
+  }
+
+  private void add(
+      Resource dependent,
+      Resource primary,
+      int score,
+      String attribute,
+      RoleFilter dependentRole,
+      RoleFilter primaryRole,
+      boolean critical) {
+    if (score == 0 || dependentRole == RoleFilter.INVALID || primaryRole == RoleFilter.INVALID) {
+      return;
+    }
+    facts.add(
+        new ColocationConstraint(
+            facts.nextPosition(),
+            constraint.get("id", "rsc_colocation"),
+            dependent.id,
+            primary.id,
+            score,
+            attribute,
+            dependentRole.unlessStarted(),
+            primaryRole.unlessStarted(),
+            influence,
+            critical));
+  }
+
+  private void reportTwoCollections(String dependent, String primary) {
+    cluster.error(
+        constraint,
+        "rsc ["
+            + dependent
+            + "] and with-rsc ["
+            + primary
+            + "] are both templates or tags; the"
+            + " constraint is ignored",
+        "use resource sets instead");
+  }
+}

@@ -1,0 +1,127 @@
+package io.rulemaker.scheduler.place;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.rules.Conclusions;
+import io.rulemaker.rules.Phase;
+import io.rulemaker.rules.demand.FencingDemand;
+import io.rulemaker.rules.demand.OrderDemand;
+import io.rulemaker.rules.place.ColocationPreference;
+import io.rulemaker.rules.place.LeaveAlone;
+import io.rulemaker.rules.place.LocationScore;
+import io.rulemaker.rules.place.PromotionVeto;
+import io.rulemaker.scheduler.constraint.OrderConstraints;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.PlacementRecorder;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+
+/**
+ * Phase 8: node health (PL-9) and the {@code <constraints>} section (PL-7, PL-8, §5, T-2, OG-4).
+ * Converts the configuration and status to facts, then applies the conclusions of the built-in
+ * rules and user policies in CIB order.
+ */
+public final class Constraints {
+  private static final Comparator<LocationScore> LOCATIONS =
+      Comparator.comparingInt(LocationScore::position)
+          .thenComparing(LocationScore::resource)
+          .thenComparing(LocationScore::source)
+          .thenComparing(location -> location.scores().toString());
+
+  private static final Comparator<ColocationPreference> COLOCATIONS =
+      Comparator.comparingInt(ColocationPreference::position)
+          .thenComparing(ColocationPreference::dependent)
+          .thenComparing(ColocationPreference::primary)
+          .thenComparing(ColocationPreference::source)
+          .thenComparing(ColocationPreference::score);
+
+  private final Cluster cluster;
+  private final ConclusionApplier demands;
+
+  private Constraints(Cluster cluster) {
+    this.cluster = cluster;
+    this.demands = new ConclusionApplier(cluster);
+  }
+
+  /**
+   * Reads and applies the constraints. The other conclusions of the built-in placement rules are
+   * applied by {@link NodeCriteria}.
+   */
+  public static void read(Cluster cluster) {
+    Constraints constraints = new Constraints(cluster);
+    List<Object> facts = PlaceFacts.all(cluster);
+    if (!facts.isEmpty()) {
+      boolean reasons = cluster.placementRecorder != PlacementRecorder.NONE;
+      cluster.placeConclusions.addAll(cluster.policies.derive(Phase.PLACE, facts, reasons));
+    }
+    Conclusions conclusions = cluster.placeConclusions;
+    cluster.userConclusions.removeSame(conclusions);
+    sorted(conclusions, FencingDemand.class).forEach(constraints.demands::fence);
+    new Health(cluster).carryOut(conclusions, constraints.demands);
+    constraints.carryOut(conclusions);
+    constraints.readOrderings();
+    new Health(cluster).carryOut(cluster.userConclusions, constraints.demands);
+    constraints.carryOut(cluster.userConclusions);
+    sorted(cluster.userConclusions, OrderDemand.class).forEach(constraints::carryOut);
+  }
+
+  /** Returns the facts that placement rules see in addition to those common to all rules. */
+  public static List<Object> facts(Cluster cluster) {
+    return PlaceFacts.special(cluster);
+  }
+
+  /**
+   * Returns the children of the constraints section, or an empty list if there is no such section.
+   */
+  static List<Element> elements(Cluster cluster) {
+    Element section = cluster.document.configuration("constraints");
+    return section == null ? List.of() : section.children();
+  }
+
+  private void readOrderings() {
+    elements(cluster).stream()
+        .filter(each -> each.is("rsc_order"))
+        .forEach(each -> OrderConstraints.read(cluster, each));
+  }
+
+  private void carryOut(Conclusions conclusions) {
+    sorted(conclusions.of(LocationScore.class)).forEach(demands::addLocation);
+    conclusions.of(ColocationPreference.class).stream()
+        .sorted(COLOCATIONS)
+        .forEach(demands::addColocation);
+    sorted(conclusions, LeaveAlone.class).forEach(demands::leaveAlone);
+    sorted(conclusions, PromotionVeto.class).forEach(demands::vetoPromotion);
+  }
+
+  private static <T> List<T> sorted(Conclusions conclusions, Class<T> type) {
+    return conclusions.of(type).stream().sorted(Comparator.comparing(Object::toString)).toList();
+  }
+
+  /** Sorts the scores into a deterministic order that depends only on their content. */
+  static List<LocationScore> sorted(List<LocationScore> scores) {
+    return scores.stream().sorted(LOCATIONS).toList();
+  }
+
+  /**
+   * Adds an ordering constraint from a user policy. An ordering between a start or promote and a
+   * stop or demote is not symmetrical, because its inverse would create a cycle.
+   */
+  private void carryOut(OrderDemand order) {
+    boolean symmetrical = leaves(order.firstAction()) == leaves(order.thenAction());
+    OrderConstraints.read(
+        cluster,
+        new Element("rsc_order")
+            .set("id", cluster.userConclusions.derivationOf(order).toString())
+            .set("first", order.first())
+            .set("first-action", order.firstAction())
+            .set("then", order.then())
+            .set("then-action", order.thenAction())
+            .set("kind", order.kind())
+            .set("symmetrical", String.valueOf(symmetrical)));
+  }
+
+  private static boolean leaves(String action) {
+    return EnumSet.of(Task.STOP, Task.DEMOTE).contains(Task.of(action));
+  }
+}

@@ -1,0 +1,46 @@
+package io.rulemaker.scheduler.place;
+
+import io.rulemaker.scheduler.model.Group;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Primitive;
+
+/** Assigns the members of a group in order (PL-42). */
+final class GroupAssignment {
+  private final AssignmentRun run;
+
+  GroupAssignment(AssignmentRun run) {
+    this.run = run;
+  }
+
+  /**
+   * Assigns a group.
+   *
+   * @return the node of its first assigned member, or null if no member was assigned. Always null
+   *     for a group that is not colocated: as a clone instance it does not count toward any node,
+   *     so any number of such instances can share a node.
+   */
+  Node assign(Group group, Node prefer, boolean last) {
+    if (group.parent != null && !run.assigning.contains(group.parent)) {
+      run.assign(group.parent, prefer, last);
+    }
+    if (group.placement.decided()) {
+      return nodeOf(group);
+    }
+    if (!run.assigning.add(group)) {
+      return null;
+    }
+    Primitive first = group.members.get(0);
+    run.lines.ofTree(ScoreTables.GROUP, group);
+    for (Primitive member : group.members) {
+      run.assign(member, prefer, last);
+    }
+    group.placement.become(first.placement.nextRole());
+    run.assigning.remove(group);
+    group.placement.decide();
+    return nodeOf(group);
+  }
+
+  private static Node nodeOf(Group group) {
+    return group.colocated ? Places.firstAssigned(group) : null;
+  }
+}

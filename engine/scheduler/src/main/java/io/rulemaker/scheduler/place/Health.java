@@ -1,0 +1,87 @@
+package io.rulemaker.scheduler.place;
+
+import io.rulemaker.cib.value.Booleans;
+import io.rulemaker.cib.value.Score;
+import io.rulemaker.rules.Conclusions;
+import io.rulemaker.rules.place.HealthScore;
+import io.rulemaker.rules.place.HealthTolerated;
+import io.rulemaker.rules.place.NodeHealth;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Discovery;
+import io.rulemaker.scheduler.model.LocationPreference;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Role;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Set;
+
+/** Converts node health to location preferences for every top-level resource (PL-9, H-1). */
+final class Health {
+  private static final String PREFIX = "#health";
+
+  private final Cluster cluster;
+
+  Health(Cluster cluster) {
+    this.cluster = cluster;
+  }
+
+  /**
+   * Adds a fact for each node with a non-zero health score, unless the health strategy is {@code
+   * none}.
+   */
+  void addFacts(PlaceFacts facts) {
+    String strategy = cluster.options().healthStrategy;
+    if (strategy.equals("none")) {
+      return;
+    }
+    for (Node node : cluster.nodes) {
+      int health = 0;
+      for (Map.Entry<String, String> attribute : node.attributes.entrySet()) {
+        if (attribute.getKey().startsWith(PREFIX)) {
+          OptionalInt score = cluster.options().score(attribute.getValue());
+          health = Score.add(health, score.orElse(0));
+        }
+      }
+      if (strategy.equals("progressive")) {
+        health = Score.add(cluster.options().healthBase, health);
+      }
+      if (health != 0) {
+        facts.add(new NodeHealth(node.name, strategy, health));
+      }
+    }
+  }
+
+  /** Adds one location preference per resource, containing the health scores of all nodes. */
+  void carryOut(Conclusions conclusions, ConclusionApplier demands) {
+    Set<String> tolerated = new HashSet<>();
+    conclusions.of(HealthTolerated.class).forEach(node -> tolerated.add(node.node()));
+    Map<Node, Integer> all = new HashMap<>();
+    Map<Node, Integer> untolerated = new HashMap<>();
+    String source = "";
+    for (HealthScore health : conclusions.of(HealthScore.class)) {
+      String said = demands.source(health, health.source());
+      source = said.compareTo(source) > 0 ? said : source;
+      Node node = demands.node(said, health.node());
+      if (node != null) {
+        all.merge(node, Score.clamp(health.score()), Score::add);
+        if (!tolerated.contains(health.node())) {
+          untolerated.merge(node, Score.clamp(health.score()), Score::add);
+        }
+      }
+    }
+    if (all.isEmpty()) {
+      return;
+    }
+    for (Resource resource : cluster.resources) {
+      boolean tolerant = Booleans.isTrue(resource.config.meta("allow-unhealthy-nodes"));
+      Map<Node, Integer> scores = tolerant ? untolerated : all;
+      if (!scores.isEmpty()) {
+        cluster.prefer(
+            new LocationPreference(source, resource, scores, Role.UNKNOWN, Discovery.ALWAYS));
+      }
+    }
+  }
+}

@@ -1,0 +1,142 @@
+package io.rulemaker.scheduler.place;
+
+import io.rulemaker.cib.value.Score;
+import io.rulemaker.scheduler.model.Bundle;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Group;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.NodeTable;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
+import java.util.function.Predicate;
+
+/**
+ * The placement part of phase 10: colocations and bans implied by the resource structure (PL-17,
+ * PL-26).
+ */
+public final class ImplicitColocations {
+  /** The colocation score of a bundle replica's connection with its container. */
+  private static final int BUNDLE_CONNECTION = 10_000;
+
+  private final Cluster cluster;
+
+  private ImplicitColocations(Cluster cluster) {
+    this.cluster = cluster;
+  }
+
+  /**
+   * Adds the constraints implied by one resource. The caller is responsible for visiting its
+   * children.
+   */
+  public static void add(Cluster cluster, Resource resource) {
+    ImplicitColocations implied = new ImplicitColocations(cluster);
+    if (resource instanceof Primitive primitive) {
+      implied.addPrimitive(primitive);
+    } else if (resource instanceof Group group) {
+      implied.addGroup(group);
+    } else if (resource instanceof Bundle bundle) {
+      implied.addBundle(bundle);
+    }
+  }
+
+  /**
+   * Adds the constraints implied by a primitive. Fence devices and connections must run on a full
+   * cluster node. A launched resource runs on the same node as its launcher, or on the launcher's
+   * guest node if it has one.
+   */
+  private void addPrimitive(Primitive primitive) {
+    if (!primitive.isManaged()) {
+      return;
+    }
+    boolean connection = primitive.connectsTo() != null;
+    if (connection || primitive.config.fenceDevice()) {
+      ban(primitive, ImplicitColocations::isConnected);
+    }
+    Resource launcher = primitive.launcher();
+    if (launcher == null) {
+      return;
+    }
+    Node inside = launchedNode(launcher);
+    if (!connection && inside != null) {
+      ban(primitive, node -> node != inside);
+    } else if (!connection) {
+      with(launcher, primitive, Score.INFINITY);
+    } else if (primitive.enclosingBundle() != null) {
+      // The container of a replica may run on a remote node.
+      with(launcher, primitive, BUNDLE_CONNECTION);
+    } else {
+      // A guest node nested in another guest node could not be fenced.
+      ban(launcher, ImplicitColocations::isConnected);
+      with(launcher, primitive, Score.INFINITY);
+    }
+  }
+
+  private void with(Resource launcher, Primitive launched, int score) {
+    ColocationLists.storeImplicit(
+        cluster, "#resource-with-container", launched, launcher, score, true);
+  }
+
+  /**
+   * Returns whether the node is a remote node with a connection resource. Stale remote node entries
+   * have none.
+   */
+  private static boolean isConnected(Node node) {
+    return node.remote && node.connection() != null;
+  }
+
+  /** Returns the node that the resource launches or connects to, or null if there is none. */
+  private static Node launchedNode(Resource launcher) {
+    if (launcher instanceof Primitive primitive && primitive.connectsTo() != null) {
+      return primitive.connectsTo();
+    }
+    if (launcher.enclosingBundle() == null) {
+      for (Resource launched : launcher.launched) {
+        if (launched instanceof Primitive primitive && primitive.connectsTo() != null) {
+          return primitive.connectsTo();
+        }
+      }
+    }
+    return null;
+  }
+
+  private void ban(Resource resource, Predicate<Node> where) {
+    NodeTable table = resource.placement.allowed();
+    for (Node node : table.nodes()) {
+      if (table.contains(node) && where.test(node)) {
+        table.put(node, -Score.INFINITY);
+        cluster.placementRecorder.replaced(resource, node, -Score.INFINITY, "structure");
+      }
+    }
+  }
+
+  private void addGroup(Group group) {
+    for (int i = 1; group.colocated && i < group.members.size(); i++) {
+      Primitive member = group.members.get(i);
+      ColocationLists.storeImplicit(
+          cluster,
+          "#group-members",
+          member,
+          group.members.get(i - 1),
+          Score.INFINITY,
+          member.config.critical());
+    }
+  }
+
+  /**
+   * Colocates each replica's IP address with its container, whether or not it is managed (BR-20 row
+   * 6).
+   */
+  private void addBundle(Bundle bundle) {
+    for (Bundle.Replica replica : bundle.replicas) {
+      if (replica.address() != null) {
+        ColocationLists.storeImplicit(
+            cluster,
+            "#ip-with-container",
+            replica.address(),
+            replica.container(),
+            Score.INFINITY,
+            true);
+      }
+    }
+  }
+}

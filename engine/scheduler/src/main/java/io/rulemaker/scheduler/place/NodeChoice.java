@@ -1,0 +1,111 @@
+package io.rulemaker.scheduler.place;
+
+import io.rulemaker.scheduler.model.Clone;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.CurrentNode;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.NodeTable;
+import io.rulemaker.scheduler.model.Options;
+import io.rulemaker.scheduler.model.PlacementRecorder.Criterion;
+import io.rulemaker.scheduler.model.Primitive;
+
+/** Chooses the node of a managed primitive from its final score table (PL-40). */
+final class NodeChoice {
+  private final AssignmentRun run;
+  private final Cluster cluster;
+  private final CapacityBans capacity;
+
+  NodeChoice(AssignmentRun run) {
+    this.run = run;
+    this.cluster = run.cluster;
+    this.capacity = new CapacityBans(run);
+  }
+
+  /**
+   * Chooses a node and assigns the resource to it. If the best node is unusable, no other node is
+   * tried.
+   */
+  void choose(Primitive resource, Node prefer, boolean last) {
+    Node preferred = prefer;
+    if (cluster.options().placementStrategy != Options.Placement.DEFAULT) {
+      Node roomiest = capacity.ban(resource);
+      preferred = preferred == null ? roomiest : preferred;
+    }
+    NodeTable table = resource.placement.allowed();
+    Node current = CurrentNode.of(resource);
+    NodeOrder order = new NodeOrder(cluster, table, current);
+    Node best = order.best();
+    Node chosen = best;
+    Criterion why = null;
+    if (isAsGood(preferred, best, table)) {
+      chosen = preferred;
+      why = preferred == best ? null : Criterion.PREFERRED;
+    } else if (canKeepCurrentNode(resource, best, current, table)) {
+      chosen = current;
+      why = current == best ? null : Criterion.CURRENT_NODE;
+    }
+    if (run.recording()) {
+      // Record before the assignment increments the node's resource count.
+      record(resource, chosen, order, best, why);
+    }
+    place(resource, chosen, last);
+  }
+
+  private static boolean isAsGood(Node preferred, Node best, NodeTable table) {
+    return preferred != null
+        && table.contains(preferred)
+        && table.score(preferred) >= Math.max(0, table.score(best))
+        && preferred.available();
+  }
+
+  /**
+   * Returns whether the current node wins a tie with the best node. This requires a positive score;
+   * at score 0 the node with fewer resources wins.
+   */
+  private static boolean canKeepCurrentNode(
+      Primitive resource, Node best, Node current, NodeTable table) {
+    return best != null
+        && current != null
+        && !(resource.parent instanceof Clone clone && clone.isUnique())
+        && best.available()
+        && table.score(best) > 0
+        && current.available()
+        && current.baseScore() >= 0
+        && table.contains(current)
+        && table.score(current) == table.score(best);
+  }
+
+  private void place(Primitive resource, Node chosen, boolean last) {
+    if (isUsable(resource, chosen)) {
+      NodeAssigner.place(resource, chosen, resource.placement.allowed().scoreOrBanned(chosen));
+      run.scores.utilization(resource, chosen);
+    } else {
+      NodeAssigner.assignToNoNode(resource, last);
+    }
+  }
+
+  /**
+   * Returns whether the chosen node can be used. A guest node need not be available yet, because it
+   * comes up with its connection.
+   */
+  private static boolean isUsable(Primitive resource, Node chosen) {
+    return chosen != null
+        && resource.placement.allowed().score(chosen) >= 0
+        && (chosen.available() || chosen.isGuest());
+  }
+
+  private void record(Primitive resource, Node chosen, NodeOrder order, Node best, Criterion why) {
+    if (!isUsable(resource, chosen)) {
+      run.recorder.chosen(resource, null, best, Criterion.NONE_USABLE);
+    } else if (why != null) {
+      run.recorder.chosen(resource, chosen, best, why);
+    } else {
+      Node next = order.bestExcept(chosen);
+      run.recorder.chosen(
+          resource,
+          chosen,
+          next,
+          next == null ? Criterion.ONLY_NODE : order.criterion(chosen, next));
+    }
+  }
+}

@@ -1,0 +1,128 @@
+package io.rulemaker.scheduler.place;
+
+import io.rulemaker.cib.value.Score;
+import io.rulemaker.rules.Conclusions;
+import io.rulemaker.rules.place.LocationScore;
+import io.rulemaker.rules.place.NodeBan;
+import io.rulemaker.rules.place.ShutdownLock;
+import io.rulemaker.rules.place.ShutdownLockVoid;
+import io.rulemaker.rules.place.Stickiness;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Discovery;
+import io.rulemaker.scheduler.model.LocationPreference;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.NodeScores;
+import io.rulemaker.scheduler.model.NodeTable;
+import io.rulemaker.scheduler.model.Resource;
+import java.util.Comparator;
+import java.util.List;
+
+/** Phase 9: locations, shutdown locks, stickiness, failure bans, exclusive discovery (PL-10). */
+public final class NodeCriteria {
+  private static final Comparator<Stickiness> BY_STICKINESS =
+      Comparator.comparing(Stickiness::resource)
+          .thenComparing(Stickiness::node)
+          .thenComparing(Stickiness::source);
+
+  private static final Comparator<NodeBan> BY_BAN =
+      Comparator.comparing(NodeBan::resource)
+          .thenComparing(NodeBan::node)
+          .thenComparing(NodeBan::source);
+
+  private NodeCriteria() {}
+
+  /** Applies all node criteria to the tables. */
+  public static void apply(Cluster cluster) {
+    applyLocations(cluster);
+    applyLocks(cluster, cluster.placeConclusions);
+    apply(cluster, cluster.placeConclusions);
+    apply(cluster, cluster.userConclusions);
+    NegativePreferences.compensateScores(cluster, cluster.userConclusions.of(LocationScore.class));
+    cluster.resources.forEach(resource -> restrictExclusive(cluster, resource));
+  }
+
+  /** Applies stickiness and bans. */
+  static void apply(Cluster cluster, Conclusions concluded) {
+    ConclusionApplier demands = new ConclusionApplier(cluster);
+    sorted(concluded, Stickiness.class, BY_STICKINESS)
+        .forEach(stickiness -> applyStickiness(cluster, demands, stickiness));
+    sorted(concluded, NodeBan.class, BY_BAN).forEach(ban -> applyBan(cluster, demands, ban));
+  }
+
+  private static <T> List<T> sorted(Conclusions concluded, Class<T> type, Comparator<T> order) {
+    return concluded.of(type).stream().sorted(order).toList();
+  }
+
+  private static void applyLocks(Cluster cluster, Conclusions concluded) {
+    ShutdownLocking locking = new ShutdownLocking(cluster, new ConclusionApplier(cluster));
+    sorted(concluded, ShutdownLockVoid.class, Comparator.comparing(ShutdownLockVoid::resource))
+        .forEach(locking::release);
+    sorted(
+            concluded,
+            ShutdownLock.class,
+            Comparator.comparing(ShutdownLock::resource).thenComparing(ShutdownLock::node))
+        .forEach(locking::lock);
+  }
+
+  /**
+   * Applies stickiness. In an opt-in cluster only location constraints can enable a node, not
+   * stickiness. Resources that are unmanaged at this point are skipped, because they stay in place
+   * anyway.
+   */
+  private static void applyStickiness(
+      Cluster cluster, ConclusionApplier demands, Stickiness stickiness) {
+    String source = demands.source(stickiness, stickiness.source());
+    Resource resource = demands.resource(source, stickiness.resource());
+    Node node = demands.node(source, stickiness.node());
+    if (resource != null
+        && node != null
+        && resource.isManaged()
+        && (cluster.options().symmetric || resource.placement.allowed().contains(node))) {
+      NodeScores.add(cluster, resource, node, Score.clamp(stickiness.score()), source);
+    }
+  }
+
+  private static void applyLocations(Cluster cluster) {
+    LocationEffects effects = new LocationEffects(cluster.placementRecorder);
+    List<LocationPreference> locations = cluster.locations;
+    for (int i = locations.size() - 1; i >= 0; i--) {
+      effects.apply(locations.get(i));
+    }
+  }
+
+  private static void applyBan(Cluster cluster, ConclusionApplier demands, NodeBan ban) {
+    String source = demands.source(ban, ban.source());
+    Resource resource = demands.resource(source, ban.resource());
+    if (resource == null) {
+      return;
+    }
+    if (ban.node().isEmpty()) {
+      NodeScores.add(cluster, resource, null, -Score.INFINITY, source);
+      return;
+    }
+    Node node = demands.node(source, ban.node());
+    if (node != null) {
+      NodeScores.add(cluster, resource, node, -Score.INFINITY, source);
+    }
+  }
+
+  /**
+   * Bans a resource with exclusive discovery from all other nodes (PL-16). Children are visited
+   * only if the parent itself is restricted, so exclusive discovery on a group member alone has no
+   * effect here.
+   */
+  private static void restrictExclusive(Cluster cluster, Resource resource) {
+    if (!resource.placement.exclusiveDiscovery()
+        && !resource.top().placement.exclusiveDiscovery()) {
+      return;
+    }
+    NodeTable table = resource.placement.allowed();
+    for (Node node : table.nodes()) {
+      if (table.contains(node) && table.discovery(node) != Discovery.EXCLUSIVE) {
+        table.put(node, -Score.INFINITY);
+        cluster.placementRecorder.replaced(resource, node, -Score.INFINITY, "exclusive discovery");
+      }
+    }
+    resource.children().forEach(child -> restrictExclusive(cluster, child));
+  }
+}

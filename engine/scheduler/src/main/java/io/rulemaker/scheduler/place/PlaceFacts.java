@@ -1,0 +1,166 @@
+package io.rulemaker.scheduler.place;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Integers;
+import io.rulemaker.rules.Phase;
+import io.rulemaker.rules.fact.FailCount;
+import io.rulemaker.rules.place.LocationConstraint;
+import io.rulemaker.rules.place.NodeShutsDown;
+import io.rulemaker.rules.place.RecordedLock;
+import io.rulemaker.rules.place.SingleService;
+import io.rulemaker.rules.place.TicketConstraint;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Lock;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Builds the facts for the placement rules from the configuration and status. */
+final class PlaceFacts {
+  private final Cluster cluster;
+  private final List<Object> facts = new ArrayList<>();
+  private final List<Primitive> primitives = new ArrayList<>();
+  private int positions;
+
+  private PlaceFacts(Cluster cluster) {
+    this.cluster = cluster;
+    cluster.resources.forEach(resource -> primitives.addAll(resource.primitives()));
+  }
+
+  /**
+   * Returns the facts specific to placement: location, colocation and ticket constraints, node
+   * health, and shutdown locks.
+   */
+  static List<Object> special(Cluster cluster) {
+    PlaceFacts facts = new PlaceFacts(cluster);
+    facts.addConstraints();
+    new Health(cluster).addFacts(facts);
+    if (cluster.options().shutdownLock) {
+      facts.addShutdownLocks();
+    }
+    return facts.facts;
+  }
+
+  /**
+   * Returns all facts for the placement phase. If its built-in rules are unmodified, only the facts
+   * that they need are included.
+   */
+  static List<Object> all(Cluster cluster) {
+    List<Object> facts = special(cluster);
+    if (cluster.policies.changes(Phase.PLACE)) {
+      facts.addAll(UserFacts.withoutConstraints(cluster));
+      return facts;
+    }
+    Set<String> bound = new HashSet<>();
+    Set<String> watched = new HashSet<>();
+    for (Object fact : facts) {
+      if (fact instanceof TicketConstraint constraint) {
+        bound.add(constraint.resource());
+      } else if (fact instanceof SingleService single) {
+        watched.add(single.resource());
+      }
+    }
+    if (!bound.isEmpty()) {
+      facts.addAll(UserFacts.tickets(cluster));
+    }
+    if (!watched.isEmpty()) {
+      cluster.nodes.forEach(node -> facts.add(UserFacts.node(node)));
+    }
+    ResourceFacts known = new ResourceFacts(cluster);
+    for (Resource resource : cluster.resources) {
+      for (Primitive primitive : resource.primitives()) {
+        List<FailCount> failures = known.failures(primitive);
+        boolean sticks = primitive.config.stickiness() > 0 && primitive.seen.active();
+        if (sticks || !failures.isEmpty()) {
+          facts.add(ResourceFacts.configured(cluster, primitive));
+          facts.addAll(failures);
+        }
+        if (sticks || bound.contains(primitive.id) || watched.contains(primitive.id)) {
+          facts.addAll(ResourceFacts.running(primitive));
+        }
+      }
+    }
+    return facts;
+  }
+
+  /** Returns the configured location constraints, one per referenced resource. */
+  static List<LocationConstraint> locations(Cluster cluster) {
+    PlaceFacts facts = new PlaceFacts(cluster);
+    LocationConstraints reader =
+        new LocationConstraints(cluster, new ConstraintIdResolver(cluster), facts);
+    for (Element element : Constraints.elements(cluster)) {
+      if (element.is("rsc_location")) {
+        reader.read(element);
+      }
+    }
+    return facts.facts.stream().map(LocationConstraint.class::cast).toList();
+  }
+
+  /** Returns the next sequence number. Parts of constraints are numbered in CIB order. */
+  int nextPosition() {
+    return positions++;
+  }
+
+  void add(Object fact) {
+    facts.add(fact);
+  }
+
+  private void addConstraints() {
+    ConstraintIdResolver names = new ConstraintIdResolver(cluster);
+    LocationConstraints locations = new LocationConstraints(cluster, names, this);
+    ColocationConstraints colocations = new ColocationConstraints(cluster, names, this);
+    TicketConstraints tickets = new TicketConstraints(cluster, names, this);
+    for (Element element : Constraints.elements(cluster)) {
+      switch (element.name()) {
+        case "rsc_location" -> locations.read(element);
+        case "rsc_colocation" -> colocations.read(element);
+        case "rsc_ticket" -> tickets.read(element);
+        default -> {} // ordering constraints do not affect placement
+      }
+    }
+  }
+
+  /**
+   * Adds the shutdown lock facts: resources that are locked or active on a node that is shutting
+   * down, their recorded locks, and the nodes that are shutting down.
+   */
+  private void addShutdownLocks() {
+    for (Primitive primitive : primitives) {
+      Lock recorded = primitive.seen.lock();
+      if (!isSingleService(primitive)
+          || recorded == null
+              && primitive.seen.activeOn.stream().noneMatch(node -> node.shuttingDown())) {
+        continue;
+      }
+      facts.add(new SingleService(primitive.id));
+      if (recorded != null) {
+        facts.add(new RecordedLock(primitive.id, recorded.node().name, recorded.since()));
+      }
+    }
+    for (Node node : cluster.nodes) {
+      if (node.shuttingDown()) {
+        facts.add(new NodeShutsDown(node.name, shutdownRequestTime(node)));
+      }
+    }
+  }
+
+  private static boolean isSingleService(Primitive primitive) {
+    return primitive.enclosingClone() == null
+        && primitive.enclosingBundle() == null
+        && !primitive.config.fenceDevice()
+        && !primitive.config.remoteConnection();
+  }
+
+  /**
+   * Returns the time in the node's {@code shutdown} attribute, or the current time if it is missing
+   * or invalid (K-3).
+   */
+  private long shutdownRequestTime(Node node) {
+    long since = Integers.parse(node.attribute("shutdown")).orElse(0);
+    return since > 0 ? since : cluster.now;
+  }
+}

@@ -1,0 +1,167 @@
+package io.rulemaker.scheduler.place;
+
+import io.rulemaker.rules.Conclusions;
+import io.rulemaker.rules.Derivation;
+import io.rulemaker.rules.PolicySession;
+import io.rulemaker.rules.fact.ResourceRole;
+import io.rulemaker.rules.fact.Running;
+import io.rulemaker.rules.place.LocationScore;
+import io.rulemaker.rules.place.NodeBan;
+import io.rulemaker.rules.place.Stickiness;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.LocationPreference;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Role;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Applies user policy constraints that depend on where other resources run, such as "at most two in
+ * a rack". These policies see assigned resources on their planned nodes and all others on their
+ * current nodes. Each constraint is applied just before its resource is assigned. Applying all of
+ * them at once would invalidate the state they were derived from, and resources would move on every
+ * scheduler run.
+ */
+public final class PlacementDependentConstraints implements AutoCloseable {
+  private static final Set<Class<?>> PLACING =
+      Set.of(LocationScore.class, NodeBan.class, Stickiness.class);
+
+  private final AssignmentRun run;
+  private final Cluster cluster;
+  private final PolicySession session;
+  private final Map<String, List<Running>> running = new HashMap<>();
+  private final Set<Resource> asked = new HashSet<>();
+
+  private PlacementDependentConstraints(
+      AssignmentRun run, PolicySession session, Collection<?> facts) {
+    this.run = run;
+    this.cluster = run.cluster;
+    this.session = session;
+    for (Object fact : facts) {
+      if (fact instanceof Running there) {
+        running.computeIfAbsent(there.resource(), id -> new ArrayList<>(1)).add(there);
+      }
+    }
+  }
+
+  /**
+   * Returns whether a user policy conclusion is applied during assignment rather than before it.
+   */
+  public static boolean appliesDuringAssignment(Cluster cluster, Object demand, Derivation rule) {
+    return PLACING.contains(demand.getClass())
+        && cluster.policies.user().orElseThrow().relatingPlaces().contains(rule);
+  }
+
+  /**
+   * Creates an instance for one assignment pass, or returns null if no policy depends on where
+   * other resources run.
+   */
+  static PlacementDependentConstraints of(AssignmentRun run) {
+    Cluster cluster = run.cluster;
+    if (cluster.policies.user().map(user -> user.relatingPlaces().isEmpty()).orElse(true)) {
+      return null;
+    }
+    List<Object> facts = UserFacts.of(cluster);
+    return new PlacementDependentConstraints(run, cluster.policies.openUser(facts), facts);
+  }
+
+  /**
+   * Returns whether the resource is currently banned from all available nodes. Such a resource is
+   * assigned last, because the placement of other resources may lift a ban.
+   */
+  boolean isBannedEverywhere(Resource resource) {
+    Set<String> banned = new HashSet<>();
+    for (NodeBan ban : session.conclusions().of(NodeBan.class)) {
+      if (ban.resource().equals(resource.id)) {
+        banned.add(ban.node());
+      }
+    }
+    return !banned.isEmpty()
+        && cluster.nodes.stream().allMatch(node -> !node.available() || banned.contains(node.name));
+  }
+
+  /** Applies the current constraints for a top-level resource that is about to be assigned. */
+  void before(Resource resource) {
+    if (!asked.add(resource)) {
+      return;
+    }
+    Set<String> ids = new HashSet<>();
+    collect(resource, ids);
+    Conclusions all = session.conclusions();
+    Conclusions about = new Conclusions();
+    about.addIf(
+        all,
+        (demand, rule) ->
+            appliesDuringAssignment(cluster, demand, rule) && ids.contains(resourceOf(demand)));
+    cluster.userConclusions.addAll(about);
+    ConclusionApplier demands = new ConclusionApplier(cluster);
+    int known = cluster.locations.size();
+    Constraints.sorted(about.of(LocationScore.class)).forEach(demands::addLocation);
+    List<LocationPreference> added = cluster.locations.subList(known, cluster.locations.size());
+    if (!added.isEmpty()) {
+      LocationEffects effects = new LocationEffects(cluster.placementRecorder);
+      added.forEach(effects::apply);
+      run.invalidateLocations();
+    }
+    NodeCriteria.apply(cluster, about);
+    NegativePreferences.compensateScores(cluster, about.of(LocationScore.class));
+  }
+
+  private static void collect(Resource resource, Set<String> ids) {
+    ids.add(resource.id);
+    resource.children().forEach(child -> collect(child, ids));
+  }
+
+  private static String resourceOf(Object demand) {
+    if (demand instanceof LocationScore score) {
+      return score.resource();
+    }
+    return demand instanceof NodeBan ban ? ban.resource() : ((Stickiness) demand).resource();
+  }
+
+  /**
+   * Updates the policy session with the planned location of a top-level resource that has just been
+   * assigned.
+   */
+  void after(Resource resource) {
+    List<Running> gone = new ArrayList<>();
+    List<Running> now = new ArrayList<>();
+    for (Primitive primitive : resource.primitives()) {
+      List<Running> before = running.getOrDefault(primitive.id, List.of());
+      List<Running> after = planned(primitive);
+      if (!before.equals(after)) {
+        gone.addAll(before);
+        now.addAll(after);
+        running.put(primitive.id, after);
+      }
+    }
+    if (!gone.isEmpty() || !now.isEmpty()) {
+      session.change(gone, now);
+    }
+  }
+
+  private static List<Running> planned(Primitive primitive) {
+    if (primitive.placement.assigned() == null || primitive.placement.nextRole() == Role.STOPPED) {
+      return List.of();
+    }
+    ResourceRole role =
+        switch (primitive.placement.nextRole()) {
+          case PROMOTED -> ResourceRole.PROMOTED;
+          case UNPROMOTED -> ResourceRole.UNPROMOTED;
+          default -> ResourceRole.STARTED;
+        };
+    return List.of(
+        new Running(primitive.id, primitive.placement.assigned().name, role, false, false));
+  }
+
+  @Override
+  public void close() {
+    session.close();
+  }
+}

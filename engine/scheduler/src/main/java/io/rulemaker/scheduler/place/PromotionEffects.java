@@ -1,0 +1,88 @@
+package io.rulemaker.scheduler.place;
+
+import io.rulemaker.cib.value.Score;
+import io.rulemaker.scheduler.model.Clone;
+import io.rulemaker.scheduler.model.Colocation;
+import io.rulemaker.scheduler.model.Group;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Role;
+
+/**
+ * Applies role-specific colocations to an instance that is already assigned, by changing its
+ * promotion priority (CL-31, CL-32).
+ */
+final class PromotionEffects {
+  private final AssignmentRun run;
+
+  PromotionEffects(AssignmentRun run) {
+    this.run = run;
+  }
+
+  /** Applies a colocation with a primitive primary (CL-31). */
+  void applyPrimitive(Primitive dependent, Primitive primary, Colocation by) {
+    Node place = primary.placement.assigned();
+    if (place != null
+        && by.primaryRole() != Role.UNKNOWN
+        && by.primaryRole() != Places.nextRole(primary)) {
+      return;
+    }
+    boolean promoted = by.dependentRole() == Role.PROMOTED;
+    if (place != null && sameValue(dependent, primary, by)) {
+      change(dependent, by, promoted ? by.score() : -by.score());
+    } else if (promoted && by.score() >= Score.INFINITY) {
+      change(dependent, by, -Score.INFINITY);
+    }
+  }
+
+  /**
+   * Applies a colocation of the promoted role with a role of a promotable clone (CL-32). Nodes are
+   * compared directly: a bundled instance is on its bundle node, not on the host, so a bundle is
+   * never promoted because of a clone.
+   */
+  void applyClone(Primitive dependent, Clone clone, Colocation by) {
+    boolean found = false;
+    for (Resource instance : clone.instances) {
+      if (Places.nextRole(instance) == by.primaryRole()
+          && !Places.isBlocked(instance)
+          && isColocatedNode(dependent.placement.assigned(), Places.onlyAssigned(instance), by)) {
+        found = true;
+        break;
+      }
+    }
+    if (found) {
+      change(dependent, by, by.score());
+    } else if (by.score() >= Score.INFINITY) {
+      change(dependent, by, -Score.INFINITY);
+    }
+  }
+
+  private static boolean isColocatedNode(Node own, Node other, Colocation by) {
+    return own != null
+        && other != null
+        && NodeAttributeResolver.same(
+            own.attribute(by.attribute()), other.attribute(by.attribute()));
+  }
+
+  private static boolean sameValue(Primitive dependent, Resource primary, Colocation by) {
+    Node own = dependent.placement.assigned();
+    Node other = Places.onlyAssigned(primary);
+    return own != null
+        && NodeAttributeResolver.same(
+            NodeAttributeResolver.of(dependent, own, by.attribute()),
+            NodeAttributeResolver.of(primary, other, by.attribute()));
+  }
+
+  /**
+   * Adds to the promotion priority. The first member of a group represents the whole instance, so
+   * the group's priority changes too.
+   */
+  private void change(Primitive dependent, Colocation by, int score) {
+    dependent.placement.rank(Score.add(dependent.placement.priority(), score));
+    run.recorder.promotionChanged(dependent, by, score);
+    if (dependent.parent instanceof Group group) {
+      group.placement.rank(Score.add(group.placement.priority(), score));
+    }
+  }
+}

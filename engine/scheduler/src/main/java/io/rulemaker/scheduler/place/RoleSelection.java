@@ -1,0 +1,255 @@
+package io.rulemaker.scheduler.place;
+
+import io.rulemaker.cib.value.Score;
+import io.rulemaker.cib.value.StableMergeSort;
+import io.rulemaker.scheduler.model.Clone;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Colocation;
+import io.rulemaker.scheduler.model.Group;
+import io.rulemaker.scheduler.model.LocationPreference;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.NodeScores;
+import io.rulemaker.scheduler.model.NodeTable;
+import io.rulemaker.scheduler.model.Options;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Role;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+
+/** Chooses which assigned instances of a promotable clone are promoted (CL-30 to CL-35). */
+final class RoleSelection {
+  private final AssignmentRun run;
+  private final Cluster cluster;
+  private final Clone clone;
+  private final PromotionScores promotion;
+  private final Map<Resource, Integer> finalScores = new HashMap<>();
+  private int promoted;
+
+  RoleSelection(AssignmentRun run, Clone clone, PromotionScores promotion) {
+    this.run = run;
+    this.cluster = run.cluster;
+    this.clone = clone;
+    this.promotion = promotion;
+  }
+
+  /** Sets the next role of every instance. */
+  void choose() {
+    for (Resource instance : clone.instances) {
+      setPriority(instance);
+    }
+    addPriorities();
+    mergeDependents();
+    if (clone.placement.promotionVeto() != null) {
+      NodeScores.add(cluster, clone, null, -Score.INFINITY, clone.placement.promotionVeto());
+    }
+    for (Resource instance : clone.instances) {
+      finalScores.put(instance, finalScore(instance));
+    }
+    InstanceOrder order = new InstanceOrder(run, clone);
+    StableMergeSort.sort(clone.instances, (a, b) -> compare(a, b, order));
+    clone.placement.allowed().resetCounts();
+    for (Resource instance : clone.instances) {
+      chooseRole(instance);
+    }
+  }
+
+  /**
+   * Computes the instance's promotion priority from its promotion score, locations and colocations
+   * (CL-30, CL-31).
+   */
+  private void setPriority(Resource instance) {
+    if (Places.currentRole(instance) == Role.STARTED) {
+      countAsUnpromoted(instance);
+    }
+    Node node = Places.onlyAssigned(instance);
+    if (node == null) {
+      return;
+    }
+    switch (Places.nextRole(instance)) {
+      case UNKNOWN, STARTED -> instance.placement.rank(published(instance, node));
+      case UNPROMOTED, STOPPED -> instance.placement.rank(-Score.INFINITY);
+      default -> {
+        // Unmanaged and promoted: it keeps its priority.
+      }
+    }
+    addLocations(instance, instance, node);
+    addLocations(instance, clone, node);
+    applyColocations(instance);
+  }
+
+  /** Treats the started parts of an instance as unpromoted; stopped members remain stopped. */
+  private static void countAsUnpromoted(Resource resource) {
+    resource.placement.countAsUnpromoted();
+    resource.children().forEach(RoleSelection::countAsUnpromoted);
+  }
+
+  private int published(Resource instance, Node node) {
+    OptionalInt score = promotion.of(instance, node);
+    if (score.isEmpty()) {
+      run.recorder.contributed(instance, node, -1, "no promotion score");
+    }
+    return score.orElse(-1);
+  }
+
+  private void addLocations(Resource instance, Resource named, Node node) {
+    for (LocationPreference location : named.placement.locations) {
+      Integer score = location.scores().get(node);
+      if (score != null) {
+        instance.placement.rank(Score.add(instance.placement.priority(), score));
+        run.recorder.contributed(instance, node, score, location.id());
+      }
+    }
+  }
+
+  private void applyColocations(Resource instance) {
+    Primitive speaker =
+        instance instanceof Group group ? group.members.get(0) : (Primitive) instance;
+    List<Colocation> list = ColocationLists.dependentColocations(speaker);
+    for (int i = 0; i < list.size(); i++) {
+      Colocation by = list.get(i);
+      run.effects.apply(speaker, by.primary(), by);
+    }
+  }
+
+  /**
+   * Adds each instance's non-negative priority to the clone's score for its node (CL-33 step 1).
+   */
+  private void addPriorities() {
+    NodeTable table = clone.placement.allowed();
+    for (Resource instance : clone.instances) {
+      Node node = Places.onlyAssigned(instance);
+      int priority = priority(instance);
+      if (priority >= 0 && node != null && table.contains(node)) {
+        table.add(node, priority);
+      }
+    }
+  }
+
+  private static int priority(Resource instance) {
+    return Places.nextRole(instance) == Role.PROMOTED
+        ? Score.INFINITY
+        : instance.placement.priority();
+  }
+
+  /**
+   * Merges the preferences of resources colocated with the promoted role, so that they influence
+   * which instance is promoted (CL-33 step 2).
+   */
+  private void mergeDependents() {
+    List<Colocation> list = ColocationLists.primaryColocations(clone);
+    for (int i = 0; i < list.size(); i++) {
+      Colocation by = list.get(i);
+      if (by.primaryRole() == Role.PROMOTED) {
+        PreferenceMerge.addDependent(run, clone, by, true);
+      }
+    }
+  }
+
+  /** Returns the instance's final promotion score (CL-33 step 4). */
+  private int finalScore(Resource instance) {
+    if (!instance.isManaged() && Places.nextRole(instance) == Role.PROMOTED) {
+      return Score.INFINITY;
+    }
+    Node node = Places.onlyAssigned(instance);
+    if (node == null) {
+      return -Score.INFINITY;
+    }
+    int priority = priority(instance);
+    return priority < 0 ? priority : clone.placement.allowed().scoreOrBanned(node);
+  }
+
+  private int compare(Resource a, Resource b, InstanceOrder order) {
+    int byScore = Integer.compare(finalScores.get(b), finalScores.get(a));
+    if (byScore != 0) {
+      return byScore;
+    }
+    int byRole = Places.currentRole(b).compareTo(Places.currentRole(a));
+    return byRole != 0 ? byRole : order.compare(a, b);
+  }
+
+  /** Promotes the instance if it is eligible, and otherwise leaves it unpromoted (CL-35). */
+  private void chooseRole(Resource instance) {
+    int score = finalScores.get(instance);
+    Node node = Places.onlyAssigned(instance);
+    run.scores.promotion(instance, node, score);
+    String veto = whyNot(instance, node, score);
+    run.recorder.promotion(instance, veto == null, score, veto);
+    if (veto == null) {
+      clone.placement.allowed().addCount(node, 1);
+      promoted++;
+      promote(instance);
+    } else {
+      leaveUnpromoted(instance);
+    }
+  }
+
+  /** Returns the reason why an instance cannot be promoted, or null if it can. */
+  private String whyNot(Resource instance, Node node, int score) {
+    if (score < 0) {
+      return "score below 0";
+    }
+    if (promoted >= clone.settings.promotedMax() && clone.isManaged()) {
+      return "promoted-max reached";
+    }
+    if (instance instanceof Group group) {
+      for (Primitive member : group.members) {
+        String veto = findPromotionBlocker(member, Places.onlyAssigned(member));
+        if (veto != null) {
+          return veto;
+        }
+      }
+    }
+    String veto = findPromotionBlocker(instance, node);
+    if (veto != null) {
+      return veto;
+    }
+    boolean frozen =
+        !cluster.quorate
+            && cluster.noQuorumPolicy() == Options.QuorumPolicy.FREEZE
+            && Places.currentRole(instance).below(Role.PROMOTED);
+    return frozen ? "quorum freeze" : null;
+  }
+
+  private String findPromotionBlocker(Resource part, Node node) {
+    if (node == null) {
+      return "not on one node";
+    }
+    if (!part.isManaged()) {
+      if (Places.currentRole(part) != Role.PROMOTED) {
+        return "unmanaged";
+      }
+    } else if (part.placement.priority() < 0) {
+      return "priority below 0";
+    } else if (!isAvailable(node)) {
+      return "node not available";
+    } else if (clone.placement.allowed().count(node) >= clone.settings.promotedNodeMax()) {
+      return "promoted-node-max reached";
+    }
+    return clone.placement.allowed().contains(node) ? null : "node not allowed";
+  }
+
+  /**
+   * Returns whether the node is available. A guest node also requires that its container is
+   * assigned.
+   */
+  private static boolean isAvailable(Node node) {
+    return node.available()
+        && (!node.isGuest() || node.connection().launcher().placement.assigned() != null);
+  }
+
+  private static void promote(Resource resource) {
+    if (resource.placement.nextRole() == Role.UNKNOWN) {
+      resource.placement.become(Role.PROMOTED);
+    }
+    resource.children().forEach(RoleSelection::promote);
+  }
+
+  private static void leaveUnpromoted(Resource resource) {
+    resource.children().forEach(RoleSelection::leaveUnpromoted);
+    resource.placement.become(
+        Places.firstAssigned(resource) == null ? Role.STOPPED : Role.UNPROMOTED);
+  }
+}

@@ -1,0 +1,64 @@
+package io.rulemaker.scheduler.place;
+
+import io.rulemaker.cib.value.Durations;
+import io.rulemaker.cib.value.Score;
+import io.rulemaker.rules.place.ShutdownLock;
+import io.rulemaker.rules.place.ShutdownLockVoid;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Lock;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.NodeScores;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.status.ShutdownLocks;
+
+/**
+ * Locks resources to the node they were running on when it shut down, and releases these locks (K-2
+ * to K-4).
+ */
+final class ShutdownLocking {
+  private final Cluster cluster;
+  private final ConclusionApplier demands;
+
+  ShutdownLocking(Cluster cluster, ConclusionApplier demands) {
+    this.cluster = cluster;
+    this.demands = demands;
+  }
+
+  /** Releases a recorded lock and clears it from the CIB. */
+  void release(ShutdownLockVoid released) {
+    Primitive resource = primitive(released.resource());
+    Node node = demands.node(ShutdownLock.SOURCE, released.node());
+    if (resource != null && node != null) {
+      ShutdownLocks.release(cluster, resource, node);
+    }
+  }
+
+  /** Bans a resource from every node except the one it is locked to. */
+  void lock(ShutdownLock lock) {
+    Primitive resource = primitive(lock.resource());
+    Node home = demands.node(ShutdownLock.SOURCE, lock.node());
+    if (resource == null || home == null) {
+      return;
+    }
+    Lock recorded = resource.seen.lock();
+    if (home.unclean() && (recorded == null || home != recorded.node())) {
+      return; // the node is now being fenced because of a lost ticket
+    }
+    resource.placement.lock(new Lock(home, lock.since()));
+    long limitSeconds = Durations.toSeconds(cluster.options().shutdownLockLimitMs);
+    if (limitSeconds > 0) {
+      cluster.requestRecheckAt(lock.since() + limitSeconds + 1);
+    }
+    for (Node node : cluster.nodes) {
+      if (node != home) {
+        NodeScores.add(cluster, resource, node, -Score.INFINITY, ShutdownLock.SOURCE);
+      }
+    }
+  }
+
+  private Primitive primitive(String id) {
+    Resource resource = demands.resource(ShutdownLock.SOURCE, id);
+    return resource instanceof Primitive primitive ? primitive : null;
+  }
+}

@@ -1,0 +1,205 @@
+package io.rulemaker.scheduler.place;
+
+import io.rulemaker.rules.PolicySet;
+import io.rulemaker.rules.UserPolicies;
+import io.rulemaker.rules.fact.ClusterNode;
+import io.rulemaker.rules.fact.ClusterOption;
+import io.rulemaker.rules.fact.DecisionTime;
+import io.rulemaker.rules.fact.LastStart;
+import io.rulemaker.rules.fact.NodeAttribute;
+import io.rulemaker.rules.fact.NodeKind;
+import io.rulemaker.rules.fact.NodeUptime;
+import io.rulemaker.rules.fact.Quorum;
+import io.rulemaker.rules.fact.ResourceMeta;
+import io.rulemaker.rules.fact.ResourceParameter;
+import io.rulemaker.rules.fact.ResourceRole;
+import io.rulemaker.rules.fact.Running;
+import io.rulemaker.rules.fact.TicketState;
+import io.rulemaker.rules.place.ColocationConstraint;
+import io.rulemaker.rules.place.LocationConstraint;
+import io.rulemaker.rules.place.NodeHealth;
+import io.rulemaker.rules.place.TicketConstraint;
+import io.rulemaker.scheduler.config.ConfigurationReader;
+import io.rulemaker.scheduler.config.Parameters;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.status.LastKnownLocations;
+import io.rulemaker.scheduler.status.StatusReader;
+import java.time.Instant;
+import java.time.ZonedDateTime;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Converts the state of a cluster to the facts that user policies match. */
+public final class UserFacts {
+  /** The fact types that are collected only if a rule matches them. */
+  private static final List<Class<? extends Record>> CONSTRAINTS =
+      List.of(
+          LocationConstraint.class,
+          ColocationConstraint.class,
+          TicketConstraint.class,
+          NodeHealth.class);
+
+  private final Cluster cluster;
+  private final List<Object> facts = new ArrayList<>();
+
+  private final UserPolicies policies;
+
+  /**
+   * Whether to collect all facts, because built-in rules consume them in addition to user policies.
+   */
+  private final boolean all;
+
+  private final boolean observed;
+  private final LastKnownLocations places;
+  private final ResourceFacts failures;
+
+  private UserFacts(Cluster cluster, PolicySet policies, boolean all, boolean observed) {
+    this.policies = policies.user().orElse(null);
+    this.all = all || this.policies == null || this.policies.matchConclusions();
+    this.cluster = cluster;
+    this.observed = observed;
+    this.places = new LastKnownLocations(cluster);
+    this.failures = observed ? new ResourceFacts(cluster) : null;
+  }
+
+  /** Returns the facts of a cluster for which only the configuration has been read. */
+  public static List<Object> ofConfiguration(Cluster cluster) {
+    return new UserFacts(cluster, cluster.policies, false, false).collect();
+  }
+
+  /**
+   * Returns the facts of a cluster for which only the configuration has been read, plus its status
+   * as observed without any user policies.
+   */
+  public static List<Object> withPredictedStatus(Cluster cluster) {
+    Cluster seen = new Cluster(cluster.cib, cluster.now, cluster.policies.withoutUser());
+    ConfigurationReader.read(seen);
+    StatusReader.readSharedStatus(seen, cluster);
+    return new UserFacts(seen, cluster.policies, false, true).collect();
+  }
+
+  /** Returns the facts of a cluster whose configuration and status have been read. */
+  public static List<Object> of(Cluster cluster) {
+    return new UserFacts(cluster, cluster.policies, false, true).collect();
+  }
+
+  /**
+   * Returns the configuration and status facts without constraints, for placement rules, which
+   * receive the constraints separately.
+   */
+  public static List<Object> withoutConstraints(Cluster cluster) {
+    return new UserFacts(cluster, cluster.policies, true, true).collectCommon();
+  }
+
+  private List<Object> collect() {
+    collectCommon();
+    if (observed && (all || CONSTRAINTS.stream().anyMatch(this::matched))) {
+      facts.addAll(Constraints.facts(cluster));
+    }
+    return facts;
+  }
+
+  private List<Object> collectCommon() {
+    addClusterFacts();
+    cluster.nodes.forEach(this::addNode);
+    cluster.resources.forEach(this::addResource);
+    return facts;
+  }
+
+  private void addClusterFacts() {
+    facts.add(new Quorum(cluster.quorate));
+    ZonedDateTime now = Instant.ofEpochSecond(cluster.now).atZone(cluster.zone);
+    facts.add(
+        new DecisionTime(
+            cluster.now, now.getHour(), now.getMinute(), now.getDayOfWeek().getValue()));
+    if (matched(ClusterOption.class)) {
+      cluster.options().texts.forEach((name, value) -> facts.add(new ClusterOption(name, value)));
+    }
+    facts.addAll(tickets(cluster));
+  }
+
+  /** Returns the state of all known tickets. */
+  public static List<TicketState> tickets(Cluster cluster) {
+    return cluster.tickets.values().stream()
+        .map(ticket -> new TicketState(ticket.id(), ticket.granted(), ticket.standby()))
+        .toList();
+  }
+
+  private void addNode(Node node) {
+    facts.add(node(node));
+    if (observed && matched(NodeUptime.class) && node.online() && node.memberSince() > 1) {
+      facts.add(new NodeUptime(node.name, Math.max(0, cluster.now - node.memberSince())));
+    }
+    if (matched(NodeAttribute.class)) {
+      node.attributes.forEach(
+          (name, value) -> facts.add(new NodeAttribute(node.name, name, value)));
+    }
+  }
+
+  /** Returns the fact that describes a node's state. */
+  static ClusterNode node(Node node) {
+    return new ClusterNode(
+        node.name,
+        kind(node),
+        node.online(),
+        node.available(),
+        node.standby(),
+        node.maintenance(),
+        node.unclean());
+  }
+
+  private static NodeKind kind(Node node) {
+    if (!node.remote) {
+      return NodeKind.CLUSTER;
+    }
+    if (node.isBundleNode()) {
+      return NodeKind.BUNDLE;
+    }
+    return node.isGuest() ? NodeKind.GUEST : NodeKind.REMOTE;
+  }
+
+  private void addResource(Resource resource) {
+    facts.add(ResourceFacts.configured(cluster, resource));
+    if (matched(ResourceMeta.class)) {
+      resource
+          .config
+          .meta()
+          .forEach((name, value) -> facts.add(new ResourceMeta(resource.id, name, value)));
+    }
+    if (resource instanceof Primitive primitive) {
+      addPrimitive(primitive);
+    }
+    resource.children().forEach(this::addResource);
+  }
+
+  private void addPrimitive(Primitive primitive) {
+    if (matched(ResourceParameter.class)) {
+      Parameters.of(cluster, primitive, null)
+          .forEach((name, value) -> facts.add(new ResourceParameter(primitive.id, name, value)));
+    }
+    if (observed) {
+      facts.addAll(ResourceFacts.running(primitive));
+      facts.addAll(failures.failures(primitive));
+      addHistoryFacts(primitive);
+    }
+  }
+
+  private void addHistoryFacts(Primitive primitive) {
+    Node lost = primitive.seen.active() ? null : places.findLostHost(primitive);
+    if (lost != null) {
+      facts.add(new Running(primitive.id, lost.name, ResourceRole.STARTED, false, true));
+    }
+    LastKnownLocations.Place start = matched(LastStart.class) ? places.lastStart(primitive) : null;
+    if (start != null) {
+      long ago = Math.max(0, cluster.now - start.since());
+      facts.add(new LastStart(primitive.id, start.node().name, ago));
+    }
+  }
+
+  private boolean matched(Class<? extends Record> fact) {
+    return all || policies.match(fact);
+  }
+}

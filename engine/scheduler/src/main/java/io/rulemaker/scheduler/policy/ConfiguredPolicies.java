@@ -1,0 +1,196 @@
+package io.rulemaker.scheduler.policy;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.integration.Integration;
+import io.rulemaker.rules.PolicyException;
+import io.rulemaker.rules.PolicySource;
+import io.rulemaker.rules.UserPolicies;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * User policies stored in the replicated configuration, so that every member schedules with the
+ * same ones: {@code <policies><policy id="NAME.drl" text="…"/></policies>}. Policies in shadow mode
+ * are stored as {@code <shadow name="NAME.drl" text="…"/>}; they are evaluated alongside the active
+ * ones but have no effect.
+ */
+public final class ConfiguredPolicies {
+  private static final String SECTION = "policies";
+  private static final String POLICY = "policy";
+  private static final String SHADOW = "shadow";
+  private static final String TEXT = "text";
+
+  /**
+   * The attribute that names a shadow policy. Using {@code id} would collide with the active policy
+   * of the same name.
+   */
+  private static final String SHADOW_NAME = "name";
+
+  /** The pattern of valid policy names. Each member uses the name as a file name. */
+  public static final String NAME = "[^/\\p{Cntrl}]{1,100}";
+
+  private ConfiguredPolicies() {}
+
+  /**
+   * Returns the active policies of a CIB in their configured order.
+   *
+   * @param cib the whole CIB, or null
+   */
+  public static List<PolicySource> of(Element cib) {
+    return cib == null ? List.of() : in(cib.child("configuration"));
+  }
+
+  /**
+   * Returns the active policies of a configuration in their configured order.
+   *
+   * @param configuration the configuration element, or null
+   */
+  public static List<PolicySource> in(Element configuration) {
+    Element section = configuration == null ? null : configuration.child(SECTION);
+    return all(section, POLICY);
+  }
+
+  /** Returns the shadow policies of a CIB. */
+  public static List<PolicySource> shadows(Element cib) {
+    Element configuration = cib == null ? null : cib.child("configuration");
+    return all(configuration == null ? null : configuration.child(SECTION), SHADOW);
+  }
+
+  /**
+   * Returns the shadow policies plus the active policies that no shadow policy of the same name
+   * replaces.
+   */
+  public static List<PolicySource> promoted(List<PolicySource> active, List<PolicySource> shadows) {
+    List<PolicySource> all = new ArrayList<>(shadows);
+    active.stream()
+        .filter(old -> shadows.stream().noneMatch(each -> each.file().equals(old.file())))
+        .forEach(all::add);
+    return all;
+  }
+
+  private static List<PolicySource> all(Element section, String kind) {
+    if (section == null) {
+      return List.of();
+    }
+    return section.children(kind).stream()
+        .map(each -> new PolicySource(name(each), each.get(TEXT, "")))
+        .toList();
+  }
+
+  /** Builds the configuration section that contains the given policies. */
+  public static Element section(List<PolicySource> policies) {
+    Element configuration = new Element("configuration");
+    policies.forEach(policy -> put(configuration, policy));
+    return configuration.getOrCreateChild(SECTION);
+  }
+
+  /**
+   * Returns the policies section of a new configuration if it needs validation.
+   *
+   * @param former the configuration being replaced. Unchanged policies are not validated again, so
+   *     a newer version of this program that rejects them does not block other changes.
+   * @return the section, or null if it has no policies or they are unchanged
+   */
+  public static Element changed(Element former, Element configuration) {
+    Element section = configuration.child(SECTION);
+    Element before = former == null ? null : former.child(SECTION);
+    boolean same =
+        all(section, POLICY).equals(all(before, POLICY))
+            && all(section, SHADOW).equals(all(before, SHADOW));
+    return same || section == null || section.children().isEmpty() ? null : section;
+  }
+
+  /**
+   * Validates the policies in a configuration section.
+   *
+   * @param section the policies section
+   * @param own the policies from local files on this node
+   * @return a one-line error message, or empty if the policies are valid
+   */
+  public static Optional<String> problem(Element section, List<PolicySource> own) {
+    for (Element policy : section.children()) {
+      if (!name(policy).matches(NAME)) {
+        return Optional.of(
+            "invalid policy name '" + name(policy) + "'; use a file name without a directory");
+      }
+    }
+    try {
+      List<PolicySource> all = new ArrayList<>(all(section, POLICY));
+      all.addAll(own);
+      UserPolicies.compile(all);
+      List<PolicySource> shadows = all(section, SHADOW);
+      if (!shadows.isEmpty()) {
+        UserPolicies.compile(promoted(all, shadows));
+      }
+      return Optional.empty();
+    } catch (PolicyException e) {
+      return Optional.of(String.join("; ", e.problems()));
+    }
+  }
+
+  /** Adds a policy to a configuration, replacing any policy with the same name. */
+  public static void put(Element configuration, PolicySource policy) {
+    put(configuration, POLICY, policy);
+  }
+
+  /** Adds a policy in shadow mode. The active policy is not affected. */
+  public static void putShadow(Element configuration, PolicySource policy) {
+    put(configuration, SHADOW, policy);
+  }
+
+  private static void put(Element configuration, String kind, PolicySource policy) {
+    Element section = configuration.getOrCreateChild(SECTION);
+    Element same = find(section, kind, policy.file());
+    Element target = same == null ? section.add(new Element(kind)) : same;
+    target.set(key(target), policy.file()).set(TEXT, policy.text());
+  }
+
+  /** Removes a policy from a configuration and returns whether it existed. */
+  public static boolean remove(Element configuration, String name) {
+    return remove(configuration, POLICY, name);
+  }
+
+  /** Removes a shadow policy and returns whether it existed. */
+  public static boolean removeShadow(Element configuration, String name) {
+    return remove(configuration, SHADOW, name);
+  }
+
+  private static boolean remove(Element configuration, String kind, String name) {
+    Element found = find(configuration.getOrCreateChild(SECTION), kind, name);
+    if (found != null) {
+      found.detach();
+    }
+    return found != null;
+  }
+
+  private static String name(Element policy) {
+    return policy.get(key(policy), "");
+  }
+
+  private static String key(Element policy) {
+    return policy.is(SHADOW) ? SHADOW_NAME : "id";
+  }
+
+  private static Element find(Element section, String kind, String name) {
+    return section.children(kind).stream()
+        .filter(each -> name.equals(name(each)))
+        .findFirst()
+        .orElse(null);
+  }
+
+  /**
+   * Carries over the policies and integrations sections if the new configuration omits them,
+   * because crmsh text and CIBs from other programs cannot express them.
+   *
+   * @param former the configuration being replaced
+   */
+  public static void keep(Element former, Element configuration) {
+    for (String name : List.of(SECTION, Integration.SECTION)) {
+      Element section = former == null ? null : former.child(name);
+      if (section != null && configuration.child(name) == null) {
+        configuration.add(section.copy());
+      }
+    }
+  }
+}

@@ -1,0 +1,182 @@
+package io.rulemaker.scheduler.policy;
+
+import io.rulemaker.rules.Conclusions;
+import io.rulemaker.rules.StandingPolicies;
+import io.rulemaker.rules.demand.CapacityDemand;
+import io.rulemaker.rules.demand.FailureLimit;
+import io.rulemaker.rules.demand.FencingDemand;
+import io.rulemaker.rules.demand.FencingHold;
+import io.rulemaker.rules.demand.OnFailDemand;
+import io.rulemaker.rules.demand.QuorumDemand;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Options.QuorumPolicy;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.place.PlacementDependentConstraints;
+import io.rulemaker.scheduler.place.UserFacts;
+import io.rulemaker.scheduler.request.FenceRequests;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * Runs user policies at two points in a scheduler run: after reading the configuration and after
+ * reading the status. Conclusions are sorted by content before they are applied, so the order of
+ * rules and facts does not matter.
+ */
+public final class UserPolicyRun {
+  private final Cluster cluster;
+  private final Conclusions conclusions;
+
+  private UserPolicyRun(Cluster cluster, StandingPolicies rules, List<Object> facts) {
+    this.cluster = cluster;
+    this.conclusions = rules.derive(facts);
+  }
+
+  /** Applies the conclusions that change how the status is read. */
+  public static void afterConfiguration(Cluster cluster) {
+    if (cluster.policies.user().isEmpty()) {
+      return;
+    }
+    boolean ahead = cluster.policies.user().get().lookAhead();
+    UserPolicyRun run =
+        new UserPolicyRun(
+            cluster,
+            UserRules.of(cluster).afterConfiguration(),
+            ahead ? UserFacts.withPredictedStatus(cluster) : UserFacts.ofConfiguration(cluster));
+    run.each(QuorumDemand.class, run::applyQuorum);
+    run.each(FailureLimit.class, run::applyFailureLimit);
+    run.each(CapacityDemand.class, run::applyCapacity);
+    run.each(OnFailDemand.class, run::applyOnFail);
+  }
+
+  /** Applies the conclusions about fencing and stores the others for later phases. */
+  public static void afterStatus(Cluster cluster) {
+    if (cluster.policies.user().isEmpty()) {
+      return;
+    }
+    UserPolicyRun run =
+        new UserPolicyRun(cluster, UserRules.of(cluster).afterStatus(), UserFacts.of(cluster));
+    cluster.userConclusions.addIf(
+        run.conclusions,
+        (demand, rule) ->
+            !PlacementDependentConstraints.appliesDuringAssignment(cluster, demand, rule));
+    run.each(FencingHold.class, run::applyFencingHold);
+    run.applyFencing();
+  }
+
+  private <T> void each(Class<T> type, Consumer<T> apply) {
+    List<T> sorted =
+        conclusions.of(type).stream().sorted(Comparator.comparing(Object::toString)).toList();
+    sorted.forEach(apply);
+  }
+
+  private void applyQuorum(QuorumDemand demand) {
+    cluster.noQuorumPolicy(QuorumPolicy.valueOf(demand.policy().toUpperCase(Locale.ROOT)));
+  }
+
+  private void applyFailureLimit(FailureLimit limit) {
+    Resource resource = cluster.resource(limit.resource());
+    if (resource == null) {
+      unknown(limit, "resource", limit.resource());
+      return;
+    }
+    for (Primitive primitive : resource.primitives()) {
+      cluster.policyThresholds.put(primitive, limit.threshold());
+    }
+  }
+
+  private void applyCapacity(CapacityDemand demand) {
+    if (cluster.resource(demand.resource()) instanceof Primitive primitive) {
+      primitive.config.utilization().put(demand.attribute(), demand.amount());
+    } else {
+      unknown(demand, "primitive", demand.resource());
+    }
+  }
+
+  private void applyOnFail(OnFailDemand demand) {
+    if (cluster.resource(demand.resource()) == null
+        && cluster.resource(demand.resource() + ":0") == null) {
+      unknown(demand, "resource", demand.resource());
+      return;
+    }
+    cluster.policyOnFail.put(demand.resource() + "/" + demand.operation(), demand.onFail());
+  }
+
+  private void applyFencingHold(FencingHold hold) {
+    Node node = cluster.nodes.named(hold.node());
+    if (node == null) {
+      unknown(hold, "node", hold.node());
+    } else {
+      cluster.fencingHeld.add(node);
+    }
+  }
+
+  /**
+   * Requests the fencing that policies demand, unless it would remove a majority or half of the
+   * online nodes; one node is always allowed. Without this limit, a rule with a missing condition
+   * could reset the whole cluster.
+   */
+  private void applyFencing() {
+    Set<String> up =
+        cluster.nodes.stream()
+            .filter(node -> !node.remote && node.online() && !node.unclean())
+            .map(node -> node.name)
+            .collect(Collectors.toCollection(TreeSet::new));
+    Set<String> requested = new TreeSet<>(up);
+    requested.retainAll(
+        conclusions.of(FencingDemand.class).stream().map(FencingDemand::node).toList());
+    int limit = Math.max(1, (up.size() - 1) / 2);
+    if (requested.size() <= limit) {
+      each(FencingDemand.class, this::applyFencing);
+      return;
+    }
+    Object first = conclusions.of(FencingDemand.class).get(0);
+    cluster.error(
+        null,
+        conclusions.derivationOf(first)
+            + " requests fencing of "
+            + requested
+            + ", but policies may fence at most "
+            + limit
+            + " of "
+            + up.size()
+            + " nodes at once; the request is ignored",
+        "restrict the rule to specific nodes, or fence the nodes manually");
+  }
+
+  private void applyFencing(FencingDemand demand) {
+    Node node = cluster.nodes.named(demand.node());
+    if (node == null) {
+      unknown(demand, "node", demand.node());
+    } else {
+      FenceRequests.request(cluster, node, demand.reason(), false);
+      if (!cluster.options().fencingEnabled || !cluster.fencingAvailable()) {
+        cluster.warn(
+            null,
+            conclusions.derivationOf(demand)
+                + " requests fencing of "
+                + node.name
+                + ", but fencing is unavailable; the node stays up, and no resources can start on it",
+            "configure a fence device, and set fencing-enabled=true");
+      }
+    }
+  }
+
+  private void unknown(Object conclusion, String what, String name) {
+    cluster.error(
+        null,
+        conclusions.derivationOf(conclusion)
+            + " refers to "
+            + what
+            + " ["
+            + name
+            + "], which does not exist; the conclusion is ignored",
+        "correct the policy so that it refers to an existing " + what);
+  }
+}

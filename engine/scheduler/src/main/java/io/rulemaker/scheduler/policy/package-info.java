@@ -1,0 +1,2 @@
+/** Runs user policies: collects their facts and applies their conclusions. */
+package io.rulemaker.scheduler.policy;

@@ -1,0 +1,100 @@
+package io.rulemaker.scheduler.request;
+
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.scheduler.model.Action;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Kind;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Primitive;
+
+/** Unfencing of nodes (F-26 to F-30). */
+public final class Unfencing {
+  private Unfencing() {}
+
+  /** Adds a primitive's optional {@code on} operations and their orderings (F-28.1, OG-13.4). */
+  public static void addImplicit(Cluster cluster, Primitive resource) {
+    if (!resource.config.needsUnfencing() || resource.config.fenceDevice()) {
+      return;
+    }
+    for (Node node : resource.placement.allowed().present()) {
+      Action on = operation(cluster, node, true, null);
+      Orderings.store(cluster, resource, Task.STOP, on, Kind.ORDER | Kind.SAME_NODE);
+      Orderings.store(cluster, on, resource, Task.START, Kind.FORCE_SAME_NODE | Kind.SAME_NODE);
+    }
+  }
+
+  /**
+   * Orders a newly created probe, start or stop relative to unfencing (F-28.2, F-28.3). A node is
+   * unfenced before any resource that uses the storage is probed or started there, and no such
+   * resource is active while access is being renewed.
+   */
+  public static void orderWithUnfencing(Cluster cluster, Primitive resource, Action action) {
+    boolean device = resource.config.fenceDevice();
+    if (!cluster.unfencingInUse()
+        || !(resource.config.needsUnfencing() || device)
+        || action.node() == null) {
+      return;
+    }
+    if (action.is(Task.STOP)) {
+      if (!device) {
+        Orderings.link(action, operation(cluster, action.node(), true, null), Kind.NEED);
+      }
+      return;
+    }
+    Action on = operation(cluster, action.node(), true, null);
+    Orderings.link(on, action, action.is(Task.START) ? Kind.ORDER | Kind.FORCE : Kind.ORDER);
+    if (!isUnfenced(action.node())) {
+      require(cluster, action.node(), "required by " + resource.id + " " + action.operation());
+    }
+  }
+
+  /**
+   * Requires unfencing because a fence device changed. If the node with the device's history cannot
+   * be unfenced now, every node on which the device may run is unfenced instead, which excludes
+   * guest and remote nodes (F-28, F-29).
+   *
+   * @param node the node on which the device's history differs from its configuration
+   */
+  public static void trigger(Cluster cluster, Primitive device, Node node, String reason) {
+    if (!cluster.unfencingInUse()) {
+      return;
+    }
+    if (isReady(node)) {
+      require(cluster, node, reason);
+    } else if (device.config.fenceDevice()) {
+      for (Node reachable : device.placement.allowed().present()) {
+        if (device.placement.allowed().score(reachable) >= 0) {
+          require(cluster, reachable, reason);
+        }
+      }
+    }
+  }
+
+  /**
+   * Requires unfencing of a node. A node that is not ready is skipped, even if a device is about to
+   * run there.
+   */
+  private static void require(Cluster cluster, Node node, String reason) {
+    if (isReady(node)) {
+      operation(cluster, node, false, reason);
+    }
+  }
+
+  /** Returns whether the node can be unfenced: it is online, clean and not shutting down. */
+  private static boolean isReady(Node node) {
+    return node.online() && !node.unclean() && !node.shuttingDown();
+  }
+
+  /**
+   * Returns whether the node has been unfenced. A node without the attribute counts as not unfenced
+   * (F-27).
+   */
+  private static boolean isUnfenced(Node node) {
+    String value = node.attribute("#node-unfenced");
+    return value != null && !value.equals("0");
+  }
+
+  private static Action operation(Cluster cluster, Node node, boolean optional, String reason) {
+    return FenceRequests.operation(cluster, node, "on", optional, reason, false);
+  }
+}

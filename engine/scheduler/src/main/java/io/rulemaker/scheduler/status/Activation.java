@@ -1,0 +1,107 @@
+package io.rulemaker.scheduler.status;
+
+import io.rulemaker.cib.value.Score;
+import io.rulemaker.scheduler.model.Bundle;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Group;
+import io.rulemaker.scheduler.model.MultipleActive;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.NodeScores;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Role;
+
+/** Marks resources as active on nodes (ST-53). */
+final class Activation {
+  private final Cluster cluster;
+
+  Activation(Cluster cluster) {
+    this.cluster = cluster;
+  }
+
+  /**
+   * Marks a resource and its ancestors as active on a node.
+   *
+   * @param failed whether the resource failed there
+   */
+  void activate(Resource resource, Node node, boolean failed) {
+    boolean failedHere = failed;
+    for (Resource each = resource; each != null; each = each.parent) {
+      if (each.seen.activeOn.contains(node)) {
+        return;
+      }
+      each.seen.addActive(node);
+      if (each instanceof Primitive primitive) {
+        markPrimitiveActive(primitive, node, failedHere);
+      }
+      if (!each.isManaged()) {
+        pinUnmanaged(each, node);
+        return;
+      }
+      if (each instanceof Primitive && countActiveNodes(each) > 1) {
+        resolveMultipleActive(each);
+      }
+      failedHere = false;
+    }
+  }
+
+  private static void markPrimitiveActive(Primitive primitive, Node node, boolean failed) {
+    node.active.add(primitive);
+    addNodePriority(primitive, node, failed);
+    if (node.maintenance()) {
+      primitive.seen.maintain();
+    }
+  }
+
+  /**
+   * Adds the resource's priority to its node's total, which gives the node an advantage in a
+   * fencing race (F-24).
+   */
+  private static void addNodePriority(Primitive primitive, Node node, boolean failed) {
+    int priority = primitive.config.priority();
+    if (priority == 0 || failed) {
+      return;
+    }
+    int weight = priority + (primitive.role() == Role.PROMOTED ? 1 : 0);
+    node.addPriority(weight);
+    if (node.isGuest()) {
+      for (Node host : node.connection().launcher().seen.activeOn) {
+        host.addPriority(weight);
+      }
+    }
+  }
+
+  /** Pins an unmanaged resource to its node and marks its ancestors as active there. */
+  private void pinUnmanaged(Resource resource, Node node) {
+    NodeScores.add(cluster, resource, node, Score.INFINITY, "not_managed_default");
+    for (Resource each = resource.parent; each != null; each = each.parent) {
+      each.seen.addActive(node);
+    }
+  }
+
+  private static int countActiveNodes(Resource resource) {
+    if (resource.config.needsFencing()) {
+      return resource.seen.activeOn.size();
+    }
+    int count = 0;
+    for (Node node : resource.seen.activeOn) {
+      if (node.online() && !node.unclean()) {
+        count++;
+      }
+    }
+    return count;
+  }
+
+  private void resolveMultipleActive(Resource resource) {
+    if (resource.config.multipleActive() == MultipleActive.STOP_ONLY) {
+      NodeScores.banEverywhere(cluster, resource, "multiple-active");
+    } else if (resource.config.multipleActive() == MultipleActive.BLOCK) {
+      resource.seen.block();
+      Resource parent = resource.parent;
+      if ((parent instanceof Group || parent instanceof Bundle)
+          && parent.config.multipleActive() == MultipleActive.BLOCK) {
+        parent.children().forEach(child -> child.seen.block());
+      }
+    }
+  }
+}

@@ -1,0 +1,146 @@
+package io.rulemaker.scheduler.status;
+
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.scheduler.model.AgentName;
+import io.rulemaker.scheduler.model.Clone;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.DeferredCheck;
+import io.rulemaker.scheduler.model.Kind;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.request.ActionFactory;
+import io.rulemaker.scheduler.request.Orderings;
+import io.rulemaker.scheduler.request.Unfencing;
+import java.util.List;
+
+/**
+ * Phase P5 of chapter 06: compares the operation history with the configuration (AC-24 to AC-27,
+ * F-29).
+ */
+public final class ConfigurationChanges {
+  /**
+   * The attribute that marks a role change of a resource that was started with a different agent or
+   * different parameters than those now configured. It occurs only in histories written by
+   * Rulemaker.
+   */
+  public static final String STARTED_WITH_OLD_DEFINITION = "started-otherwise";
+
+  private final Cluster cluster;
+  private final DefinitionCheck definitions;
+  private final RecordedHistories recorded;
+  private final RecordedNames names;
+
+  private ConfigurationChanges(Cluster cluster) {
+    this.cluster = cluster;
+    this.definitions = new DefinitionCheck(cluster);
+    this.recorded = RecordedHistories.of(cluster);
+    this.names = new RecordedNames(cluster, recorded);
+  }
+
+  /**
+   * Requests the restarts, reloads, cancellations, cleanups and fail count resets that
+   * configuration changes require.
+   */
+  public static void check(Cluster cluster) {
+    ConfigurationChanges changes = new ConfigurationChanges(cluster);
+    NodeHistories histories = new NodeHistories(cluster);
+    for (Node node : cluster.nodes) {
+      if (node.maintenance() || node.available()) {
+        changes.checkNode(node, histories.of(node));
+      }
+    }
+  }
+
+  /**
+   * Runs the deferred parameter checks of bundle connections whose address is {@code #uname}
+   * (BR-10.6).
+   */
+  public static void checkDeferred(Cluster cluster) {
+    DefinitionCheck definitions = new DefinitionCheck(cluster);
+    for (DeferredCheck check : List.copyOf(cluster.deferredChecks)) {
+      OperationEntry entry = OperationEntry.parse(check.operation());
+      if (!check.lastFailure()) {
+        definitions.checkNow(check.resource(), check.node(), entry);
+      } else if (Digests.of(cluster).parametersChanged(check.resource(), check.node(), entry)) {
+        ActionFactory.clearFailCount(
+            cluster, check.resource(), check.node(), "resource parameters have changed");
+      }
+    }
+    cluster.deferredChecks.clear();
+  }
+
+  private void checkNode(Node node, HistoryTable table) {
+    names.enter(node);
+    for (int i = 0; i < table.size(); i++) {
+      if (!names.settled(table.name(i), table.agent(i)) && table.history(i).hasOperations()) {
+        for (Primitive resource : names.concerned(table.name(i), table.agent(i))) {
+          check(resource, node, table.history(i), recorded.agent(table.agent(i)));
+        }
+      }
+    }
+  }
+
+  private void check(Primitive resource, Node node, RecordedHistory history, AgentName agent) {
+    if (resource.seen.removed()) {
+      if (!(resource.top() instanceof Clone clone) || clone.isUnique()) {
+        cleanUp(resource, node);
+      }
+      return;
+    }
+    boolean active = resource.seen.activeOn.contains(node);
+    if (!resource.config.agent().equals(agent)) {
+      if (active) {
+        replaceAgent(resource, node);
+      }
+      cleanUp(resource, node);
+    }
+    if (active) {
+      checkOperations(resource, node, history.operations());
+    }
+  }
+
+  private void replaceAgent(Primitive resource, Node node) {
+    ActionFactory.request(cluster, resource, Task.STOP, node, false);
+    resource.seen.expectStart();
+    if (resource.config.fenceDevice()) {
+      Unfencing.trigger(cluster, resource, node, "Device definition changed");
+    }
+  }
+
+  /** Requests that the resource be deleted from the node's executor (AC-46). */
+  private void cleanUp(Primitive resource, Node node) {
+    if (resource.hasFailed() || node.unclean() || !node.online()) {
+      return;
+    }
+    ActionFactory.request(cluster, resource, Task.DELETE, node, false);
+    Orderings.store(cluster, resource, Task.STOP, resource, Task.DELETE, Kind.ORDER);
+    Orderings.store(cluster, resource, Task.DELETE, resource, Task.START, Kind.ORDER);
+  }
+
+  private void checkOperations(Primitive resource, Node node, List<OperationEntry> operations) {
+    ActiveWindow window = ActiveWindow.of(operations);
+    if (window.stopped()) {
+      return;
+    }
+    for (int i = window.begin(); i < operations.size(); i++) {
+      checkOperation(resource, node, operations.get(i));
+    }
+  }
+
+  private void checkOperation(Primitive resource, Node node, OperationEntry entry) {
+    if (entry.recurring() && (resource.seen.maintenance() || node.maintenance())) {
+      definitions.cancel(resource, node, entry);
+    } else if (entry.recurring()
+        || dependsOnParameters(entry.task())
+        || entry.xml().has(STARTED_WITH_OLD_DEFINITION)) {
+      definitions.check(resource, node, entry);
+    }
+  }
+
+  private static boolean dependsOnParameters(Task task) {
+    return switch (task) {
+      case MONITOR, START, PROMOTE, MIGRATE_FROM -> true;
+      default -> false;
+    };
+  }
+}

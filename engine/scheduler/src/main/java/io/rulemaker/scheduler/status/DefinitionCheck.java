@@ -1,0 +1,141 @@
+package io.rulemaker.scheduler.status;
+
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.scheduler.config.BundleAddress;
+import io.rulemaker.scheduler.config.OperationSettings;
+import io.rulemaker.scheduler.model.Action;
+import io.rulemaker.scheduler.model.ActionKey;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.DeferredCheck;
+import io.rulemaker.scheduler.model.Kind;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.request.ActionFactory;
+import io.rulemaker.scheduler.request.Cancellation;
+import io.rulemaker.scheduler.request.Orderings;
+import io.rulemaker.scheduler.request.Unfencing;
+
+/** Compares a recorded operation with its definition and responds to a change (AC-25). */
+final class DefinitionCheck {
+  private static final String REASON = "resource definition change";
+
+  private final Cluster cluster;
+
+  DefinitionCheck(Cluster cluster) {
+    this.cluster = cluster;
+  }
+
+  /**
+   * Checks an operation now, or defers the check until after assignment if its parameters depend on
+   * the assignment.
+   */
+  void check(Primitive resource, Node node, OperationEntry entry) {
+    if (BundleAddress.isDeferred(cluster, resource)) {
+      cluster.deferredChecks.add(new DeferredCheck(resource, node, entry.xml(), false));
+    } else {
+      checkNow(resource, node, entry);
+    }
+  }
+
+  /**
+   * Checks an operation and, if its definition changed, clears the resource's fail count (AC-44).
+   */
+  void checkNow(Primitive resource, Node node, OperationEntry entry) {
+    if (respond(resource, node, entry)
+        && FailCounts.of(cluster, resource, node, true, false) != 0) {
+      ActionFactory.clearFailCount(cluster, resource, node, "action definition changed");
+    }
+  }
+
+  /**
+   * Responds to a definition change (AC-25). A reload is preferred over a restart. A difference
+   * only in private parameters, which the designated controller cannot see, must not cause a
+   * restart.
+   *
+   * @return whether the recorded operation no longer matches the configuration
+   */
+  private boolean respond(Primitive resource, Node node, OperationEntry entry) {
+    if (entry.recurring()
+        && OperationSettings.find(resource, entry.operation(), entry.intervalMs(), true) == null) {
+      if (cluster.options().cancelRemovedActions) {
+        cancel(resource, node, entry);
+      }
+      return true;
+    }
+    Digests.Comparison comparison = Digests.of(cluster).compare(resource, node, entry);
+    if (comparison.privateOnly() || !(comparison.restartDiffers() || comparison.differs())) {
+      return false;
+    }
+    boolean reloadable =
+        entry.xml().has("op-restart-digest")
+            && !(comparison.ownParameters() && comparison.recorded());
+    if (!comparison.restartDiffers() && entry.recurring()) {
+      reschedule(resource, node, entry);
+    } else if (!comparison.restartDiffers() && reloadable) {
+      reload(resource, node);
+    } else {
+      restart(resource, node, entry);
+    }
+    return true;
+  }
+
+  /** Cancels a recurring operation (AC-34). */
+  void cancel(Primitive resource, Node node, OperationEntry entry) {
+    String key = ActionKey.text(resource.id, entry.operation(), entry.intervalMs());
+    Action cancel =
+        Cancellation.request(cluster, resource, key, entry.operation(), entry.intervalMs(), node);
+    String callId = entry.xml().get("call-id");
+    if (callId != null) {
+      cancel.meta.put("call-id", callId);
+    }
+    Orderings.store(cluster, resource, Task.STOP, cancel, Kind.ORDER);
+  }
+
+  /**
+   * Requires the operation to run again, on whichever node is assigned. A required start makes the
+   * stop required too.
+   */
+  private void restart(Primitive resource, Node node, OperationEntry entry) {
+    boolean partOfStart =
+        !entry.recurring()
+            && switch (entry.task()) {
+              case MONITOR, MIGRATE_FROM, PROMOTE, DEMOTE -> true;
+              default -> false;
+            };
+    String task = partOfStart ? Task.START.toString() : entry.operation();
+    String key = ActionKey.text(resource.id, task, entry.intervalMs());
+    Action again = ActionFactory.request(cluster, resource, key, task, null, false);
+    again.explain(REASON);
+    triggerUnfencing(resource, node, "Device parameters changed");
+  }
+
+  private void reload(Primitive resource, Node node) {
+    if (!resource.isManaged() || resource.hasFailed()) {
+      return;
+    }
+    if (resource.seen.startPending()) {
+      ActionFactory.request(cluster, resource, Task.STOP, node, false);
+      return;
+    }
+    triggerUnfencing(resource, node, "Device parameters changed (reload)");
+    Action reload = ActionFactory.request(cluster, resource, Task.RELOAD_AGENT, node, false);
+    reload.setReasonIfAbsent(REASON);
+    // Cancel the reload if a stop or demote is required anyway.
+    for (Task task : new Task[] {Task.STOP, Task.DEMOTE}) {
+      Orderings.store(cluster, reload, resource, task, Kind.ORDER | Kind.CANCEL_FIRST);
+    }
+  }
+
+  private void reschedule(Primitive resource, Node node, OperationEntry entry) {
+    triggerUnfencing(resource, node, "Device parameters changed (reschedule)");
+    String key = ActionKey.text(resource.id, entry.operation(), entry.intervalMs());
+    Action again = ActionFactory.request(cluster, resource, key, entry.operation(), node, true);
+    again.reissue();
+  }
+
+  private void triggerUnfencing(Primitive resource, Node node, String reason) {
+    if (resource.config.fenceDevice()) {
+      Unfencing.trigger(cluster, resource, node, reason);
+    }
+  }
+}

@@ -1,0 +1,176 @@
+package io.rulemaker.scheduler.status;
+
+import io.rulemaker.cib.value.DigestText;
+import io.rulemaker.scheduler.config.DigestedParameters;
+import io.rulemaker.scheduler.config.FeatureSet;
+import io.rulemaker.scheduler.config.OperationSettings;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.OperationDefinition;
+import io.rulemaker.scheduler.model.Primitive;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Computes digests of the parameters that an operation would run with now, and compares them with
+ * the recorded digests (AC-26, AC-27). There is one instance per scheduler run; results are cached
+ * by node and operation.
+ */
+public final class Digests {
+  private static final String MATCHES_NOTHING = "";
+  private static final String TIMEOUT = "CRM_meta_timeout";
+  private static final String PRIVATE_WITH_OPERATION = "3.16.0";
+
+  private record Key(Primitive resource, Node node, String task, long intervalMs) {}
+
+  /**
+   * The digests of an operation's current parameters.
+   *
+   * @param all the digest of all parameters
+   * @param restart the digest of the parameters that require a restart; null if the entry records
+   *     none
+   * @param open the digest without private parameters; null if the entry records none
+   * @param ownParameters whether the operation has parameters of its own
+   */
+  private record Current(String all, String restart, String open, boolean ownParameters) {}
+
+  /**
+   * The result of comparing a recorded operation with its current definition.
+   *
+   * @param privateOnly whether all non-private parameters match
+   * @param restartDiffers whether a parameter that requires a restart differs
+   * @param recorded whether the entry has a digest
+   * @param differs whether any parameter differs
+   * @param ownParameters whether the operation has parameters of its own
+   */
+  record Comparison(
+      boolean privateOnly,
+      boolean restartDiffers,
+      boolean recorded,
+      boolean differs,
+      boolean ownParameters) {}
+
+  private final Cluster cluster;
+  private final Map<Key, Current> known = new HashMap<>();
+
+  private Digests(Cluster cluster) {
+    this.cluster = cluster;
+  }
+
+  /** Returns the instance for this scheduler run. */
+  public static Digests of(Cluster cluster) {
+    return cluster.part(Digests.class, Digests::new);
+  }
+
+  /** Returns whether the parameters of a recorded operation are known to have changed (ST-44). */
+  boolean parametersChanged(Primitive resource, Node node, OperationEntry entry) {
+    Comparison comparison = compare(resource, node, entry);
+    return comparison.restartDiffers || (comparison.recorded && comparison.differs);
+  }
+
+  /** Compares a recorded operation with its current definition. */
+  Comparison compare(Primitive resource, Node node, OperationEntry entry) {
+    Current current =
+        known.computeIfAbsent(
+            new Key(resource, node, entry.operation(), entry.intervalMs()),
+            key -> compute(resource, node, entry));
+    String all = entry.xml().get("op-digest");
+    String restart = recordedRestartDigest(resource, entry);
+    String open = entry.xml().get("op-secure-digest");
+    boolean restartDiffers =
+        restart != null && current.restart != null && !restart.equals(current.restart);
+    return new Comparison(
+        open != null && open.equals(current.open),
+        restartDiffers,
+        all != null,
+        !current.all.equals(all),
+        current.ownParameters);
+  }
+
+  /**
+   * Returns the restart digest of an entry, or null if it has none. The digest of an expired
+   * failure never matches (ST-47), so the operation is reissued, unless the digests cached for an
+   * earlier entry of the same operation have no restart digest.
+   */
+  private static String recordedRestartDigest(Primitive resource, OperationEntry entry) {
+    if (entry.xml().has("op-digest") && resource.seen.expiredResults.contains(entry.xml())) {
+      return MATCHES_NOTHING;
+    }
+    return entry.xml().get("op-restart-digest");
+  }
+
+  private Current compute(Primitive resource, Node node, OperationEntry entry) {
+    SortedMap<String, String> content = DigestedParameters.of(cluster, resource, node);
+    SortedMap<String, String> resourceOnly = new TreeMap<>(content);
+    OperationDefinition definition =
+        OperationSettings.find(resource, entry.operation(), entry.intervalMs(), false);
+    boolean ownParameters = addOwnParameters(resource, node, definition, content);
+    if (entry.recurring()) {
+      content.put(TIMEOUT, timeout(resource, entry, definition));
+    }
+    return new Current(
+        DigestText.digest(content),
+        recordedRestartDigest(resource, entry) == null ? null : restartDigest(entry, content),
+        entry.xml().has("op-secure-digest")
+            ? nonSecretDigest(resource, entry, content, resourceOnly)
+            : null,
+        ownParameters);
+  }
+
+  private boolean addOwnParameters(
+      Primitive resource,
+      Node node,
+      OperationDefinition definition,
+      SortedMap<String, String> content) {
+    if (definition == null) {
+      return false;
+    }
+    Map<String, String> own = OperationSettings.parameters(cluster, resource, definition, node);
+    own.forEach(
+        (name, value) -> {
+          if (!DigestedParameters.isExcludedFromDigest(name)) {
+            content.putIfAbsent(name, value);
+          }
+        });
+    return !own.isEmpty();
+  }
+
+  private String timeout(Primitive resource, OperationEntry entry, OperationDefinition definition) {
+    return OperationSettings.meta(
+            cluster, resource, definition, entry.operation(), entry.intervalMs())
+        .get("timeout");
+  }
+
+  private static String restartDigest(OperationEntry entry, SortedMap<String, String> content) {
+    String listed = entry.xml().get("op-force-restart");
+    SortedMap<String, String> restricted = new TreeMap<>(content);
+    if (listed != null) {
+      restricted.keySet().retainAll(names(listed));
+    }
+    return DigestText.digest(restricted);
+  }
+
+  private String nonSecretDigest(
+      Primitive resource,
+      OperationEntry entry,
+      SortedMap<String, String> content,
+      SortedMap<String, String> resourceOnly) {
+    String version = entry.xml().get("crm_feature_set", cluster.cib.get("crm_feature_set"));
+    boolean old = FeatureSet.below(version, PRIVATE_WITH_OPERATION);
+    SortedMap<String, String> open = new TreeMap<>(old ? resourceOnly : content);
+    open.keySet().removeAll(names(entry.xml().get("op-secure-params", "")));
+    if (old && resource.config.fenceDevice()) {
+      DigestedParameters.removeFencerParameters(open);
+    }
+    return DigestText.digest(open);
+  }
+
+  private static Set<String> names(String list) {
+    return new HashSet<>(Arrays.asList(list.strip().split("\\s+")));
+  }
+}

@@ -1,0 +1,142 @@
+package io.rulemaker.scheduler.status;
+
+import io.rulemaker.cib.value.ExecutionStatus;
+import io.rulemaker.cib.value.Score;
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.scheduler.config.OperationSettings;
+import io.rulemaker.scheduler.config.OperationSettings.FailureResponse;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.NodeScores;
+import io.rulemaker.scheduler.model.OnFail;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Role;
+
+/** Applies the effects of a failed operation to its resource (ST-30, ST-31). */
+final class FailedOperationHandler {
+  private static final int NOT_INSTALLED = 5;
+  private static final int NOT_RUNNING = 7;
+
+  private final Cluster cluster;
+  private final FailedOperations failed;
+  private final SuccessfulOperationHandler successes;
+  private final MigrationHistory migrations;
+
+  FailedOperationHandler(
+      Cluster cluster,
+      FailedOperations failed,
+      SuccessfulOperationHandler successes,
+      MigrationHistory migrations) {
+    this.cluster = cluster;
+    this.failed = failed;
+    this.successes = successes;
+    this.migrations = migrations;
+  }
+
+  /** Applies an operation that counts as failed. */
+  void apply(ResourceHistory history, OperationOutcome outcome) {
+    OperationEntry entry = outcome.entry();
+    FailureResponse response =
+        OperationSettings.failureResponse(
+            cluster, history.resource, entry.operation(), entry.intervalMs());
+    OnFail onFail = response.onFail();
+    if (outcome.status() == ExecutionStatus.NOT_INSTALLED) {
+      ban(history, "hard-error");
+      onFail = onFail == OnFail.IGNORE ? OnFail.BAN : onFail;
+    } else {
+      if (outcome.status() == ExecutionStatus.NOT_CONNECTED) {
+        failConnection(history.node);
+      }
+      if (isTreatedAsSuccess(onFail, entry)) {
+        treatAsSuccess(history, outcome, onFail);
+        return;
+      }
+    }
+    history.lastFailure = entry;
+    if (cluster.options().symmetric || outcome.exitCode() != NOT_INSTALLED) {
+      failed.list(entry, history.node);
+    }
+    history.demand(onFail);
+    applyTaskFailure(history, outcome, onFail);
+    applyRoleAfterFailure(history, outcome, response.roleAfterFailure());
+    applySeverity(history, outcome.status());
+  }
+
+  private static void failConnection(Node node) {
+    Primitive connection = node.connection();
+    if (connection != null && connection.isManaged()) {
+      connection.seen.fail(true);
+    }
+  }
+
+  /**
+   * Returns whether the failure is treated as a success: either it is ignored, or it is a failed
+   * stop of a resource whose container will be restarted anyway.
+   */
+  private static boolean isTreatedAsSuccess(OnFail onFail, OperationEntry entry) {
+    return onFail == OnFail.IGNORE || (onFail == OnFail.RESTART_CONTAINER && entry.is(Task.STOP));
+  }
+
+  private void treatAsSuccess(ResourceHistory history, OperationOutcome outcome, OnFail onFail) {
+    successes.apply(history, outcome.isExpectedResult());
+    history.resource.seen.ignoreFailure();
+    failed.list(outcome.entry(), history.node);
+    if (onFail == OnFail.RESTART_CONTAINER && history.reaction.compareTo(OnFail.RESTART) <= 0) {
+      history.reaction = OnFail.RESTART_CONTAINER;
+    }
+  }
+
+  private void applyTaskFailure(ResourceHistory history, OperationOutcome outcome, OnFail onFail) {
+    OperationEntry entry = outcome.entry();
+    switch (entry.task()) {
+      case STOP ->
+          NodeScores.add(cluster, history.resource, history.node, -Score.INFINITY, "__stop_fail__");
+      case MIGRATE_TO -> migrations.applyFailedMigrateTo(history, entry);
+      case MIGRATE_FROM -> migrations.applyFailedMigrateFrom(history, entry);
+      case PROMOTE -> history.setRole(Role.PROMOTED);
+      case DEMOTE -> applyFailedDemote(history, outcome, onFail);
+      default -> {}
+    }
+  }
+
+  private static void applyFailedDemote(
+      ResourceHistory history, OperationOutcome outcome, OnFail onFail) {
+    if (onFail == OnFail.BLOCK) {
+      history.setRole(Role.PROMOTED);
+      history.resource.placement.become(Role.STOPPED);
+    } else if (outcome.exitCode() == NOT_RUNNING) {
+      history.setRole(Role.STOPPED);
+    } else {
+      history.setRole(Role.UNPROMOTED);
+    }
+  }
+
+  private void applyRoleAfterFailure(
+      ResourceHistory history, OperationOutcome outcome, Role afterwards) {
+    if (outcome.entry().probe() && outcome.exitCode() == NOT_INSTALLED) {
+      history.setRole(Role.STOPPED);
+    } else {
+      history.raiseToActive();
+    }
+    Resource resource = history.resource;
+    if (afterwards != Role.STARTED && resource.placement.nextRole().below(afterwards)) {
+      resource.placement.become(afterwards);
+    }
+    if (afterwards == Role.STOPPED) {
+      NodeScores.banEverywhere(cluster, history.banTarget(), "fail-stop");
+    }
+  }
+
+  private void applySeverity(ResourceHistory history, ExecutionStatus status) {
+    if (status == ExecutionStatus.HARD_ERROR) {
+      ban(history, "hard-error");
+    } else if (status == ExecutionStatus.FATAL_ERROR) {
+      NodeScores.add(cluster, history.banTarget(), null, -Score.INFINITY, "fatal-error");
+    }
+  }
+
+  private void ban(ResourceHistory history, String why) {
+    NodeScores.add(cluster, history.banTarget(), history.node, -Score.INFINITY, why);
+  }
+}

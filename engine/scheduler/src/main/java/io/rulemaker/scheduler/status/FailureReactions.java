@@ -1,0 +1,110 @@
+package io.rulemaker.scheduler.status;
+
+import io.rulemaker.cib.value.Score;
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.CurrentNode;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.NodeScores;
+import io.rulemaker.scheduler.model.OnFail;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Role;
+import io.rulemaker.scheduler.request.ActionFactory;
+import io.rulemaker.scheduler.request.FenceRequests;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Applies the {@code on-fail} reaction to a failure (ST-50, ST-51). */
+final class FailureReactions {
+  private final Cluster cluster;
+  private final List<Resource> containersToStop = new ArrayList<>();
+
+  FailureReactions(Cluster cluster) {
+    this.cluster = cluster;
+  }
+
+  /** Applies a reaction; {@code IGNORE} means none. */
+  void apply(ResourceHistory history, OnFail reaction) {
+    Primitive resource = history.resource;
+    if (reaction != OnFail.IGNORE) {
+      markFailed(resource, reaction, history.active());
+      carryOut(reaction, resource, history.node, history.active());
+    }
+    Node far = resource.connectsTo();
+    if (far != null && resource.hasFailed() && far.unclean()) {
+      // The connection will not recover by itself, so the fencing must not be revoked.
+      far.unseen(false);
+    }
+  }
+
+  /**
+   * Marks the resource as failed if it is active, is to be demoted, or was lost together with its
+   * container or connection.
+   */
+  private static void markFailed(Primitive resource, OnFail reaction, boolean active) {
+    boolean lost = reaction == OnFail.RESTART_CONTAINER || reaction == OnFail.RESET_REMOTE;
+    boolean staysUp = reaction == OnFail.DEMOTE || reaction == OnFail.BLOCK;
+    if (active || lost || reaction == OnFail.DEMOTE) {
+      resource.seen.fail(lost || (active && !staysUp));
+    }
+  }
+
+  private void carryOut(OnFail reaction, Primitive resource, Node node, boolean active) {
+    switch (reaction) {
+      case IGNORE -> {}
+      case DEMOTE -> ActionFactory.request(cluster, resource, Task.DEMOTE, node, false);
+      case RESTART -> stopIf(active, resource, node);
+      case RESET_REMOTE -> {
+        Node far = resource.connectsTo();
+        if (cluster.options().fencingEnabled
+            && far != null
+            && far.isRemoteNode()
+            && !far.wasFenced()) {
+          FenceRequests.request(cluster, far, "remote connection is unrecoverable", false);
+        }
+        stopIf(active, resource, node);
+        if (resource.config.reconnectIntervalMs() > 0) {
+          resource.placement.become(Role.STOPPED);
+        }
+      }
+      case RESTART_CONTAINER -> {
+        if (resource.launcher() == null) {
+          stopIf(active, resource, node);
+        } else if (resource.enclosingBundle() != null) {
+          containersToStop.add(resource.launcher());
+        } else {
+          stopIf(true, resource.launcher(), node);
+        }
+      }
+      case BAN ->
+          NodeScores.add(cluster, resource, node, -Score.INFINITY, "__action_migration_auto__");
+      case BLOCK -> {
+        resource.seen.block();
+      }
+      case STOP -> resource.placement.become(Role.STOPPED);
+      case STANDBY -> node.standBy(true);
+      case FENCE -> FenceRequests.request(cluster, node, resource.id + " failed there", false);
+    }
+  }
+
+  private void stopIf(boolean condition, Resource resource, Node node) {
+    if (condition) {
+      ActionFactory.request(cluster, resource, Task.STOP, node, false);
+    }
+  }
+
+  /**
+   * Stops the containers whose connections failed, in reverse order of recording (S4). Inactive
+   * containers are skipped, because a required stop without a node would block their start.
+   */
+  void stopContainers() {
+    for (int i = containersToStop.size() - 1; i >= 0; i--) {
+      Resource container = containersToStop.get(i);
+      Node node = CurrentNode.of(container);
+      if (node != null) {
+        ActionFactory.request(cluster, container, Task.STOP, node, false);
+      }
+    }
+  }
+}

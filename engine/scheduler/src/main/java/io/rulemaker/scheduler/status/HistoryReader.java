@@ -1,0 +1,170 @@
+package io.rulemaker.scheduler.status;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Role;
+import java.util.List;
+
+/**
+ * Reads the operation histories of all nodes (ST-15 to ST-17). This takes several passes, because
+ * the history of a guest or remote node can be interpreted only after the history of its connection
+ * has been read on another node.
+ */
+final class HistoryReader {
+  private static final List<OperationEntry> ONLY_IDLE_PROBE = List.of(OperationEntry.IDLE_PROBE);
+
+  private final Cluster cluster;
+  private final RemoteNodeStates remoteNodes;
+  private final ResourceMapping mapping;
+  private final OperationReplay replay;
+  private final ResourceState state;
+  private final RecordedHistories recorded;
+  private final IdleProbes idleProbes;
+
+  HistoryReader(Cluster cluster) {
+    this.cluster = cluster;
+    Activation activation = new Activation(cluster);
+    this.remoteNodes = new RemoteNodeStates(cluster);
+    this.mapping = new ResourceMapping(cluster);
+    this.replay = new OperationReplay(cluster, activation);
+    this.state = new ResourceState(cluster, activation);
+    this.recorded = RecordedHistories.of(cluster);
+    this.idleProbes =
+        new IdleProbes(
+            cluster,
+            recorded,
+            !cluster.options().shutdownLock,
+            (resource, node) ->
+                replayOperations(new ResourceHistory(node, resource), ONLY_IDLE_PROBE));
+  }
+
+  /** Reads all histories (S2 to S5). */
+  void readAll(List<Element> nodeStates) {
+    while (readPass(nodeStates, false)) {
+      // Each pass may find active connections, which makes the histories of their nodes readable.
+    }
+    if (cluster.options().fencingEnabled) {
+      readPass(nodeStates, true);
+    }
+    idleProbes.applyAll();
+    state.stopContainers();
+    finalizeRemoteNodes();
+  }
+
+  /** Runs one pass and returns whether it read any node's history. */
+  private boolean readPass(List<Element> nodeStates, boolean unconditionally) {
+    boolean any = false;
+    for (Element nodeState : nodeStates) {
+      Node node = NodeStateReader.nodeOf(cluster, nodeState);
+      if (node == null
+          || node.historyRead()
+          || nodeState.get("uname") == null
+          || !(unconditionally || ready(node))) {
+        continue;
+      }
+      node.readHistory();
+      any = true;
+      if (node.remote) {
+        remoteNodes.read(node, nodeState);
+      }
+      readNode(node, recorded.of(nodeState));
+    }
+    return any;
+  }
+
+  private boolean ready(Node node) {
+    Primitive connection = node.connection();
+    if (node.isGuest()) {
+      return connection.role() == Role.STARTED && connection.launcher().role() == Role.STARTED;
+    }
+    if (node.remote) {
+      return connection != null
+          && (cluster.options().shutdownLock || connection.role() == Role.STARTED);
+    }
+    return node.online() || cluster.options().fencingEnabled || cluster.options().shutdownLock;
+  }
+
+  private void readNode(Node node, HistoryTable table) {
+    boolean removedLaunched = false;
+    for (int i = 0; i < table.size(); i++) {
+      if (!table.idle(i) || !idleProbes.take(table.name(i), node)) {
+        idleProbes.apply(table.name(i));
+        Primitive resource = readHistory(node, table.history(i));
+        removedLaunched |= resource != null && resource.isRemovedLaunched();
+      }
+    }
+    if (removedLaunched) {
+      for (int i = 0; i < table.size(); i++) {
+        linkRemovedLaunched(table.history(i).xml);
+      }
+    }
+  }
+
+  /** Links a removed resource back to its container, if the container still exists (ST-16). */
+  private void linkRemovedLaunched(Element history) {
+    Resource container = cluster.resource(history.get("container"));
+    Resource resource = container == null ? null : cluster.resource(history.id());
+    if (resource != null && resource.isRemovedLaunched() && resource.launcher() == null) {
+      container.launch(resource);
+    }
+  }
+
+  /** Reads one history (ST-17) and returns its resource, or null if there was nothing to read. */
+  private Primitive readHistory(Node node, RecordedHistory history) {
+    List<OperationEntry> operations = history.operations();
+    if (operations.isEmpty() && !cluster.options().shutdownLock) {
+      return null;
+    }
+    Primitive resource = mapping.find(history.id, node);
+    if (resource == null) {
+      if (operations.isEmpty()) {
+        return null;
+      }
+      resource = mapping.createRemoved(history.xml);
+      if (resource == null) {
+        return null;
+      }
+    }
+    ShutdownLocks.read(cluster, resource, node, history.xml);
+    replayOperations(new ResourceHistory(node, resource), operations);
+    mapping.located(resource);
+    return resource;
+  }
+
+  private void replayOperations(ResourceHistory history, List<OperationEntry> operations) {
+    Primitive resource = history.resource;
+    Role before = history.role();
+    history.setRole(Role.UNKNOWN);
+    for (OperationEntry operation : operations) {
+      replay.apply(history, operation);
+    }
+    RecurringPlaceholders.create(cluster, resource, history.node, operations);
+    state.conclude(history);
+    Role requested = resource.config.requestedRole();
+    if (requested != null
+        && (resource.placement.nextRole() == Role.UNKNOWN
+            || requested.below(resource.placement.nextRole()))) {
+      resource.placement.become(requested);
+    }
+    if (before.above(history.role())) {
+      history.setRole(before);
+    }
+  }
+
+  private void finalizeRemoteNodes() {
+    for (Node node : cluster.nodes) {
+      if (!node.remote) {
+        continue;
+      }
+      if (node.shuttingDown() && node.connection() != null) {
+        node.connection().placement.become(Role.STOPPED);
+      }
+      if (!node.historyRead()) {
+        remoteNodes.judge(node);
+      }
+    }
+  }
+}

@@ -1,0 +1,156 @@
+package io.rulemaker.scheduler.status;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.scheduler.model.AgentName;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The histories of one node in CIB order, stored as columns. The queries that every scheduler run
+ * makes on every history can then be answered without accessing the CIB, which is far too large for
+ * a CPU cache. In a large cluster most histories consist of a single probe that found the resource
+ * stopped, and need no other data.
+ */
+final class HistoryTable {
+  private static final String NOT_RUNNING = "7";
+
+  private final Element list;
+  private final int revision;
+  private final Element[] entries;
+  private final int[] revisions;
+  private final int[] names;
+  private final int[] agents;
+  private final boolean[] idle;
+  private final RecordedHistory[] histories;
+  private final int size;
+
+  /**
+   * Builds a table.
+   *
+   * @param list the {@code <lrm_resources>} element of a node
+   * @param former the table for the previous revision of the same element; null if there is none
+   */
+  HistoryTable(
+      Element list,
+      HistoryTable former,
+      ValueInterner<String> names,
+      ValueInterner<AgentName> agents) {
+    List<Element> children = list.children();
+    this.list = list;
+    this.revision = list.revision();
+    this.entries = new Element[children.size()];
+    this.revisions = new int[entries.length];
+    this.names = new int[entries.length];
+    this.agents = new int[entries.length];
+    this.idle = new boolean[entries.length];
+    this.histories = new RecordedHistory[entries.length];
+    Map<Element, Integer> known = former == null ? Map.of() : former.positions();
+    int count = 0;
+    for (Element child : children) {
+      if (!child.is("lrm_resource") || child.id() == null) {
+        continue;
+      }
+      entries[count] = child;
+      revisions[count] = child.revision();
+      Integer before = known.get(child);
+      if (before != null && former.revisions[before] == child.revision()) {
+        take(count, former, before);
+      } else {
+        read(count, child, names, agents);
+      }
+      count++;
+    }
+    this.size = count;
+  }
+
+  private Map<Element, Integer> positions() {
+    Map<Element, Integer> positions = new IdentityHashMap<>(size);
+    for (int i = 0; i < size; i++) {
+      positions.put(entries[i], i);
+    }
+    return positions;
+  }
+
+  private void take(int to, HistoryTable other, int from) {
+    names[to] = other.names[from];
+    agents[to] = other.agents[from];
+    idle[to] = other.idle[from];
+    histories[to] = other.histories[from];
+  }
+
+  private void read(
+      int at, Element entry, ValueInterner<String> numbers, ValueInterner<AgentName> agentNumbers) {
+    String id = null;
+    String agentClass = null;
+    String provider = null;
+    String type = null;
+    for (int i = 0, n = entry.attributeCount(); i < n; i++) {
+      String value = entry.attributeValue(i);
+      switch (entry.attributeName(i)) {
+        case "id" -> id = value;
+        case "class" -> agentClass = value;
+        case "provider" -> provider = value;
+        case "type" -> type = value;
+        default -> {}
+      }
+    }
+    names[at] = numbers.of(id);
+    agents[at] = agentNumbers.of(new AgentName(agentClass, provider, type));
+    idle[at] = isIdleProbe(entry);
+  }
+
+  /**
+   * Returns whether the history contains only a probe that found the resource stopped, as expected.
+   */
+  private static boolean isIdleProbe(Element entry) {
+    Element only = null;
+    for (Element child : entry.children()) {
+      if (child.is("lrm_rsc_op")) {
+        if (only != null) {
+          return false;
+        }
+        only = child;
+      }
+    }
+    if (only == null || !NOT_RUNNING.equals(only.get("rc-code"))) {
+      return false;
+    }
+    return OperationEntry.parse(only).isIdleProbe();
+  }
+
+  /**
+   * Returns whether this table was built from the given element and the element is unchanged since.
+   */
+  boolean holds(Element current) {
+    return current == list && list.revision() == revision;
+  }
+
+  /** Returns the number of histories. */
+  int size() {
+    return size;
+  }
+
+  /** Returns the interned number of a history's resource id. */
+  int name(int at) {
+    return names[at];
+  }
+
+  /** Returns the interned number of a history's agent. */
+  int agent(int at) {
+    return agents[at];
+  }
+
+  /** Returns whether a history is equivalent to a single {@link OperationEntry#IDLE_PROBE}. */
+  boolean idle(int at) {
+    return idle[at];
+  }
+
+  /** Returns the full history at an index. */
+  RecordedHistory history(int at) {
+    if (histories[at] == null) {
+      histories[at] = new RecordedHistory(entries[at]);
+    }
+    return histories[at];
+  }
+}

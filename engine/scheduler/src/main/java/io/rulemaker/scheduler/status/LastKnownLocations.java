@@ -1,0 +1,90 @@
+package io.rulemaker.scheduler.status;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Primitive;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Determines where resources last ran. Without fencing, nothing waits for a lost node and its
+ * history is not read (ST-15), but it is still useful to know that a service was running there.
+ */
+public final class LastKnownLocations {
+  /**
+   * A resource's state change on a node.
+   *
+   * @param since the time of the change in epoch seconds
+   * @param active whether the resource was running there afterwards
+   */
+  public record Place(Node node, long since, boolean active) {
+    private static Place later(Place known, Place next) {
+      return next.since >= known.since ? next : known;
+    }
+  }
+
+  private final Cluster cluster;
+  private Map<String, Place> places;
+  private Map<String, Place> starts;
+
+  public LastKnownLocations(Cluster cluster) {
+    this.cluster = cluster;
+  }
+
+  /**
+   * Returns the lost node on which a resource last ran; null if that node is not lost, or the
+   * resource has since been stopped or never ran.
+   */
+  public Node findLostHost(Primitive resource) {
+    if (places == null && cluster.nodes.stream().noneMatch(LastKnownLocations::lost)) {
+      return null;
+    }
+    read();
+    Place last = places.get(resource.historyId());
+    return last != null && last.active() && lost(last.node()) ? last.node() : null;
+  }
+
+  private static boolean lost(Node node) {
+    return !node.remote && !node.online() && !node.historyRead();
+  }
+
+  /** Returns the last start of a resource, or null if there was none. */
+  public Place lastStart(Primitive resource) {
+    read();
+    return starts.get(resource.historyId());
+  }
+
+  private void read() {
+    if (places != null) {
+      return;
+    }
+    places = new HashMap<>();
+    starts = new HashMap<>();
+    RecordedHistories recorded = RecordedHistories.of(cluster);
+    for (Element state : StatusSection.of(cluster).children("node_state")) {
+      Node node = NodeStateReader.nodeOf(cluster, state);
+      HistoryTable table = recorded.of(state);
+      for (int i = 0; node != null && i < table.size(); i++) {
+        if (!table.idle(i)) {
+          add(node, table.history(i));
+        }
+      }
+    }
+  }
+
+  private void add(Node node, RecordedHistory history) {
+    for (OperationEntry operation : history.operations()) {
+      if (operation.recurring() || !operation.isStateRevealing() || operation.exitCode() != 0) {
+        continue;
+      }
+      boolean active = !operation.is(Task.STOP) && !operation.is(Task.MIGRATE_TO);
+      Place place = new Place(node, operation.changedAt(), active);
+      places.merge(history.id, place, Place::later);
+      if (operation.is(Task.START) || operation.is(Task.MIGRATE_FROM)) {
+        starts.merge(history.id, place, Place::later);
+      }
+    }
+  }
+}

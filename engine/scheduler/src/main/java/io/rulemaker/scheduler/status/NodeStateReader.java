@@ -1,0 +1,159 @@
+package io.rulemaker.scheduler.status;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Booleans;
+import io.rulemaker.cib.value.Durations;
+import io.rulemaker.cib.value.Integers;
+import io.rulemaker.cib.value.Score;
+import io.rulemaker.rules.Phase;
+import io.rulemaker.rules.observe.ClusterNodeState;
+import io.rulemaker.rules.observe.FenceReason;
+import io.rulemaker.rules.observe.NodeJoining;
+import io.rulemaker.rules.observe.QuorumLoss;
+import io.rulemaker.rules.observe.UnfencedNodeState;
+import io.rulemaker.scheduler.config.NvSets;
+import io.rulemaker.scheduler.config.RuleInput;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.request.FenceRequests;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * Reads {@code <node_state>} elements into the attributes and state of cluster nodes (ST-1 to
+ * ST-9).
+ */
+final class NodeStateReader {
+  private final Cluster cluster;
+
+  NodeStateReader(Cluster cluster) {
+    this.cluster = cluster;
+  }
+
+  /** Returns the node that a state element belongs to, or null if there is none (ST-1). */
+  static Node nodeOf(Cluster cluster, Element state) {
+    if (state.id() == null) {
+      return null;
+    }
+    Node node = cluster.nodes.withId(state.id());
+    return node != null ? node : cluster.nodes.named(state.get("uname"));
+  }
+
+  /**
+   * Reads the state of a cluster node. For a remote-type node, reads only whether it was fenced
+   * (ST-12).
+   */
+  void read(Element state) {
+    Node node = nodeOf(cluster, state);
+    if (node == null) {
+      return;
+    }
+    if (node.remote) {
+      node.wasFenced(Integers.parse(state.get("node_fenced"), 0) != 0);
+      return;
+    }
+    node.unclean(false);
+    node.unseen(false);
+    readTransientAttributes(cluster, node, state);
+    applyNodeAttributes(node);
+    MembershipTimes times = new MembershipTimes(state, cluster.now);
+    node.member(times.memberSince(), "member".equalsIgnoreCase(state.get("expected")));
+    judge(node, times, state);
+    if (!node.online() || node.shuttingDown()) {
+      node.baseScore(-Score.INFINITY);
+    }
+    String policy = cluster.noQuorumPolicy().name().toLowerCase(Locale.ROOT);
+    fenceFor(node, new QuorumLoss(policy, cluster.quorate, node.online()));
+  }
+
+  /** Reads transient attributes, which override permanent attributes of the same name (ST-2). */
+  static void readTransientAttributes(Cluster cluster, Node node, Element state) {
+    Element attributes = state.child("transient_attributes");
+    if (attributes == null) {
+      return;
+    }
+    Map<String, String> merged = new HashMap<>();
+    NvSets.merge(cluster, attributes, "instance_attributes", RuleInput.none(), merged, null);
+    node.override(merged);
+  }
+
+  /** Applies the node's standby, maintenance and shutdown attributes (ST-3). */
+  static void applyNodeAttributes(Node node) {
+    if (Booleans.isTrue(node.attribute("standby"))) {
+      node.standBy(false);
+    }
+    if (Booleans.isTrue(node.attribute("maintenance"))) {
+      node.maintain();
+    }
+    String shutdown = node.attribute("shutdown");
+    if (shutdown != null && !shutdown.equals("0")) {
+      node.shutDown();
+    }
+  }
+
+  private void judge(Node node, MembershipTimes times, Element state) {
+    if (cluster.options().fencingEnabled) {
+      node.online(node.shuttingDown() ? times.controllerUp() : times.member());
+    } else {
+      node.online(
+          times.member() && times.controllerUp() && "member".equalsIgnoreCase(state.get("join")));
+    }
+    if (node.shuttingDown()) {
+      return;
+    }
+    Record situation =
+        cluster.options().fencingEnabled
+            ? fenced(node, times, state)
+            : new UnfencedNodeState(times.member(), times.controllerUp(), node.expectedUp());
+    if (!cluster.policies.ask(Phase.OBSERVE, situation, NodeJoining.class).isEmpty()) {
+      node.standBy(false);
+      node.pending(true);
+      requestPendingRecheck(times);
+    }
+    fenceFor(node, situation);
+  }
+
+  private ClusterNodeState fenced(Node node, MembershipTimes times, Element state) {
+    String expected = state.get("expected");
+    return new ClusterNodeState(
+        times.known(),
+        times.member(),
+        times.controllerUp(),
+        state.get("join"),
+        expected != null && !expected.equals("down"),
+        terminationRequested(node),
+        pendingTooLong(times));
+  }
+
+  private void fenceFor(Node node, Record situation) {
+    FenceReason reason = cluster.policies.askOne(Phase.OBSERVE, situation, FenceReason.class);
+    if (reason != null) {
+      FenceRequests.request(cluster, node, reason.text(), reason.priorityDelay());
+    }
+  }
+
+  private static boolean terminationRequested(Node node) {
+    String terminate = node.attribute("terminate");
+    return Booleans.isTrue(terminate) || Integers.parse(terminate, 0) > 0;
+  }
+
+  /**
+   * Returns whether the node has been joining for longer than the configured pending timeout
+   * (ST-7).
+   */
+  private boolean pendingTooLong(MembershipTimes times) {
+    long timeoutSeconds = Durations.toSeconds(cluster.options().nodePendingTimeoutMs);
+    return timeoutSeconds > 0
+        && times.member()
+        && !times.controllerUp()
+        && cluster.now - times.memberSince() >= timeoutSeconds;
+  }
+
+  private void requestPendingRecheck(MembershipTimes times) {
+    long timeoutSeconds = Durations.toSeconds(cluster.options().nodePendingTimeoutMs);
+    if (timeoutSeconds > 0 && times.member() && !times.controllerUp()) {
+      cluster.requestRecheckAt(times.memberSince() + timeoutSeconds);
+    }
+  }
+}

@@ -1,0 +1,90 @@
+package io.rulemaker.scheduler.status;
+
+import io.rulemaker.cib.value.Score;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.NodeScores;
+import io.rulemaker.scheduler.model.Role;
+
+/** Replays the operations of a history in order (ST-26). */
+final class OperationReplay {
+  private final Cluster cluster;
+  private final FailedOperations failed;
+  private final FailureExpiry expiry;
+  private final ResultClassifier classifier;
+  private final SuccessfulOperationHandler successes;
+  private final FailedOperationHandler failures;
+
+  OperationReplay(Cluster cluster, Activation activation) {
+    this.cluster = cluster;
+    MigrationHistory migrations = new MigrationHistory(cluster, activation);
+    this.failed = new FailedOperations(cluster);
+    this.expiry = new FailureExpiry(cluster);
+    this.classifier = new ResultClassifier(cluster, failed);
+    this.successes = new SuccessfulOperationHandler(cluster, migrations);
+    this.failures = new FailedOperationHandler(cluster, failed, successes, migrations);
+  }
+
+  /** Applies one operation. */
+  void apply(ResourceHistory history, OperationEntry entry) {
+    if (!entry.isStateRevealing()) {
+      return;
+    }
+    boolean expired = expiry.check(history, entry) && !isConclusiveProbe(entry);
+    OperationOutcome outcome = classifier.classify(history, entry, expired);
+    if (expired && ends(history, outcome)) {
+      return;
+    }
+    if (outcome.masked()) {
+      handleMaskedProbe(history, entry);
+    }
+    switch (outcome.status()) {
+      case DONE -> successes.apply(history, outcome);
+      case PENDING -> successes.applyPending(history, entry);
+      default -> failures.apply(history, outcome);
+    }
+  }
+
+  /**
+   * Returns whether the entry is a probe that determined the resource's state. Such a probe never
+   * expires, because it is still the best available information (ST-45).
+   */
+  private static boolean isConclusiveProbe(OperationEntry entry) {
+    return entry.probe()
+        && switch (entry.exitCode()) {
+          case 0, 7, 8, 190, 191 -> true;
+          default -> false;
+        };
+  }
+
+  /** Handles an expired result and returns whether it needs no further processing (ST-47). */
+  private boolean ends(ResourceHistory history, OperationOutcome outcome) {
+    OperationEntry entry = outcome.entry();
+    if (outcome.masked() && entry.exitCode() != entry.expected()) {
+      if (!history.active()) {
+        history.setRole(Role.UNKNOWN);
+      }
+      return true;
+    }
+    if (outcome.exitCode() == entry.expected()) {
+      return false;
+    }
+    if (!entry.recurring()) {
+      return true;
+    }
+    if (history.node.online() && !history.node.unclean()) {
+      history.resource.seen.addExpiredResult(entry.xml());
+      return true;
+    }
+    return false;
+  }
+
+  /**
+   * Handles a failed probe that only indicates that the resource cannot run on the node (ST-28).
+   */
+  private void handleMaskedProbe(ResourceHistory history, OperationEntry entry) {
+    history.setRole(Role.STOPPED);
+    failed.list(entry, history.node);
+    NodeScores.add(
+        cluster, history.banTarget(), history.node, -Score.INFINITY, "masked-probe-failure");
+  }
+}

@@ -1,0 +1,76 @@
+package io.rulemaker.scheduler.status;
+
+import io.rulemaker.scheduler.model.Clone;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.OnFail;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Role;
+
+/**
+ * The working state while the history of one resource on one node is read (ST-17). The role is
+ * stored in the resource; the failure reaction and last failure are stored only here.
+ */
+final class ResourceHistory {
+  final Node node;
+  final Primitive resource;
+
+  /** The most severe reaction required by the failures so far. */
+  OnFail reaction = OnFail.IGNORE;
+
+  /** The last operation that counts as failed; null if there is none. */
+  OperationEntry lastFailure;
+
+  ResourceHistory(Node node, Primitive resource) {
+    this.node = node;
+    this.resource = resource;
+  }
+
+  Role role() {
+    return resource.role();
+  }
+
+  void setRole(Role role) {
+    resource.seen.setRole(role);
+  }
+
+  /** Raises the role to that of an active resource (ST-30, ST-33). */
+  void raiseToActive() {
+    if (role().below(Role.STARTED)) {
+      setRole(activeRole());
+    }
+  }
+
+  /** Returns the lowest role that the resource can have while active. */
+  Role activeRole() {
+    return resource.top() instanceof Clone clone && clone.config.promotable()
+        ? Role.UNPROMOTED
+        : Role.STARTED;
+  }
+
+  /** Returns whether the resource is active according to the entries read so far. */
+  boolean active() {
+    return role().above(Role.STOPPED);
+  }
+
+  /** Escalates the reaction to at least the given severity. */
+  void demand(OnFail response) {
+    if (response.compareTo(reaction) > 0) {
+      reaction = response;
+    }
+  }
+
+  /** Discards the earlier failures in this history. */
+  void discardFailures() {
+    reaction = OnFail.IGNORE;
+    resource.placement.become(Role.UNKNOWN);
+  }
+
+  /**
+   * Returns the resource that a ban applies to. For an anonymous clone, it applies to all instances
+   * (ST-31).
+   */
+  Resource banTarget() {
+    return resource.isUnique() ? resource : resource.top();
+  }
+}

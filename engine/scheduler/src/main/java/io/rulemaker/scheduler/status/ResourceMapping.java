@@ -1,0 +1,112 @@
+package io.rulemaker.scheduler.status;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.InstanceIds;
+import io.rulemaker.cib.value.Score;
+import io.rulemaker.scheduler.config.LauncherLinker;
+import io.rulemaker.scheduler.config.ResourceReader;
+import io.rulemaker.scheduler.model.Bundle;
+import io.rulemaker.scheduler.model.Clone;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.NodeScores;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Maps history entries to resources (02 §7, CL-6 to CL-8, BR-10). */
+final class ResourceMapping {
+  private final Cluster cluster;
+  private final InstanceChooser instances;
+  private final Map<String, Primitive> byHistoryName = new HashMap<>();
+
+  ResourceMapping(Cluster cluster) {
+    this.cluster = cluster;
+    this.instances = new InstanceChooser(cluster);
+  }
+
+  /**
+   * Returns the primitive that a history on a node belongs to, or null if it is no longer
+   * configured (ST-18 to ST-20).
+   */
+  Primitive find(String historyId, Node node) {
+    if (!(search(historyId) instanceof Primitive hit)) {
+      return null;
+    }
+    Primitive found = hit;
+    if (hit.top() instanceof Clone clone && !clone.isUnique()) {
+      Bundle bundle = hit.enclosingBundle();
+      found =
+          bundle == null
+              ? instances.choose(clone, InstanceIds.stripInstanceNumber(historyId), node)
+              : instanceIn(bundle, node);
+    }
+    if (found != null && !found.id.equals(historyId)) {
+      found.seen.setHistoryName(historyId);
+      byHistoryName.put(historyId, found);
+    }
+    return found;
+  }
+
+  /**
+   * Finds a resource by id or history name. Configured resources take precedence over removed ones.
+   */
+  private Resource search(String historyId) {
+    Resource exact = cluster.resource(historyId);
+    if (exact != null && !exact.seen.removed()) {
+      return exact;
+    }
+    Primitive named = byHistoryName.get(historyId);
+    if (named != null && historyId.equals(named.seen.historyName())) {
+      return named;
+    }
+    if (exact != null) {
+      return exact;
+    }
+    Resource first = cluster.resource(InstanceIds.stripInstanceNumber(historyId) + ":0");
+    return first != null && !first.isUnique() ? first : null;
+  }
+
+  private static Primitive instanceIn(Bundle bundle, Node node) {
+    Bundle.Replica replica = bundle.replicaOn(node);
+    return replica == null ? null : replica.instance();
+  }
+
+  /**
+   * Creates a removed resource, that is, one that exists only in the history (ST-21, M-5).
+   *
+   * @return the resource, or null if the entry specifies no agent
+   */
+  Primitive createRemoved(Element history) {
+    Primitive resource = ResourceReader.createRemoved(cluster, history);
+    if (resource == null) {
+      return null;
+    }
+    if (resource.config.remoteConnection()) {
+      linkNode(resource);
+    }
+    if (cluster.options().stopRemovedResources) {
+      NodeScores.add(cluster, resource, null, -Score.INFINITY, "__removed_do_not_run__");
+    } else {
+      resource.seen.leaveAlone();
+    }
+    return resource;
+  }
+
+  /** Links a removed connection to its node and marks that node as shutting down (BR-34). */
+  private void linkNode(Primitive connection) {
+    if (cluster.nodes.named(connection.id) == null) {
+      cluster.nodes.create(connection.id, connection.id, true).attributes.put("#kind", "remote");
+    }
+    LauncherLinker.linkNode(cluster, connection);
+    if (connection.connectsTo() != null) {
+      connection.connectsTo().shutDown();
+    }
+  }
+
+  /** Records where a resource was found, for use when choosing later instances. */
+  void located(Primitive resource) {
+    instances.located(resource);
+  }
+}

@@ -1,0 +1,115 @@
+package io.rulemaker.scheduler.status;
+
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.rules.Phase;
+import io.rulemaker.rules.observe.LossResponse;
+import io.rulemaker.rules.observe.LostNode;
+import io.rulemaker.scheduler.model.Action;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.OnFail;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Role;
+import io.rulemaker.scheduler.request.Actions;
+import io.rulemaker.scheduler.request.FenceRequests;
+
+/** Derives a resource's state from the final role and failure reaction of a history (02 §10). */
+final class ResourceState {
+  private final Cluster cluster;
+  private final Activation activation;
+  private final FailureReactions reactions;
+
+  ResourceState(Cluster cluster, Activation activation) {
+    this.cluster = cluster;
+    this.activation = activation;
+    this.reactions = new FailureReactions(cluster);
+  }
+
+  /**
+   * Stops the containers whose connections failed. Called after all histories have been read (S4).
+   */
+  void stopContainers() {
+    reactions.stopContainers();
+  }
+
+  /** Applies the final result of one resource's history on one node. */
+  void conclude(ResourceHistory history) {
+    Primitive resource = history.resource;
+    Node node = history.node;
+    if (history.role() != Role.UNKNOWN) {
+      markKnown(resource, node);
+    }
+    boolean active = history.active();
+    if (active && !node.online() && !node.maintenance() && resource.isManaged()) {
+      handleLostNode(resource, node);
+    }
+    // Resources on an unclean node are stopped by fencing the node, not by their own recovery.
+    reactions.apply(history, node.unclean() ? OnFail.IGNORE : history.reaction);
+    if (active) {
+      activation.activate(resource, node, history.reaction != OnFail.IGNORE);
+    } else {
+      markInactive(resource, node);
+    }
+    if (history.role() == Role.STOPPED
+        && resource.seen.active()
+        && resource.migrationTarget() != null
+        && resource.migrationSource() == node) {
+      history.setRole(Role.STARTED);
+    }
+  }
+
+  /**
+   * Marks the resource's state as known on a node. For an instance of an anonymous clone, this also
+   * applies to the clone (ST-48).
+   */
+  static void markKnown(Primitive resource, Node node) {
+    for (Resource each = resource; each != null; each = each.parent) {
+      each.seen.addKnown(node);
+      if (each.isUnique()) {
+        return;
+      }
+    }
+  }
+
+  /** Handles a resource that was active on a lost node (ST-49). */
+  private void handleLostNode(Primitive resource, Node node) {
+    Primitive connection = node.connection();
+    LossResponse response =
+        cluster.policies.askOne(
+            Phase.OBSERVE,
+            new LostNode(
+                node.isGuest(),
+                node.isRemoteNode(),
+                connection != null && connection.hasFailed(),
+                cluster.options().fencingEnabled),
+            LossResponse.class);
+    if (response == null) {
+      return;
+    }
+    if (response.resourceFails()) {
+      resource.seen.fail(true);
+    }
+    String reason = resource.id + " is thought to be active there";
+    if (response.revocable()) {
+      node.unseen(true);
+      reason =
+          resource.id
+              + " is active there (fencing will be revoked if remote connection can be"
+              + " re-established elsewhere)";
+    }
+    FenceRequests.request(cluster, node, reason, false);
+  }
+
+  private static void markInactive(Primitive resource, Node node) {
+    if (resource.seen.historyName() != null && resource.seen.historyName().indexOf(':') >= 0) {
+      // Only old clusters recorded instance numbers. Keeping this name would hide the instance on
+      // other nodes.
+      resource.seen.setHistoryName(null);
+    } else if (!resource.plan.actions.isEmpty()) {
+      for (Action stop : Actions.withTask(resource, Task.STOP, node)) {
+        stop.makeOptional();
+      }
+    }
+  }
+}

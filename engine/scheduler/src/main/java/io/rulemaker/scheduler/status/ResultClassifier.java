@@ -1,0 +1,124 @@
+package io.rulemaker.scheduler.status;
+
+import io.rulemaker.cib.value.ExecutionStatus;
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Role;
+import io.rulemaker.scheduler.request.FenceRequests;
+
+/**
+ * Classifies recorded results (ST-27, ST-29). Agents report state rather than success: "not
+ * running" is a normal result for a probe but a failure for a recurring monitor.
+ */
+final class ResultClassifier {
+  private static final int OK = 0;
+  private static final int INVALID_PARAMETERS = 2;
+  private static final int NOT_IMPLEMENTED = 3;
+  private static final int NOT_PERMITTED = 4;
+  private static final int NOT_INSTALLED = 5;
+  private static final int NOT_CONFIGURED = 6;
+  private static final int NOT_RUNNING = 7;
+  private static final int PROMOTED = 8;
+  private static final int FAILED_PROMOTED = 9;
+  private static final int DEGRADED = 190;
+  private static final int DEGRADED_PROMOTED = 191;
+
+  private final Cluster cluster;
+  private final FailedOperations failed;
+
+  ResultClassifier(Cluster cluster, FailedOperations failed) {
+    this.cluster = cluster;
+    this.failed = failed;
+  }
+
+  /** Classifies an operation and updates the history state according to its result. */
+  OperationOutcome classify(ResourceHistory history, OperationEntry entry, boolean expired) {
+    int exitCode = normalizeDegradedCode(entry.exitCode());
+    if (exitCode != entry.exitCode() && !expired && !hasNodeLeft(history.node)) {
+      failed.list(entry, history.node);
+    }
+    boolean masked = isMaskable(history.resource, entry);
+    if (masked) {
+      exitCode = NOT_RUNNING;
+    }
+    ExecutionStatus executed = masked ? ExecutionStatus.DONE : entry.status();
+    ExecutionStatus status =
+        switch (executed) {
+          case DONE, ERROR -> result(exitCode, entry, history.resource.isManaged());
+          case NO_FENCE_DEVICE, NO_SECRETS -> ExecutionStatus.HARD_ERROR;
+          default -> executed;
+        };
+    if (executed == ExecutionStatus.DONE || executed == ExecutionStatus.ERROR) {
+      note(history, entry, exitCode, status, expired);
+    }
+    return new OperationOutcome(entry, status, exitCode, masked);
+  }
+
+  /** Maps the exit code of a completed operation to a status (ST-27, steps 4 and 5). */
+  private static ExecutionStatus result(int exitCode, OperationEntry entry, boolean managed) {
+    boolean expected = exitCode == entry.expected();
+    return switch (exitCode) {
+      case OK -> doneIf(expected || (entry.probe() && entry.expected() == NOT_RUNNING));
+      case NOT_RUNNING -> doneIf(expected || entry.probe() || !managed);
+      case PROMOTED -> doneIf(expected || entry.probe());
+      case NOT_CONFIGURED -> ExecutionStatus.FATAL_ERROR;
+      case NOT_IMPLEMENTED ->
+          entry.recurring() ? ExecutionStatus.NOT_SUPPORTED : ExecutionStatus.HARD_ERROR;
+      case INVALID_PARAMETERS, NOT_PERMITTED, NOT_INSTALLED -> ExecutionStatus.HARD_ERROR;
+      default -> ExecutionStatus.ERROR;
+    };
+  }
+
+  private static ExecutionStatus doneIf(boolean good) {
+    return good ? ExecutionStatus.DONE : ExecutionStatus.ERROR;
+  }
+
+  /** Updates the resource's state according to the exit code (ST-27, step 5; ST-29). */
+  private void note(
+      ResourceHistory history,
+      OperationEntry entry,
+      int exitCode,
+      ExecutionStatus status,
+      boolean expired) {
+    if (exitCode == NOT_RUNNING && status == ExecutionStatus.DONE) {
+      history.setRole(Role.STOPPED);
+      history.discardFailures();
+    } else if (exitCode == PROMOTED && (!expired || exitCode == entry.expected())) {
+      history.setRole(Role.PROMOTED);
+    } else if (exitCode == FAILED_PROMOTED && !expired) {
+      history.setRole(Role.PROMOTED);
+    } else if (status == ExecutionStatus.HARD_ERROR
+        && !expired
+        && entry.is(Task.STOP)
+        && !FenceRequests.canFence(cluster, history.node)) {
+      history.resource.seen.block();
+    }
+  }
+
+  /** Maps a degraded exit code to its healthy equivalent. */
+  private static int normalizeDegradedCode(int exitCode) {
+    return switch (exitCode) {
+      case DEGRADED -> OK;
+      case DEGRADED_PROMOTED -> PROMOTED;
+      default -> exitCode;
+    };
+  }
+
+  private static boolean hasNodeLeft(Node node) {
+    return node.shuttingDown() && !node.online();
+  }
+
+  /**
+   * Returns whether the entry is a failed probe that means "cannot run here" rather than "failed
+   * here". Never true for resources in bundles.
+   */
+  private static boolean isMaskable(Primitive resource, OperationEntry entry) {
+    return entry.probe()
+        && (entry.exitCode() == INVALID_PARAMETERS
+            || entry.exitCode() == NOT_INSTALLED
+            || entry.status() == ExecutionStatus.NOT_INSTALLED)
+        && resource.enclosingBundle() == null;
+  }
+}

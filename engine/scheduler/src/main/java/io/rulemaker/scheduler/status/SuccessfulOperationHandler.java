@@ -1,0 +1,109 @@
+package io.rulemaker.scheduler.status;
+
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.OnFail;
+import io.rulemaker.scheduler.model.Role;
+import io.rulemaker.scheduler.request.ActionFactory;
+
+/** Applies the effects of successful and pending operations to a resource (ST-33 to ST-36). */
+final class SuccessfulOperationHandler {
+  private static final int NOT_INSTALLED = 5;
+  private static final int NOT_RUNNING = 7;
+
+  private final Cluster cluster;
+  private final MigrationHistory migrations;
+
+  SuccessfulOperationHandler(Cluster cluster, MigrationHistory migrations) {
+    this.cluster = cluster;
+    this.migrations = migrations;
+  }
+
+  /** Applies an operation that counts as successful (ST-33). */
+  void apply(ResourceHistory history, OperationOutcome outcome) {
+    OperationEntry entry = outcome.entry();
+    boolean cures = true;
+    if (outcome.masked() || outcome.exitCode() == NOT_INSTALLED) {
+      history.setRole(Role.STOPPED);
+      cures = false;
+    } else if (outcome.exitCode() != NOT_RUNNING) {
+      switch (entry.task()) {
+        case START, MIGRATE_FROM -> history.setRole(Role.STARTED);
+        case STOP -> history.setRole(Role.STOPPED);
+        case PROMOTE -> history.setRole(Role.PROMOTED);
+        case DEMOTE -> {
+          history.setRole(Role.UNPROMOTED);
+          cures = history.reaction == OnFail.DEMOTE;
+        }
+        case MIGRATE_TO -> {
+          // The resulting state depends on the target node's history.
+          migrations.applyMigrateTo(history, entry);
+          return;
+        }
+        default -> {
+          history.raiseToActive();
+          cures = entry.is(Task.MONITOR) && repeatsFailure(history, entry);
+        }
+      }
+    }
+    if (cures && isClearedBySuccess(history)) {
+      history.discardFailures();
+    }
+  }
+
+  private static boolean repeatsFailure(ResourceHistory history, OperationEntry entry) {
+    return history.lastFailure != null && history.lastFailure.key().equals(entry.key());
+  }
+
+  /**
+   * Returns whether a later success clears the failure reaction. Some reactions, such as a ban,
+   * remain in effect (ST-35).
+   */
+  private static boolean isClearedBySuccess(ResourceHistory history) {
+    return switch (history.reaction) {
+      case IGNORE, DEMOTE, RESTART, RESTART_CONTAINER, BLOCK -> true;
+      case RESET_REMOTE -> history.resource.config.reconnectIntervalMs() == 0;
+      case BAN, STOP, STANDBY, FENCE -> false;
+    };
+  }
+
+  /** Applies an operation that is still in progress (ST-36). */
+  void applyPending(ResourceHistory history, OperationEntry entry) {
+    if (isSupersededByFailure(history.lastFailure, entry)) {
+      return;
+    }
+    switch (entry.task()) {
+      case START -> {
+        history.resource.seen.expectStart();
+        history.setRole(history.activeRole());
+      }
+      case PROMOTE -> history.setRole(Role.PROMOTED);
+      case MIGRATE_TO -> stopAtTarget(history, entry);
+      default -> {}
+    }
+    if (!entry.probe()) {
+      history.resource.seen.expect(entry.task(), history.node);
+    }
+  }
+
+  /** Returns whether a pending entry is superseded by a failure of the same operation. */
+  private static boolean isSupersededByFailure(OperationEntry failure, OperationEntry entry) {
+    return failure != null
+        && failure.operation().equals(entry.operation())
+        && failure.intervalMs() == entry.intervalMs()
+        && failure.changedAt() >= 0
+        && failure.changedAt() >= entry.changedAt();
+  }
+
+  /**
+   * Stops the resource on the migration target if the source was lost mid-migration, because it may
+   * be partially active there.
+   */
+  private void stopAtTarget(ResourceHistory history, OperationEntry entry) {
+    Node target = cluster.nodes.named(entry.xml().get("migrate_target"));
+    if (history.node.unclean() && target != null) {
+      ActionFactory.request(cluster, history.resource, Task.STOP, target, false);
+    }
+  }
+}

@@ -1,0 +1,78 @@
+package io.rulemaker.scheduler.summary;
+
+import io.rulemaker.scheduler.fence.FenceDeviceCoverage;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Primitive;
+import io.rulemaker.scheduler.model.Resource;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Lists problems that require operator intervention, one line each with a suggested fix. */
+public final class OperatorHints {
+  private OperatorHints() {}
+
+  /** Returns the hints for the current state of a cluster. */
+  public static List<String> of(Cluster cluster) {
+    List<String> hints = new ArrayList<>();
+    if (cluster.options().fencingEnabled
+        && !cluster.fencingAvailable()
+        && !cluster.resources.isEmpty()) {
+      hints.add(
+          "No resources can start or stop: fencing is enabled but no fence device is"
+              + " configured; "
+              + FenceDeviceCoverage.NO_DEVICE_REMEDY);
+    }
+    OutOfService.of(cluster).ifPresent(out -> hints.add(out.problem() + ": " + out.advice()));
+    for (Node node : cluster.nodes) {
+      if (node.shuttingDown() && node.online()) {
+        node.active.forEach(resource -> addBlockerHint(node, resource, hints));
+      }
+    }
+    for (Resource top : cluster.resources) {
+      top.primitives().forEach(resource -> addMultipleActiveHint(resource, hints));
+    }
+    return hints;
+  }
+
+  private static void addBlockerHint(Node node, Primitive resource, List<String> hints) {
+    if (resource.isBlocked() || !resource.isManaged()) {
+      hints.add(
+          "Shutdown of "
+              + node.name
+              + " is waiting for "
+              + resource.id
+              + ", which is "
+              + (resource.isManaged() ? "blocked" : "unmanaged")
+              + ": stop it manually, then run 'rulemaker resource cleanup "
+              + resource.id
+              + " "
+              + node.name
+              + "'");
+    }
+  }
+
+  private static void addMultipleActiveHint(Primitive resource, List<String> hints) {
+    boolean migrates =
+        resource.migrationTarget() != null || !resource.seen.danglingSources.isEmpty();
+    // Leftover instances of a deleted clone do not count as multiple active.
+    if (resource.seen.activeOn.size() < 2
+        || resource.seen.removed()
+        || migrates
+        || resource.config
+            .fenceDevice() // the leader uses the device before its previous host is fenced
+        || resource.config.remoteConnection()) {
+      return;
+    }
+    boolean unit =
+        List.of("systemd", "lsb", "service").contains(resource.config.agent().agentClass());
+    hints.add(
+        resource.id
+            + " was active on several nodes "
+            + resource.seen.activeOn
+            + ". Its service may be enabled at boot: run 'systemctl disable "
+            + (unit ? resource.config.agent().type() : "UNIT")
+            + "' on each node"
+            + (unit ? "" : " ('systemctl list-unit-files --state=enabled' lists the units)"));
+  }
+}

@@ -1,0 +1,4 @@
+/**
+ * The description of a decision for operators: its effects, and the problems that need attention.
+ */
+package io.rulemaker.scheduler.summary;

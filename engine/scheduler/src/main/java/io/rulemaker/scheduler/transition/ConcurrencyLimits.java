@@ -1,0 +1,73 @@
+package io.rulemaker.scheduler.transition;
+
+import io.rulemaker.cib.value.Task;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Limits the number of concurrent actions (L-13): in total, per node, and migrations per node. */
+public final class ConcurrencyLimits {
+  /** The default limit on concurrent actions per node. */
+  private static final int DEFAULT_NODE_JOBS = 8;
+
+  private final int batch;
+  private final int nodeJobs;
+  private final int migrations;
+  private final Map<String, Integer> jobsByNode = new HashMap<>();
+  private final Map<String, Integer> migrationsByNode = new HashMap<>();
+  private int total;
+
+  /**
+   * Creates the limits.
+   *
+   * @param batch {@code batch-limit}; 0 or less means no limit
+   * @param nodeJobs {@code node-action-limit}; 0 means the default, and a negative value no limit
+   * @param migrations {@code migration-limit}; a negative value means no limit
+   */
+  public ConcurrencyLimits(int batch, int nodeJobs, int migrations) {
+    this.batch = batch <= 0 ? Integer.MAX_VALUE : batch;
+    this.nodeJobs = nodeJobs == 0 ? DEFAULT_NODE_JOBS : nodeJobs < 0 ? Integer.MAX_VALUE : nodeJobs;
+    this.migrations = migrations < 0 ? Integer.MAX_VALUE : migrations;
+  }
+
+  /** Acquires a slot for an action. Returns false if none is currently free. */
+  boolean take(GraphAction action) {
+    if (total >= batch || count(jobsByNode, action.node()) >= nodeJobs) {
+      return false;
+    }
+    if (isMigration(action)
+        && (count(migrationsByNode, action.meta().get("migrate_source")) >= migrations
+            || count(migrationsByNode, action.meta().get("migrate_target")) >= migrations)) {
+      return false;
+    }
+    change(action, 1);
+    return true;
+  }
+
+  /** Releases the slot of an action. */
+  void release(GraphAction action) {
+    change(action, -1);
+  }
+
+  private void change(GraphAction action, int by) {
+    total += by;
+    add(jobsByNode, action.node(), by);
+    if (isMigration(action)) {
+      add(migrationsByNode, action.meta().get("migrate_source"), by);
+      add(migrationsByNode, action.meta().get("migrate_target"), by);
+    }
+  }
+
+  private static boolean isMigration(GraphAction action) {
+    return action.is(Task.MIGRATE_TO) || action.is(Task.MIGRATE_FROM);
+  }
+
+  private static int count(Map<String, Integer> counts, String node) {
+    return node == null ? 0 : counts.getOrDefault(node, 0);
+  }
+
+  private static void add(Map<String, Integer> counts, String node, int by) {
+    if (node != null) {
+      counts.merge(node, by, Integer::sum);
+    }
+  }
+}

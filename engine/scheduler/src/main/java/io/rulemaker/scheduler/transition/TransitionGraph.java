@@ -1,0 +1,53 @@
+package io.rulemaker.scheduler.transition;
+
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * The actions of a decision and the dependencies between them (OG-42 to OG-45). Serialized by
+ * {@link GraphXml}.
+ *
+ * @param options the options for executing the graph
+ * @param synapses the actions with their inputs, in graph order
+ */
+public record TransitionGraph(Options options, List<Synapse> synapses) {
+  public TransitionGraph {
+    Objects.requireNonNull(options);
+    synapses = List.copyOf(synapses);
+  }
+
+  /**
+   * The configured cluster options that are recorded in the graph header.
+   *
+   * @param batchLimit the maximum number of concurrent actions; 0 for no limit
+   * @param migrationLimit the maximum number of concurrent migrations per node; 0 or less for no
+   *     limit
+   * @param recheckAt the latest time for the next scheduler run, in epoch seconds; 0 if the
+   *     decision does not depend on time
+   */
+  public record Options(
+      String clusterDelay,
+      String fencingTimeout,
+      boolean startFailureIsFatal,
+      String batchLimit,
+      int migrationLimit,
+      long recheckAt) {}
+
+  /**
+   * An action and the actions that must complete before it.
+   *
+   * @param priority INFINITY for actions that run even after a failure: completion events and their
+   *     notifications
+   * @param inputs the actions that it waits for
+   */
+  public record Synapse(int priority, GraphAction action, List<ActionHead> inputs) {
+    public Synapse {
+      inputs = List.copyOf(inputs);
+    }
+  }
+
+  /** Returns the actions in graph order. */
+  public List<GraphAction> actions() {
+    return synapses.stream().map(Synapse::action).toList();
+  }
+}

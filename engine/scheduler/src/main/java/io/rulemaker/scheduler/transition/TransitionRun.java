@@ -1,0 +1,274 @@
+package io.rulemaker.scheduler.transition;
+
+import io.rulemaker.cib.value.Score;
+import io.rulemaker.scheduler.transition.TransitionGraph.Synapse;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.function.Predicate;
+
+/**
+ * The execution state of a transition (SO-27 to SO-30, L-13 to L-17): which actions may start,
+ * which are in progress, and the outcome. It is independent of executors and history, and is shared
+ * by the live cluster, replay and simulation.
+ *
+ * <p>Actions are processed in passes, in graph order. An action whose last input is confirmed
+ * starts in the same pass if it comes after the current action, and otherwise in the next pass.
+ */
+public final class TransitionRun {
+
+  /** The possible outcomes of a transition (L-17). */
+  public enum Outcome {
+    /** All actions succeeded. */
+    COMPLETE,
+    /** An action failed or the cluster changed, so dependent actions did not run. */
+    ABORTED,
+    /** The remaining actions wait for each other or for an action that is not in the graph. */
+    TERMINATED
+  }
+
+  /** An action that is waiting, in progress or complete. */
+  private static final class Item {
+    final int position;
+    final int priority;
+    final GraphAction action;
+    int unconfirmed;
+
+    Item(int position, Synapse synapse) {
+      this.position = position;
+      this.priority = synapse.priority();
+      this.action = synapse.action();
+      this.unconfirmed = synapse.inputs().size();
+    }
+  }
+
+  private static final Comparator<Item> IN_GRAPH_ORDER = Comparator.comparingInt(i -> i.position);
+
+  private final ConcurrencyLimits limits;
+  private final Map<Integer, List<Item>> waitingFor = new HashMap<>();
+  private final Map<Integer, Item> underWay = new LinkedHashMap<>();
+  private final Map<String, Integer> unfinished = new HashMap<>();
+  private final List<Item> held = new ArrayList<>();
+  private final int size;
+  private PriorityQueue<Item> thisPass = new PriorityQueue<>(IN_GRAPH_ORDER);
+  private PriorityQueue<Item> nextPass = new PriorityQueue<>(IN_GRAPH_ORDER);
+
+  /** The graph position of the current pass; -1 between passes. */
+  private int position = -1;
+
+  private int actions;
+  private int done;
+  private int abortPriority;
+  private boolean aborted;
+
+  /** Creates a run without starting any action. */
+  public TransitionRun(TransitionGraph graph, ConcurrencyLimits limits) {
+    this.limits = limits;
+    this.size = graph.synapses().size();
+    for (int i = 0; i < size; i++) {
+      add(new Item(i, graph.synapses().get(i)), graph.synapses().get(i).inputs());
+    }
+  }
+
+  private void add(Item item, List<ActionHead> inputs) {
+    actions += item.action.isPseudo() ? 0 : 1;
+    if (item.action.isResourceOperation()) {
+      unfinished.merge(item.action.node(), 1, Integer::sum);
+    }
+    for (ActionHead input : inputs) {
+      waitingFor.computeIfAbsent(input.id(), id -> new ArrayList<>(2)).add(item);
+    }
+    if (inputs.isEmpty()) {
+      thisPass.add(item);
+    }
+  }
+
+  /**
+   * Executes a whole transition sequentially. After a failure, only pseudo-actions and completion
+   * actions run.
+   *
+   * @param executor executes an action and returns whether it succeeded; pseudo-actions always
+   *     succeed
+   */
+  public static Outcome walk(TransitionGraph graph, Predicate<GraphAction> executor) {
+    TransitionRun run = new TransitionRun(graph, new ConcurrencyLimits(-1, -1, -1));
+    for (GraphAction action = run.next(); action != null; action = run.next()) {
+      boolean succeeded = executor.test(action);
+      if (action.isPseudo()) {
+        continue;
+      }
+      if (succeeded) {
+        run.confirm(action.id());
+      } else {
+        run.fail(action.id());
+        run.abort(Score.INFINITY);
+      }
+    }
+    return run.outcome();
+  }
+
+  /** Returns the number of actions, excluding pseudo-actions. */
+  public int actions() {
+    return actions;
+  }
+
+  /**
+   * Returns the actions that can start now. Pseudo-actions are included and confirmed immediately;
+   * all others are marked as in progress.
+   */
+  public List<GraphAction> begin() {
+    List<GraphAction> begun = new ArrayList<>();
+    for (GraphAction action = next(); action != null; action = next()) {
+      begun.add(action);
+    }
+    return begun;
+  }
+
+  /** Returns the next action to start, or null if none can start now. */
+  private GraphAction next() {
+    while (true) {
+      Item item = thisPass.poll();
+      if (item == null) {
+        position = -1;
+        if (nextPass.isEmpty()) {
+          thisPass.addAll(held);
+          held.clear();
+          return null;
+        }
+        PriorityQueue<Item> over = thisPass;
+        thisPass = nextPass;
+        nextPass = over;
+        continue;
+      }
+      position = item.position;
+      if (item.action.isPseudo()) {
+        finish(item, true);
+        return item.action;
+      }
+      if (aborted && item.priority < abortPriority) {
+        continue; // aborted, so it will never start
+      }
+      if (limits.take(item.action)) {
+        underWay.put(item.action.id(), item);
+        return item.action;
+      }
+      held.add(item);
+    }
+  }
+
+  /** Returns the in-progress action with the given id, or null if there is none. */
+  public GraphAction underWay(int action) {
+    Item item = underWay.get(action);
+    return item == null ? null : item.action;
+  }
+
+  /** Returns all in-progress actions in the order in which they started. */
+  public List<GraphAction> underWay() {
+    return underWay.values().stream().map(item -> item.action).toList();
+  }
+
+  /**
+   * Returns whether all operations on a node have succeeded, so that none is outstanding or had an
+   * unexpected result.
+   */
+  public boolean hasSucceededOn(String node) {
+    return unfinished.getOrDefault(node, 0) == 0;
+  }
+
+  /** Marks an in-progress action as successful. */
+  public void confirm(int action) {
+    finish(remove(action), true);
+  }
+
+  /**
+   * Marks an in-progress action as failed. Its dependent actions do not run, except for completion
+   * actions.
+   */
+  public void fail(int action) {
+    Item item = remove(action);
+    finish(item, false);
+    abort(Score.add(item.priority, 1));
+  }
+
+  private Item remove(int action) {
+    Item item = underWay.remove(action);
+    limits.release(item.action);
+    return item;
+  }
+
+  private void finish(Item finished, boolean succeeded) {
+    done++;
+    if (succeeded && finished.action.isResourceOperation()) {
+      unfinished.merge(finished.action.node(), -1, Integer::sum);
+    }
+    for (Item waiting : waitingFor.getOrDefault(finished.action.id(), List.of())) {
+      // Completion events and their notifications also run after a failure, to report the failed
+      // members.
+      if ((succeeded || waiting.priority >= Score.INFINITY) && --waiting.unconfirmed == 0) {
+        (waiting.position > position ? thisPass : nextPass).add(waiting);
+      }
+    }
+  }
+
+  /**
+   * Aborts the actions that have not started and have a lower priority. The abort priority never
+   * decreases.
+   */
+  public void abort(int priority) {
+    aborted = true;
+    abortPriority = Math.max(abortPriority, priority);
+  }
+
+  /**
+   * Returns whether no action is in progress. Call this after {@link #begin} has returned no
+   * actions.
+   */
+  public boolean over() {
+    return underWay.isEmpty();
+  }
+
+  /**
+   * Unblocks the probes if all remaining actions are deadlocked. This is safe because probes have
+   * no side effects.
+   *
+   * @return whether any probe was unblocked
+   */
+  public boolean unblockProbes() {
+    if (outcome() != Outcome.TERMINATED) {
+      return false;
+    }
+    List<Item> probes = stuck().stream().filter(item -> item.action.isProbe()).toList();
+    probes.forEach(item -> item.unconfirmed = 0);
+    thisPass.addAll(probes);
+    return !probes.isEmpty();
+  }
+
+  /**
+   * Returns the deadlocked actions in graph order: those that did not run although no action
+   * failed, because each waits for another of them. Call this after the transition has ended.
+   */
+  public List<GraphAction> deadlockedActions() {
+    return stuck().stream().map(item -> item.action).toList();
+  }
+
+  private List<Item> stuck() {
+    return waitingFor.values().stream()
+        .flatMap(List::stream)
+        .filter(item -> item.unconfirmed > 0 && !item.action.isPseudo())
+        .distinct()
+        .sorted(IN_GRAPH_ORDER)
+        .toList();
+  }
+
+  /** Returns the outcome of the transition. */
+  public Outcome outcome() {
+    if (aborted) {
+      return Outcome.ABORTED;
+    }
+    return done == size ? Outcome.COMPLETE : Outcome.TERMINATED;
+  }
+}

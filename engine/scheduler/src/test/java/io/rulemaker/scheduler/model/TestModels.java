@@ -1,0 +1,42 @@
+package io.rulemaker.scheduler.model;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Score;
+import java.util.Map;
+
+/** Creates resources for tests that need no surrounding configuration. */
+public final class TestModels {
+  public static final AgentName DUMMY = new AgentName("ocf", "heartbeat", "Dummy");
+  public static final AgentName CONNECTION = new AgentName("ocf", "pacemaker", "remote");
+  public static final AgentName FENCE_DEVICE = new AgentName("stonith", null, "fence_dummy");
+
+  private TestModels() {}
+
+  /** Creates a top-level primitive with default settings except for the given arguments. */
+  public static Primitive primitive(String id, AgentName agent, long reconnectIntervalMs) {
+    return new Primitive(
+        id,
+        null,
+        new ResourceConfig(
+            new Element("primitive"),
+            agent,
+            Map.of(),
+            Map.of(),
+            0,
+            0,
+            Score.INFINITY,
+            0,
+            reconnectIntervalMs,
+            true,
+            false,
+            false,
+            false,
+            true,
+            MultipleActive.STOP_START,
+            true,
+            false,
+            ActionPrerequisite.NOTHING,
+            false,
+            null));
+  }
+}

@@ -1,0 +1,130 @@
+package io.rulemaker.scheduler.place;
+
+import static io.rulemaker.scheduler.place.PlacementRun.primitive;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.rulemaker.scheduler.model.Colocation;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+/** Tests the colocation lists (PL-27 to PL-29). */
+class ColocationListsTest {
+  private static String ids(List<Colocation> colocations) {
+    return colocations.stream().map(Colocation::id).collect(Collectors.joining(" "));
+  }
+
+  private static String dependentColocations(PlacementRun run, String id) {
+    return ids(ColocationLists.dependentColocations(run.cluster.resource(id)));
+  }
+
+  private static String primaryColocations(PlacementRun run, String id) {
+    return ids(ColocationLists.primaryColocations(run.cluster.resource(id)));
+  }
+
+  private static String group(String... members) {
+    StringBuilder xml = new StringBuilder("<group id='g'>");
+    for (String member : members) {
+      xml.append(primitive(member));
+    }
+    return xml.append("</group>").toString();
+  }
+
+  @Test
+  void sortsMoreImportantPrimariesFirst() {
+    PlacementRun run =
+        new PlacementRun(1)
+            .resources(
+                primitive("A"),
+                primitive("z"),
+                primitive("low", "priority", "-1"),
+                primitive("y"),
+                primitive("high", "priority", "5"),
+                "<clone id='c'>" + primitive("cp") + "</clone>",
+                "<clone id='p'><meta_attributes id='pm'><nvpair id='pmp' name='promotable'"
+                    + " value='true'/></meta_attributes>"
+                    + primitive("pp")
+                    + "</clone>",
+                group("m1"))
+            .colocation("A", "z", 1)
+            .colocation("A", "low", 1)
+            .colocation("A", "y", 1)
+            .colocation("A", "g", 1)
+            .colocation("A", "c", 1)
+            .colocation("A", "p", 1)
+            .colocation("A", "high", 1)
+            .run();
+    assertEquals("A-high A-p A-c A-g A-y A-z A-low", dependentColocations(run, "A"));
+  }
+
+  @Test
+  void sortsNewestOfEqualColocationsFirst() {
+    PlacementRun run =
+        new PlacementRun(1)
+            .resources(primitive("A"), primitive("B"))
+            .constraints(
+                "<rsc_colocation id='old' rsc='A' with-rsc='B' score='1'/>",
+                "<rsc_colocation id='new' rsc='A' with-rsc='B' score='2'/>")
+            .run();
+    assertEquals("new old", dependentColocations(run, "A"));
+    assertEquals("new old", primaryColocations(run, "B"));
+  }
+
+  @Test
+  void usesFirstGroupMemberAsDependentAndLastAsPrimary() {
+    PlacementRun run =
+        new PlacementRun(1)
+            .resources(group("m1", "m2", "m3"), primitive("X"), primitive("Y"))
+            .colocation("g", "X", 1)
+            .colocation("Y", "g", 1)
+            .run();
+    assertEquals("g-X", dependentColocations(run, "m1"));
+    assertEquals("#group-members", dependentColocations(run, "m2"));
+    assertEquals("#group-members", dependentColocations(run, "m3"));
+    assertEquals("Y-g", primaryColocations(run, "m3"));
+    assertEquals("#group-members", primaryColocations(run, "m1"));
+  }
+
+  @Test
+  void representativeMemberInheritsColocationsOfOtherMembers() {
+    PlacementRun run =
+        new PlacementRun(1)
+            .resources(group("m1", "m2"), primitive("X"), primitive("Y"))
+            .colocation("m2", "X", 1)
+            .colocation("Y", "m1", 1)
+            .run();
+    assertEquals("m2-X", dependentColocations(run, "m1"));
+    assertEquals("Y-m1", primaryColocations(run, "m2"));
+    assertEquals("m2-X", dependentColocations(run, "g"));
+    assertEquals("Y-m1", primaryColocations(run, "g"));
+  }
+
+  @Test
+  void memberAfterUnmanagedOneInheritsMandatoryGroupColocations() {
+    PlacementRun run =
+        new PlacementRun(1)
+            .resources(
+                "<group id='g'>"
+                    + primitive("m1", "is-managed", "false")
+                    + primitive("m2")
+                    + "</group>",
+                primitive("X"),
+                primitive("Y"))
+            .colocation("g", "X", "INFINITY")
+            .colocation("g", "Y", 5)
+            .run();
+    assertEquals("g-X #group-members", dependentColocations(run, "m2"));
+  }
+
+  @Test
+  void appendingListRepeatsOnlyItsFirstColocation() {
+    PlacementRun run =
+        new PlacementRun(1)
+            .resources(group("m1", "m2"), primitive("X"), primitive("Y"), primitive("Z"))
+            .colocation("Z", "m2", 1)
+            .colocation("X", "g", 1)
+            .colocation("Y", "g", 1)
+            .run();
+    assertEquals("X-g X-g Z-m2", primaryColocations(run, "m2"));
+  }
+}

@@ -1,2 +1,0 @@
-/** Access control lists (L-37): which parts of the CIB a user may read and change. */
-package io.rulemaker.engine.acl;

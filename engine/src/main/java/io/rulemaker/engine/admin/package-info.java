@@ -1,2 +1,0 @@
-/** Configuration edits made by administration tools (chapter 10 §10). */
-package io.rulemaker.engine.admin;

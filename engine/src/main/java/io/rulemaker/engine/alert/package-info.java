@@ -1,2 +1,0 @@
-/** Alerts (L-36): the events passed to alert agents, and the selection of agents for each event. */
-package io.rulemaker.engine.alert;

@@ -1,2 +1,0 @@
-/** Reads ordering constraints (chapter 07 §3). */
-package io.rulemaker.engine.constraint;

@@ -1,2 +1,0 @@
-/** Explains decisions. */
-package io.rulemaker.engine.explain;

@@ -1,2 +1,0 @@
-/** Schedules fencing, unfencing and shutdown of nodes (chapter 08). */
-package io.rulemaker.engine.fence;

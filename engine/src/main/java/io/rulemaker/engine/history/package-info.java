@@ -1,2 +1,0 @@
-/** The history of a cluster for operators: a timeline, and the incidents in it. */
-package io.rulemaker.engine.history;

@@ -1,2 +1,0 @@
-/** Integrations with external systems that receive events from the cluster or send events to it. */
-package io.rulemaker.engine.integration;

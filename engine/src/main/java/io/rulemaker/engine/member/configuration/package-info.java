@@ -1,2 +1,0 @@
-/** Checks that a configuration is usable, and that a user may change it. */
-package io.rulemaker.engine.member.configuration;

@@ -1,2 +1,0 @@
-/** What every member has in any state: its identity, disk, view, quorum rules and watchdog. */
-package io.rulemaker.engine.member.core;

@@ -1,2 +1,0 @@
-/** Leader election: vote requests, promises, and the initial state of a new leader. */
-package io.rulemaker.engine.member.election;

@@ -1,2 +1,0 @@
-/** The state machine of an executor, which is a node without a vote. */
-package io.rulemaker.engine.member.executor;

@@ -1,2 +1,0 @@
-/** Tracks the fencings that a leader initiated: which node executes them, and their results. */
-package io.rulemaker.engine.member.fencing;

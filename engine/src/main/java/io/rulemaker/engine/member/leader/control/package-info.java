@@ -1,2 +1,0 @@
-/** The leader's controller, its decisions, and the policy set that they use. */
-package io.rulemaker.engine.member.leader.control;

@@ -1,2 +1,0 @@
-/** What a leader knows about executors, and how it learns their state before starting resources. */
-package io.rulemaker.engine.member.leader.executors;

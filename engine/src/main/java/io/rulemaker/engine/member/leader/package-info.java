@@ -1,2 +1,0 @@
-/** The leader role: runs the controller and executes its effects. */
-package io.rulemaker.engine.member.leader;

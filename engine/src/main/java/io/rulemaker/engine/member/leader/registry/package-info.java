@@ -1,2 +1,0 @@
-/** The nodes that may be running resources, their watchdog promises, and their departure. */
-package io.rulemaker.engine.member.leader.registry;

@@ -1,2 +1,0 @@
-/** The leader's lease, which is valid while a quorum of followers responds to its heartbeats. */
-package io.rulemaker.engine.member.lease;

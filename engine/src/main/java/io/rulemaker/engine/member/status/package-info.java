@@ -1,2 +1,0 @@
-/** Status replication: the leader sends incremental updates, and every member keeps a copy. */
-package io.rulemaker.engine.member.status;

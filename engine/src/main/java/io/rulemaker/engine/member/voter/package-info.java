@@ -1,2 +1,0 @@
-/** The voters: members, as leaders or followers, and the witness of a two-node cluster. */
-package io.rulemaker.engine.member.voter;

@@ -1,8 +1,0 @@
-package io.rulemaker.engine.model;
-
-/** Whether a resource is probed on a node. Later constants take precedence (AC-40). */
-public enum Discovery {
-  ALWAYS,
-  NEVER,
-  EXCLUSIVE
-}

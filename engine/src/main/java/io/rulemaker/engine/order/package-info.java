@@ -1,2 +1,0 @@
-/** Orders actions and propagates the effects of orderings to their flags (chapter 07). */
-package io.rulemaker.engine.order;

@@ -1,2 +1,0 @@
-/** Configuration changes in pcs syntax. */
-package io.rulemaker.engine.pcs;

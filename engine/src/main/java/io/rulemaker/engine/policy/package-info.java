@@ -1,2 +1,0 @@
-/** Runs user policies: collects their facts and applies their conclusions. */
-package io.rulemaker.engine.policy;

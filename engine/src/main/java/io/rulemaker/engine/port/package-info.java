@@ -1,2 +1,0 @@
-/** The interfaces between the engine and its environment, and the records that they exchange. */
-package io.rulemaker.engine.port;

@@ -1,2 +1,0 @@
-/** Text and XML reports for operators: status, transition summary and scores (chapter 09). */
-package io.rulemaker.engine.report;

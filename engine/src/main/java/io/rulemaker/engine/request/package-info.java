@@ -1,2 +1,0 @@
-/** Requests that any scheduler phase can make: actions, orderings and fencing. */
-package io.rulemaker.engine.request;

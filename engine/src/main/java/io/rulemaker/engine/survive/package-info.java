@@ -1,2 +1,0 @@
-/** Predicts the consequences of failures by simulation. */
-package io.rulemaker.engine.survive;

@@ -1,2 +1,0 @@
-/** Reads clusters from CIB XML and from the output of Pacemaker's shells. */
-package io.rulemaker.engine.text;

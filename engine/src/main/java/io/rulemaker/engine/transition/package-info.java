@@ -1,2 +1,0 @@
-/** Transition graphs: their records, their XML format, and the state machine that executes them. */
-package io.rulemaker.engine.transition;

@@ -1,2 +1,0 @@
-/** Checks the effects of a decision by simulating it on a copy of the cluster. */
-package io.rulemaker.engine.trial;

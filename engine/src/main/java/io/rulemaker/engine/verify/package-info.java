@@ -1,4 +1,0 @@
-/**
- * Finds errors and risks in a configuration, both while reading it and by checking the CIB itself.
- */
-package io.rulemaker.engine.verify;

@@ -1,0 +1,228 @@
+package io.rulemaker.membership;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.Event;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Tests attempts to escalate from write access to one part of the configuration to all of it. Each
+ * user has limited write access and can read everything except a password.
+ */
+class AccessReachTest {
+  private static final String LISTS =
+      """
+      <acls>
+        <acl_role id='see'>
+          <acl_permission id='p1' kind='read' xpath='/cib'/>
+          <acl_permission id='p2' kind='deny' xpath="//nvpair[@name='password']"/>
+        </acl_role>
+        <acl_role id='db-owner'>
+          <acl_permission id='p3' kind='write' xpath="//*[@id='db']"/>
+        </acl_role>
+        <acl_role id='options'>
+          <acl_permission id='p4' kind='write' xpath='/cib/configuration/crm_config'/>
+        </acl_role>
+        <acl_role id='places'>
+          <acl_permission id='p5' kind='write' xpath='/cib/configuration/constraints'/>
+        </acl_role>
+        <acl_role id='hosts'>
+          <acl_permission id='p6' kind='write' xpath='/cib/configuration/nodes'/>
+          <acl_permission id='p7' kind='write' xpath='/cib/status'/>
+        </acl_role>
+        <acl_target id='owner'><role id='see'/><role id='db-owner'/></acl_target>
+        <acl_target id='tuner'><role id='see'/><role id='options'/></acl_target>
+        <acl_target id='mover'><role id='see'/><role id='places'/></acl_target>
+        <acl_target id='host'><role id='see'/><role id='hosts'/></acl_target>
+      </acls>
+      """;
+
+  private static final String OFF = "<nvpair id='%s' name='enable-acl' value='false'/>";
+  private static final String GRANT = "<acl_permission id='%s' kind='write' xpath='/cib'/>";
+  private static final String ATTRIBUTES = "<instance_attributes id='i'>%s</instance_attributes>";
+
+  private static ScriptedCluster cluster;
+
+  @BeforeAll
+  static void startsACluster() {
+    cluster = AccessTest.cluster(LISTS);
+  }
+
+  private static Arguments way(String user, String what, String into, String xml) {
+    return Arguments.of(user, what, into, xml);
+  }
+
+  /** Returns the test cases: user, description, parent element, and the XML to add. */
+  static Stream<Arguments> additions() {
+    return Stream.of(
+        way("owner", "a second permission with the id of the first", "see", GRANT.formatted("p1")),
+        way("owner", "a permission with the id of his resource", "see", GRANT.formatted("db")),
+        way("owner", "a second switch with the id of the first", "o", OFF.formatted("o2")),
+        way("owner", "a switch with the id of his resource", "o", OFF.formatted("db")),
+        way(
+            "owner",
+            "a constraint with the id of his resource",
+            "constraints",
+            "<rsc_location id='db' rsc='power' node='a' score='-INFINITY'/>"),
+        way(
+            "owner",
+            "defaults for all within his resource",
+            "db",
+            "<rsc_defaults><meta_attributes id='d'><nvpair id='d1' name='target-role'"
+                + " value='Stopped'/></meta_attributes></rsc_defaults>"),
+        way("owner", "a second section of options, so that none counts", "db", "<crm_config/>"),
+        way("owner", "a second section of nodes, so that none counts", "db", "<nodes/>"),
+        way("owner", "a second status, so that all nodes are lost", "db", "<status/>"),
+        way("tuner", "another switch before the first", "o", OFF.formatted("n")),
+        way(
+            "tuner",
+            "a set of options that counts more",
+            "crm_config",
+            "<cluster_property_set id='n' score='9'>"
+                + OFF.formatted("n1")
+                + "</cluster_property_set>"),
+        way(
+            "tuner",
+            "a switch that goes off tomorrow",
+            "o",
+            "<rule id='r' score='0'><date_expression id='e' operation='lt' end='2030-01-01'/>"
+                + "</rule>"),
+        way(
+            "mover",
+            "a placement that tells whether he guessed the password",
+            "constraints",
+            "<rsc_location id='l' rsc='db'><rule id='r' score='INFINITY'><expression id='e'"
+                + " attribute='guess' operation='lt' value='password' value-source='param'/>"
+                + "</rule></rsc_location>"),
+        way(
+            "host",
+            "the password as an attribute of a node, which all see",
+            "c",
+            ATTRIBUTES.formatted("<nvpair id-ref='secret'/>")),
+        way(
+            "host",
+            "the set with the password as attributes of a node",
+            "c",
+            "<instance_attributes id-ref='s'/>"),
+        way(
+            "host",
+            "an attribute for ever that has a node fenced",
+            "c",
+            ATTRIBUTES.formatted("<nvpair id='t' name='terminate' value='true'/>")));
+  }
+
+  private static Element find(Element within, String name) {
+    Element[] found = new Element[1];
+    within.walk(
+        element -> {
+          boolean meant = name.equals(element.id()) || name.equals(element.get("uname"));
+          found[0] = found[0] == null && (meant || element.is(name)) ? element : found[0];
+        });
+    return found[0];
+  }
+
+  private static Reply asks(String user, Element configuration) {
+    return cluster.machine("b").answer(AccessTest.by(user, AccessTest.change(configuration)));
+  }
+
+  private static Reply adds(String user, String into, boolean first, String xml) {
+    Element configuration = AccessTest.seen(cluster, user).copy();
+    Element parent = find(configuration, into);
+    parent.insert(first ? 0 : parent.children().size(), AccessAttackTest.xml(xml));
+    return asks(user, configuration);
+  }
+
+  private static Reply adds(String user, String into, String xml) {
+    return adds(user, into, false, xml);
+  }
+
+  @ParameterizedTest(name = "{0}: {1}")
+  @MethodSource("additions")
+  void rejectsAdditionsThatEscalatePrivileges(String user, String what, String into, String xml) {
+    String before = AccessTest.text(cluster);
+    for (boolean first : List.of(true, false)) {
+      Reply reply = adds(user, into, first, xml);
+      assertInstanceOf(Reply.Refused.class, reply, what);
+      assertFalse(reply.toString().contains("sesame"), reply.toString());
+    }
+    assertEquals(before, AccessTest.text(cluster));
+  }
+
+  /** The response must not reveal whether a hidden element exists. */
+  @Test
+  void respondsIdenticallyForHiddenAndMissingElements() {
+    String reference = ATTRIBUTES.formatted("<nvpair id-ref='%s'/>");
+    assertEquals(
+        adds("host", "c", reference.formatted("secret")),
+        adds("host", "c", reference.formatted("nosuch")));
+  }
+
+  @ParameterizedTest
+  @MethodSource("switches")
+  void deniesDisablingAclsToUserWhoMayChangeOptions(String attribute, String value) {
+    Element configuration = AccessTest.seen(cluster, "tuner").copy();
+    find(configuration, "o2").set(attribute, value);
+    assertEquals(Reply.Kind.DENIED, ((Reply.Refused) asks("tuner", configuration)).kind());
+  }
+
+  static Stream<Arguments> switches() {
+    return Stream.of(
+        Arguments.of("value", "false"),
+        Arguments.of("value", "#default"),
+        Arguments.of("name", "enable-alc"),
+        Arguments.of("id-ref", "o1"));
+  }
+
+  /**
+   * Covers node attributes that have the same effect as commands that restricted users may not run.
+   */
+  @ParameterizedTest
+  @MethodSource("commands")
+  void deniesAttributesThatActAsCommands(Command command) {
+    Reply reply = cluster.machine("a").answer(AccessTest.by("host", command));
+    assertEquals(Reply.Kind.DENIED, ((Reply.Refused) reply).kind());
+  }
+
+  static Stream<Command> commands() {
+    return Stream.of("terminate", "shutdown")
+        .map(name -> new Event.AttributeChanged("c", name, "1"))
+        .flatMap(change -> Stream.of(new Command.Happen(change), new Command.Dampen(change, 10)));
+  }
+
+  /**
+   * Each user can do what their role permits; otherwise the rejections above would prove nothing.
+   */
+  @Test
+  void allowsChangesThatRolePermits() {
+    String option = "<nvpair id='%s' name='%s' value='1'/>";
+    ScriptedCluster shared = cluster;
+    cluster = AccessTest.cluster(LISTS);
+    try {
+      for (Reply reply :
+          List.of(
+              adds("owner", "db", "<meta_attributes id='m1'/>"),
+              adds("tuner", "o", option.formatted("x1", "batch-limit")),
+              adds("mover", "constraints", "<rsc_location id='l' rsc='db' node='a' score='1'/>"),
+              adds("host", "c", ATTRIBUTES.formatted(option.formatted("x2", "rack"))),
+              cluster
+                  .machine("a")
+                  .answer(
+                      AccessTest.by(
+                          "host",
+                          new Command.Happen(new Event.AttributeChanged("c", "rack", "1")))))) {
+        assertInstanceOf(Reply.Done.class, reply, reply.toString());
+      }
+    } finally {
+      cluster = shared;
+    }
+  }
+}

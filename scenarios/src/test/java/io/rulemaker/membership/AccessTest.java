@@ -1,0 +1,240 @@
+package io.rulemaker.membership;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.cib.CibVersion;
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.Event;
+import io.rulemaker.controller.acl.AccessControl;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Tests that the leader checks ACLs in the same step that executes the command (L-37). */
+class AccessTest {
+  private static final String LISTS =
+      """
+      <acls>
+        <acl_role id='see'><acl_permission id='p1' kind='read' xpath='/cib'/></acl_role>
+        <acl_role id='web'>
+          <acl_permission id='p2' kind='write' reference='db'/>
+          <acl_permission id='p3' kind='write' xpath="//node_state[@uname='b']"/>
+          <acl_permission id='p6' kind='deny' xpath="//nvpair[@name='password']"/>
+        </acl_role>
+        <acl_role id='all'><acl_permission id='p4' kind='write' xpath='/cib'/></acl_role>
+        <acl_target id='reader'><role id='see'/></acl_target>
+        <acl_target id='webmaster'><role id='see'/><role id='web'/></acl_target>
+        <acl_group id='admins'><role id='all'/></acl_group>
+      </acls>
+      """;
+
+  private static final String PARAMETERS =
+      """
+      <instance_attributes id='s'>
+        <nvpair id='secret' name='password' value='sesame'/></instance_attributes>
+      <operations>
+      """;
+
+  private static final List<String> USERS = List.of("nobody", "reader", "webmaster", "admin");
+
+  static ScriptedCluster cluster() {
+    return cluster(LISTS);
+  }
+
+  /** Returns a cluster with a password in its configuration and the given ACLs enabled. */
+  static ScriptedCluster cluster(String lists) {
+    String cib =
+        ScriptedCluster.cib(true)
+            .replace("<nvpair id=\"o1\"", "<nvpair id='o2' name='enable-acl' value='true'/>$0")
+            .replace("$0", "<nvpair id=\"o1\"")
+            .replace("<operations>", PARAMETERS)
+            .replace("</configuration>", lists + "</configuration>");
+    ScriptedCluster cluster = new ScriptedCluster(false, false, cib, "a", "b", "c");
+    cluster.startAll();
+    cluster.settle();
+    return cluster;
+  }
+
+  private static List<String> groups(String user) {
+    return user.equals("admin") ? List.of("admins") : List.of("users");
+  }
+
+  static Command by(String user, Command command) {
+    return new Command.OnBehalfOf(user, groups(user), command);
+  }
+
+  static String text(ScriptedCluster cluster) {
+    return ScriptedCluster.text(configuration(cluster));
+  }
+
+  private static Element configuration(ScriptedCluster cluster) {
+    return cluster.machine("a").state().cib().child("configuration").copy();
+  }
+
+  /** Returns the part of the CIB that a user can see. */
+  static Element seen(ScriptedCluster cluster, String user) {
+    Element cib = cluster.machine("a").state().cib();
+    return AccessControl.of(cib, user, groups(user))
+        .readable(cib)
+        .orElse(cib)
+        .child("configuration");
+  }
+
+  private static Element changed(
+      ScriptedCluster cluster, String id, String attribute, String value) {
+    return changed(configuration(cluster), id, attribute, value);
+  }
+
+  private static Element changed(Element shown, String id, String attribute, String value) {
+    Element configuration = shown.copy();
+    configuration.walk(
+        element -> {
+          if (id.equals(element.id())) {
+            element.set(attribute, value);
+          }
+        });
+    return configuration;
+  }
+
+  static Command change(Element configuration) {
+    return new Command.ChangeConfiguration(null, configuration, "a change", "the test");
+  }
+
+  /** Returns the description of every command, followed by the users who may run it. */
+  static Stream<String> commands() {
+    return wishes(cluster(), "admin").keySet().stream();
+  }
+
+  private static Map<String, Command> wishes(ScriptedCluster cluster, String user) {
+    Element shown = seen(cluster, user);
+    Map<String, Command> wishes = new LinkedHashMap<>();
+    wishes.put(
+        "change what is one's own: webmaster admin",
+        change(changed(shown, "db", "description", "new")));
+    wishes.put(
+        "change something else: admin", change(changed(shown, "power", "description", "new")));
+    wishes.put("change the lists: admin", change(changed(shown, "p1", "kind", "write")));
+    wishes.put(
+        "attribute of one's own node: webmaster admin",
+        new Command.Happen(new Event.AttributeChanged("b", "k", "v")));
+    wishes.put(
+        "attribute of another node: admin",
+        new Command.Happen(new Event.AttributeChanged("c", "k", "v")));
+    wishes.put(
+        "dampened attribute: webmaster admin",
+        new Command.Dampen(new Event.AttributeChanged("b", "d", "v"), 100));
+    wishes.put(
+        "dampened attribute elsewhere: admin",
+        new Command.Dampen(new Event.AttributeChanged("c", "d", "v"), 100));
+    wishes.put(
+        "clean up: admin", new Command.Happen(new Event.HistoryCleared("nothing", null, true)));
+    wishes.put("ticket: admin", new Command.Happen(new Event.TicketChanged("t", true, null)));
+    wishes.put("leave: ", new Command.Happen(new Event.ShutdownRequested("c")));
+    wishes.put("fence: ", new Command.FenceNow("c", "off"));
+    wishes.put("confirm: ", new Command.ConfirmDown("c"));
+    wishes.put(
+        "add a member: ",
+        new Command.AddMembers(List.of(new Command.MemberAddress("d", List.of("10.0.0.4:7800")))));
+    wishes.put("remove a member: ", new Command.RemoveMember("c"));
+    wishes.put("recover: ", new Command.Recover());
+    wishes.put("keep a change: ", new Command.ConfirmChange());
+    wishes.put("collect: ", new Command.GetDiagnostics("c", 0, 1, 0));
+    wishes.put("record: ", new Command.Record(0, 0));
+    wishes.put("history: ", new Command.GetVersions(null));
+    wishes.put("what happened lately: ", new Command.GetIncidents(null));
+    wishes.put("ask the leader how things are: ", new Command.Query());
+    return wishes;
+  }
+
+  @Test
+  void coversEveryCommandType() {
+    Set<Class<?>> tried = new TreeSet<>((a, b) -> a.getName().compareTo(b.getName()));
+    wishes(cluster(), "admin").values().forEach(command -> tried.add(command.getClass()));
+    tried.add(Command.OnBehalfOf.class);
+    Set<Class<?>> all = new TreeSet<>((a, b) -> a.getName().compareTo(b.getName()));
+    all.addAll(List.of(Command.class.getPermittedSubclasses()));
+    assertEquals(all, tried);
+  }
+
+  @ParameterizedTest
+  @MethodSource("commands")
+  void authorizesEachCommandAccordingToAcls(String wish) {
+    List<String> allowed = new ArrayList<>();
+    for (String user : USERS) {
+      // the leader, and a follower that forwards the command
+      for (String asked : List.of("a", "b")) {
+        ScriptedCluster cluster = cluster();
+        Command command = wishes(cluster, user).get(wish);
+        Reply reply = cluster.machine(asked).answer(by(user, command));
+        cluster.run(10_000);
+        assertTrue(cluster.machine("c").up());
+        if (reply instanceof Reply.Done) {
+          allowed.add(user);
+        } else {
+          assertEquals(Reply.Kind.DENIED, ((Reply.Refused) reply).kind(), reply.toString());
+        }
+      }
+    }
+    String names = wish.substring(wish.indexOf(": ") + 2);
+    List<String> expected = new ArrayList<>();
+    for (String user : names.isEmpty() ? new String[0] : names.split(" ")) {
+      expected.addAll(List.of(user, user));
+    }
+    assertEquals(expected, allowed);
+  }
+
+  /** Another client changes the configuration between the version check and the update. */
+  @Test
+  void deniesUnauthorizedChangeWithGuessedVersion() {
+    ScriptedCluster cluster = cluster();
+    ScriptedCluster.Machine leader = cluster.machine("a");
+    CibVersion now = CibVersion.of(leader.state().cib());
+    String next = now.adminEpoch() + "." + (now.epoch() + 1);
+    Element evil = changed(cluster, "power", "type", "Evil");
+    long first = leader.ask(change(changed(cluster, "db", "description", "by root")));
+    long second =
+        leader.ask(by("reader", new Command.ChangeConfiguration(next, evil, "evil", "reader")));
+    cluster.until(() -> leader.reply(first) != null && leader.reply(second) != null);
+    assertInstanceOf(Reply.Done.class, leader.reply(first));
+    assertEquals(Reply.Kind.DENIED, ((Reply.Refused) leader.reply(second)).kind());
+    assertFalse(ScriptedCluster.text(configuration(cluster)).contains("Evil"));
+  }
+
+  /** The response to a guess at a hidden value is the same whether the guess is right or wrong. */
+  @Test
+  void doesNotRevealWhetherGuessOfHiddenValueIsCorrect() {
+    ScriptedCluster cluster = cluster();
+    List<Reply> answers = new ArrayList<>();
+    for (String guess : List.of("sesame", "wrong")) {
+      Element configuration = changed(cluster, "secret", "value", guess);
+      answers.add(cluster.machine("a").answer(by("webmaster", change(configuration))));
+    }
+    assertEquals(answers.get(0), answers.get(1));
+    assertEquals(Reply.Kind.DENIED, ((Reply.Refused) answers.get(0)).kind());
+  }
+
+  @Test
+  void preservesHiddenElementsOnUpdate() {
+    ScriptedCluster cluster = cluster();
+    Element seen = changed(cluster, "db", "description", "new");
+    seen.walk(
+        element -> {
+          if ("secret".equals(element.id())) {
+            element.detach();
+          }
+        });
+    assertInstanceOf(Reply.Done.class, cluster.machine("a").answer(by("webmaster", change(seen))));
+    String text = ScriptedCluster.text(configuration(cluster));
+    assertTrue(text.contains("sesame") && text.contains("description=\"new\""), text);
+  }
+}

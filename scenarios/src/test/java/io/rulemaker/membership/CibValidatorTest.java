@@ -1,0 +1,81 @@
+package io.rulemaker.membership;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.membership.configuration.CibValidator;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Tests that the leader validates a CIB for use before any member persists it. */
+class CibValidatorTest {
+
+  private static Element cib() {
+    return TestDocuments.parse(ScriptedCluster.cib(false));
+  }
+
+  private static Element withParameter(String value, int times) {
+    Element cib = cib();
+    Element db = cib.child("configuration").child("resources").child("primitive");
+    Element set = db.add(new Element("instance_attributes").set("id", "p"));
+    for (int i = 0; i < times; i++) {
+      set.add(new Element("nvpair").set("id", "p" + i).set("name", "n" + i).set("value", value));
+    }
+    return cib;
+  }
+
+  private static void isRefused(String why, Element cib) {
+    String problem = CibValidator.problem(cib).orElse("nothing");
+    assertTrue(problem.contains(why), problem);
+  }
+
+  @Test
+  void acceptsUsableCib() {
+    assertEquals(Optional.empty(), CibValidator.problem(cib()));
+    assertEquals(Optional.empty(), CibValidator.problem(withParameter("x".repeat(100_000), 1)));
+  }
+
+  @Test
+  void rejectsMissingConfigurationAndUnknownSchema() {
+    isRefused("no configuration", new Element("cib"));
+    isRefused("no configuration", new Element("x"));
+    isRefused("Unknown schema [pacemaker-9.9]", cib().set("validate-with", "pacemaker-9.9"));
+  }
+
+  @Test
+  void rejectsParametersTooLargeForAgents() {
+    isRefused("value of <nvpair> [p0] is longer than", withParameter("x".repeat(200_000), 1));
+    isRefused("value of <nvpair> [p0] is longer than", withParameter("ä".repeat(70_000), 1));
+    isRefused("resource [db] have more than", withParameter("x".repeat(100_000), 20));
+  }
+
+  private static void isRefused(String why, String element, String attribute, String value) {
+    Element cib = cib();
+    cib.child("configuration")
+        .walk(each -> each.set(attribute, each.is(element) ? value : each.get(attribute)));
+    isRefused(why, cib);
+  }
+
+  /** This leader and every later one would fail to build an action from such a name. */
+  @Test
+  void rejectsNamesThatCannotBeUsedInActions() {
+    isRefused("resource id", "primitive", "id", " ");
+    isRefused("longer than [500]", "primitive", "id", "x".repeat(1_020));
+    isRefused("name of <op>", "op", "name", "moni\ntor");
+  }
+
+  @Test
+  void rejectsInvalidCibBeforePersistingIt() {
+    ScriptedCluster cluster = ScriptedCluster.three(false);
+    ScriptedCluster.Machine asked = cluster.machine("b");
+    Element configuration = withParameter("x".repeat(200_000), 1).child("configuration").copy();
+    Reply reply =
+        asked.answer(new Command.ChangeConfiguration(null, configuration, "long", "the test"));
+    assertEquals(Reply.Kind.INVALID, ((Reply.Refused) reply).kind());
+    cluster.settle();
+    for (ScriptedCluster.Machine machine : cluster.machines.values()) {
+      assertTrue(ScriptedCluster.text(machine.disk().cib()).length() < 100_000);
+    }
+  }
+}

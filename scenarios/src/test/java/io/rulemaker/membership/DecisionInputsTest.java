@@ -1,0 +1,103 @@
+package io.rulemaker.membership;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.Event;
+import io.rulemaker.membership.MemberOutput.SaveInput;
+import io.rulemaker.rules.PolicySet;
+import io.rulemaker.scheduler.ClusterSnapshot;
+import io.rulemaker.scheduler.Scheduler;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Tests that each decision's input is saved in a series chosen by the decision's outcome (L-12).
+ */
+class DecisionInputsTest {
+
+  /** Returns a cluster without fencing that has converged after the given option was set. */
+  private static ScriptedCluster changed(String option, String value) {
+    ScriptedCluster cluster = ScriptedCluster.three(false);
+    ScriptedCluster.Machine a = cluster.machine("a");
+    Element configuration = a.state().cib().child("configuration").copy();
+    configuration
+        .child("crm_config")
+        .child("cluster_property_set")
+        .add(new Element("nvpair").set("id", "o9").set("name", option))
+        .set("value", value);
+    cluster.kept.clear();
+    a.answer(new Command.ChangeConfiguration(null, configuration, "an option", "the test"));
+    cluster.settle();
+    return cluster;
+  }
+
+  private static SaveInput last(ScriptedCluster cluster) {
+    return cluster.kept.get(cluster.kept.size() - 1);
+  }
+
+  @Test
+  void savesNormalDecisionInInputSeries() {
+    ScriptedCluster cluster = changed("batch-limit", "5");
+    assertEquals("pe-input", last(cluster).series());
+    assertEquals(4000, last(cluster).limit());
+  }
+
+  @Test
+  void savesConfigurationErrorsInErrorSeriesAndReportsThemOnce() {
+    ScriptedCluster cluster = changed("no-quorum-policy", "perhaps");
+    ScriptedCluster.Machine a = cluster.machine("a");
+    a.answer(new Command.Happen(new Event.AttributeChanged("a", "k", "v")));
+    cluster.settle();
+    assertTrue(cluster.kept.size() > 1);
+    assertTrue(cluster.kept.stream().allMatch(input -> input.series().equals("pe-error")));
+    assertEquals(-1, last(cluster).limit(), "all are kept unless the configuration says otherwise");
+    for (String node : List.of("a", "b")) {
+      List<String> notes = cluster.machine(node).state().notes();
+      assertEquals(
+          1, notes.stream().filter(note -> note.contains("[perhaps]")).count(), notes.toString());
+    }
+  }
+
+  @Test
+  void savesFencingDecisionInWarningSeries() {
+    ScriptedCluster cluster = ScriptedCluster.three(true);
+    cluster.kept.clear();
+    cluster.machine("c").kill();
+    cluster.settle();
+    assertTrue(cluster.kept.stream().anyMatch(input -> input.series().equals("pe-warn")));
+    assertEquals(5000, last(cluster).limit());
+  }
+
+  @Test
+  void appliesSeparateLimitToEachSeries() {
+    assertEquals(7, last(changed("pe-input-series-max", "7")).limit());
+    assertEquals(4000, last(changed("pe-warn-series-max", "7")).limit());
+    assertEquals(4000, last(changed("pe-input-series-max", "many")).limit());
+  }
+
+  /**
+   * Without the recorded time, failure expiry or a date-based rule would give a different result on
+   * replay.
+   */
+  @Test
+  void recordsExecutionDateForReproducibleReplay() {
+    ScriptedCluster cluster = new ScriptedCluster(false, false, ScriptedCluster.cib(false), "a");
+    cluster.startAll();
+    cluster.settle();
+    for (SaveInput input : cluster.kept) {
+      long now = Long.parseLong(input.cib().get("execution-date"));
+      assertTrue(Math.abs(cluster.nowMs() / 1000 - now) < 60);
+      assertFalse(
+          new Scheduler(PolicySet.builtIn())
+              .schedule(new ClusterSnapshot(input.cib(), now))
+              .cluster()
+              .resources
+              .isEmpty());
+    }
+    assertEquals(
+        cluster.kept.stream().map(SaveInput::decision).distinct().count(), cluster.kept.size());
+  }
+}

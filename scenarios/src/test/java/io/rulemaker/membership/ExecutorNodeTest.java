@@ -1,0 +1,410 @@
+package io.rulemaker.membership;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.Effect.PerformOperation;
+import io.rulemaker.controller.Event;
+import io.rulemaker.controller.port.MemberDocument;
+import io.rulemaker.membership.ScriptedCluster.Machine;
+import io.rulemaker.scenarios.virtual.ActualState.Service;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Tests executors, which are scheduled as remote nodes and follow the leader of a quorate partition
+ * (L-38).
+ */
+class ExecutorNodeTest {
+  private static final String ONLY_EXECUTORS =
+      """
+      <constraints><rsc_location id="only" rsc="db"><rule id="r" score="-INFINITY">
+      <expression id="e" attribute="#kind" operation="ne" value="remote"/></rule></rsc_location>
+      </constraints>
+      """;
+
+  /**
+   * Returns a cluster with members a, b and c, and executors x and y. The resource db runs on an
+   * executor.
+   */
+  static ScriptedCluster cluster(boolean fencing) {
+    String cib = ScriptedCluster.cib(fencing).replace("<constraints/>", ONLY_EXECUTORS);
+    ScriptedCluster cluster = new ScriptedCluster(false, false, cib, "a", "b", "c");
+    cluster.addExecutor("x");
+    cluster.addExecutor("y");
+    cluster.startAll();
+    cluster.settle();
+    cluster.until(() -> cluster.placesOf("db").size() == 1);
+    cluster.settle();
+    return cluster;
+  }
+
+  /**
+   * Regression test from {@code try inputs}. This also happens when all members are replaced but
+   * the executors are not.
+   */
+  @Test
+  void registersExecutorThatHasHigherEpochThanLeader() {
+    ScriptedCluster cluster = cluster(true);
+    Machine executor = host(cluster);
+    MemberDocument kept = executor.disk();
+    executor.powerOff();
+    executor.disk(new MemberDocument(1_000_000, kept.writtenIn(), kept.cib()));
+    executor.start();
+    cluster.run(ScriptedCluster.ISOLATION_TIMEOUT_MS + 5 * ScriptedCluster.LEASE_MS);
+    assertTrue(cluster.machine("b").state().epoch() > 1_000_000, cluster.describe());
+    cluster.settle();
+    assertEquals(1, cluster.placesOf("db").size(), cluster.describe());
+  }
+
+  private static Machine host(ScriptedCluster cluster) {
+    return cluster.machine(cluster.placesOf("db").iterator().next());
+  }
+
+  private static Machine other(ScriptedCluster cluster, Machine executor) {
+    return cluster.machine(executor.name.equals("x") ? "y" : "x");
+  }
+
+  /** Queries the cluster state through an executor, which forwards the request to the leader. */
+  private static Reply.State state(Machine executor) {
+    return (Reply.State) executor.answer(new Command.Query());
+  }
+
+  private static List<String> performed(ScriptedCluster cluster, String task) {
+    return cluster.performed.stream()
+        .filter(order -> order.request().resource().equals("db"))
+        .filter(order -> order.request().task().equals(task))
+        .map(order -> order.request().node())
+        .toList();
+  }
+
+  @Test
+  void runsResourcesButDoesNotVote() {
+    ScriptedCluster cluster = cluster(true);
+    Machine host = host(cluster);
+    assertTrue(Set.of("x", "y").contains(host.name));
+    Reply.State state = state(host);
+    assertEquals(host.name, state.node());
+    assertEquals("a", state.leader());
+    assertEquals(Set.of("a", "b", "c"), Set.copyOf(state.members()));
+    cluster.machine("a").powerOff();
+    cluster.machine("b").powerOff();
+    cluster.run(5_000);
+    assertFalse(cluster.machine("c").state().quorate(), "executors count for no quorum");
+  }
+
+  @Test
+  void fencesLostExecutorBeforeRecoveringItsResources() {
+    ScriptedCluster cluster = cluster(true);
+    Machine host = host(cluster);
+    cluster.fencingWorks(false);
+    host.kill();
+    cluster.run(5_000);
+    assertEquals(Set.of(host.name), cluster.placesOf("db"), cluster.describe());
+    assertFalse(cluster.fenced.isEmpty());
+    assertEquals(host.name, cluster.fenced.get(0).request().target());
+    cluster.fencingWorks(true);
+    cluster.machine("a").answer(new Command.Happen(new Event.AttributeChanged("a", "k", "v")));
+    cluster.until(() -> cluster.placesOf("db").equals(Set.of(other(cluster, host).name)));
+  }
+
+  @Test
+  void recoversResourcesOfLostExecutorWhenFencingIsDisabled() {
+    ScriptedCluster cluster = cluster(false);
+    Machine host = host(cluster);
+    host.powerOff();
+    cluster.until(() -> cluster.placesOf("db").equals(Set.of(other(cluster, host).name)));
+    cluster.settle();
+    host.start();
+    cluster.settle();
+    cluster.run(5_000);
+    assertEquals(1, cluster.placesOf("db").size());
+    assertTrue(
+        ScriptedCluster.text(cluster.machine("a").state().cib()).contains("db_last_0"),
+        "what runs on executors is known");
+  }
+
+  @Test
+  void doesNotRestartResourcesAfterLeaderFailover() {
+    ScriptedCluster cluster = cluster(true);
+    Machine host = host(cluster);
+    int started = performed(cluster, "start").size();
+    cluster.machine("a").powerOff();
+    cluster.settle();
+    cluster.run(5_000);
+    assertEquals("b", cluster.machine("b").state().leader());
+    assertEquals(Set.of(host.name), cluster.placesOf("db"));
+    assertEquals(started, performed(cluster, "start").size());
+    assertEquals(List.of(), performed(cluster, "stop"));
+  }
+
+  /**
+   * Regression test from {@code try faults}: the stop was reported to the next leader, but the
+   * start was not.
+   */
+  @Test
+  void doesNotDuplicateStartIssuedByPreviousLeader() {
+    ScriptedCluster cluster = cluster(true);
+    Machine host = host(cluster);
+    cluster.startMs = 10_000;
+    cluster.virtual.world().injectServiceFailure("db", host.name, 7);
+    cluster.until(() -> !performed(cluster, "stop").isEmpty());
+    cluster.part(List.of("a"), List.of("b", "c"));
+    cluster.until(() -> performed(cluster, "start").size() == 2);
+    cluster.machine("a").powerOff();
+    cluster.settle();
+    assertEquals("b", state(host).leader());
+    assertEquals(List.of(host.name, host.name), performed(cluster, "start"));
+    assertEquals(Set.of(host.name), cluster.placesOf("db"));
+  }
+
+  /**
+   * Regression test from {@code try faults}: deleted resources are not probed, so the resource ran
+   * indefinitely.
+   */
+  @Test
+  void stopsResourceDeletedWhileExecutorWasDisconnected() {
+    ScriptedCluster cluster = cluster(false);
+    Machine host = host(cluster);
+    cluster.part(List.of("a", "b", "c"), List.of(host.name));
+    cluster.run(5 * ScriptedCluster.LEASE_MS);
+    Element configuration = cluster.machine("a").state().cib().child("configuration").copy();
+    configuration.child("constraints").removeChildren(any -> true);
+    configuration.child("resources").removeChildren(each -> "db".equals(each.id()));
+    Command delete = new Command.ChangeConfiguration(null, configuration, "db", "the test");
+    assertInstanceOf(Reply.Done.class, cluster.machine("a").answer(delete));
+    cluster.settle();
+    assertTrue(host.running().contains("db"));
+    cluster.heal();
+    cluster.settle();
+    cluster.run(5_000);
+    assertEquals(Set.of(), host.running(), cluster.describe());
+  }
+
+  @Test
+  void probesRestartedExecutor() {
+    ScriptedCluster cluster = cluster(false);
+    Machine host = host(cluster);
+    cluster.performed.clear();
+    host.kill();
+    host.start();
+    cluster.settle();
+    cluster.run(5_000);
+    assertEquals(Set.of(host.name), cluster.placesOf("db"), cluster.describe());
+    assertTrue(performed(cluster, "monitor").contains(host.name));
+    assertEquals(List.of(), performed(cluster, "start"));
+  }
+
+  @Test
+  void keepsResourcesWithoutLeaderThenAppliesNoQuorumPolicy() {
+    ScriptedCluster cluster = cluster(true);
+    Machine host = host(cluster);
+    cluster.part(List.of("a", "b", "c"), List.of("x", "y"));
+    cluster.fencingWorks(false);
+    cluster.run(ScriptedCluster.ISOLATION_TIMEOUT_MS - 1_000);
+    assertEquals(Set.of(host.name), cluster.placesOf("db"));
+    cluster.run(3_000);
+    assertEquals(Set.of(), cluster.placesOf("db"), "no-quorum-policy is stop");
+    cluster.heal();
+    cluster.until(() -> cluster.placesOf("db").size() == 1);
+    cluster.settle();
+    assertEquals(1, cluster.placesOf("db").size());
+  }
+
+  @Test
+  void shutsDownGracefullyAfterResourcesAreStopped() {
+    ScriptedCluster cluster = cluster(true);
+    Machine host = host(cluster);
+    Reply reply = host.answer(new Command.Happen(new Event.ShutdownRequested(host.name)));
+    assertInstanceOf(Reply.Done.class, reply);
+    cluster.until(() -> host.left != null);
+    assertEquals("clean: its resources have stopped", host.left);
+    cluster.until(() -> cluster.placesOf("db").equals(Set.of(other(cluster, host).name)));
+    cluster.run(5_000);
+    assertEquals(List.of(), cluster.fenced);
+  }
+
+  @Test
+  void shutsDownGracefullyWithoutLeader() {
+    ScriptedCluster cluster = cluster(true);
+    Machine host = host(cluster);
+    host.kill(); // after the restart, a probe finds the running resource
+    host.start();
+    cluster.settle();
+    List.of("a", "b", "c").forEach(name -> cluster.machine(name).powerOff());
+    cluster.run(ScriptedCluster.ISOLATION_TIMEOUT_MS / 2);
+    Command leave = new Command.Happen(new Event.ShutdownRequested(host.name));
+    assertInstanceOf(Reply.Refused.class, host.answer(leave), "a leader may come back");
+    assertEquals(Set.of(host.name), cluster.placesOf("db"));
+    cluster.run(ScriptedCluster.ISOLATION_TIMEOUT_MS);
+    assertEquals(Set.of(), cluster.placesOf("db"), "no-quorum-policy is stop");
+    assertInstanceOf(Reply.Done.class, host.answer(leave));
+    cluster.until(() -> host.left != null);
+    assertTrue(host.left.startsWith("clean: no quorate leader is connected"), host.left);
+  }
+
+  /** Only the first of the resources started by the previous executor process has been probed. */
+  @Test
+  void reportsUncleanExitWithoutLeaderIfProbesAreIncomplete() {
+    String web = "<primitive id=\"web\" class=\"ocf\" provider=\"heartbeat\" type=\"Dummy\"/>";
+    ScriptedCluster cluster =
+        new ScriptedCluster(
+            false,
+            false,
+            with("batch-limit", "1").replace("</resources>", web + "</resources>"),
+            "a",
+            "b",
+            "c");
+    Machine x = cluster.addExecutor("x");
+    cluster.startAll();
+    cluster.settle();
+    cluster.until(() -> x.running().contains("db"));
+    x.kill();
+    cluster.virtual.world().place("x", "web", Service.RUNNING); // simulate that it was started on x
+    x.start();
+    cluster.performed.clear();
+    cluster.until(() -> performedOn(cluster, "x").size() == 1);
+    List.of("a", "b", "c").forEach(name -> cluster.machine(name).powerOff());
+    cluster.run(2 * ScriptedCluster.ISOLATION_TIMEOUT_MS);
+    x.answer(new Command.Happen(new Event.ShutdownRequested("x")));
+    cluster.until(() -> x.left != null);
+    assertEquals(1, x.running().size(), performedOn(cluster, "x").toString());
+    assertTrue(x.left.startsWith("at once: "), x.left);
+  }
+
+  private static List<String> performedOn(ScriptedCluster cluster, String node) {
+    return cluster.performed.stream()
+        .filter(order -> order.request().node().equals(node))
+        .map(order -> order.request().key())
+        .toList();
+  }
+
+  private static String with(String option, String value) {
+    return ScriptedCluster.cib(true)
+        .replace("<constraints/>", ONLY_EXECUTORS)
+        .replace(
+            "</cluster_property_set>",
+            "<nvpair id=\"more\" name=\"%s\" value=\"%s\"/></cluster_property_set>"
+                .formatted(option, value));
+  }
+
+  @Test
+  void stopsResourcesBeforeLeavingWithoutLeader() {
+    String cib = with("no-quorum-policy", "ignore");
+    ScriptedCluster cluster = new ScriptedCluster(false, false, cib, "a", "b", "c");
+    Machine x = cluster.addExecutor("x");
+    cluster.startAll();
+    cluster.settle();
+    cluster.until(() -> cluster.placesOf("db").equals(Set.of("x")));
+    List.of("a", "b", "c").forEach(name -> cluster.machine(name).powerOff());
+    cluster.run(ScriptedCluster.ISOLATION_TIMEOUT_MS + 5_000);
+    assertEquals(Set.of("x"), cluster.placesOf("db"), "no-quorum-policy is ignore");
+    x.answer(new Command.Happen(new Event.ShutdownRequested("x")));
+    cluster.until(() -> x.left != null);
+    assertEquals(Set.of(), cluster.placesOf("db"));
+  }
+
+  /**
+   * The executor may stop resources, as required without quorum, but executes no other action from
+   * that leader.
+   */
+  @Test
+  void stopsFollowingLeaderOfMinorityPartition() {
+    ScriptedCluster cluster = cluster(true);
+    Machine host = host(cluster);
+    cluster.part(List.of("a"), List.of("b", "c"));
+    cluster.until(() -> "b".equals(leader(host)));
+    cluster.until(() -> cluster.placesOf("db").size() == 1);
+    cluster.run(5_000);
+    assertEquals("b", leader(host));
+    assertEquals(1, cluster.placesOf("db").size());
+    long epoch = cluster.machine("b").state().epoch();
+    PerformOperation last = cluster.performed.get(cluster.performed.size() - 1);
+    assertEquals(epoch, last.term());
+  }
+
+  private static String leader(Machine executor) {
+    return executor.answer(new Command.Query()) instanceof Reply.State state
+        ? state.leader()
+        : null;
+  }
+
+  @Test
+  void listsExecutorsInNodesUpUntilTheyLeaveOrAreFenced() {
+    ScriptedCluster cluster = cluster(true);
+    Machine host = host(cluster);
+    Machine other = other(cluster, host);
+    assertEquals("a b c x y", cluster.machine("b").disk().cib().get("nodes-up"));
+    other.answer(new Command.Happen(new Event.ShutdownRequested(other.name)));
+    cluster.until(() -> other.left != null);
+    cluster.settle();
+    assertEquals("a b c " + host.name, cluster.machine("b").disk().cib().get("nodes-up"));
+    host.powerOff();
+    cluster.settle();
+    assertEquals("a b c", cluster.machine("b").disk().cib().get("nodes-up"));
+  }
+
+  /**
+   * Within seconds, an executor rejoins and starts a resource while b is isolated, the two members
+   * that know about it (including the leader) are killed and restart, and the executor becomes
+   * unreachable. Only b still has in-memory state, which does not include the executor, so the
+   * persisted CIB is the only record of it.
+   */
+  @Test
+  void fencesExecutorKnownOnlyFromCibBeforeRecoveringItsResources() {
+    String cib =
+        ScriptedCluster.cib(true)
+            .replace(
+                "<constraints/>",
+                ONLY_EXECUTORS.replace(
+                    "</constraints>",
+                    "<rsc_location id=\"l\" rsc=\"db\" score=\"100\" node=\"x\"/></constraints>"));
+    ScriptedCluster cluster = new ScriptedCluster(false, false, cib, "a", "b", "c");
+    Machine x = cluster.addExecutor("x");
+    cluster.addExecutor("y");
+    cluster.startAll();
+    cluster.settle();
+    cluster.until(() -> cluster.placesOf("db").equals(Set.of("x")));
+    x.answer(new Command.Happen(new Event.ShutdownRequested("x")));
+    cluster.until(() -> x.left != null && cluster.placesOf("db").equals(Set.of("y")));
+    cluster.settle();
+    assertEquals("a b c y", cluster.machine("b").disk().cib().get("nodes-up"));
+    cluster.fencingWorks(false);
+    cluster.machine("b").diskWorks(false);
+    cluster.performed.clear();
+    x.start();
+    cluster.until(() -> cluster.performed.stream().anyMatch(ExecutorNodeTest::looksForXOnB));
+    cluster.run(15);
+    List.of("a", "c", "x").forEach(name -> cluster.cut(name, "b")); // before any member has noticed
+    cluster.until(() -> cluster.placesOf("db").equals(Set.of("x")));
+    assertEquals("a b c y", cluster.machine("b").disk().cib().get("nodes-up"));
+    assertEquals("a b c x y", cluster.machine("c").disk().cib().get("nodes-up"));
+    x.pause(true);
+    for (String name : List.of("a", "c")) {
+      cluster.machine(name).kill();
+      cluster.machine(name).start();
+    }
+    cluster.machine("b").diskWorks(true);
+    cluster.fenced.clear();
+    cluster.heal();
+    cluster.part(List.of("x"), List.of("a", "b", "c", "y"));
+    cluster.run(10_000);
+    assertTrue(cluster.machine("b").state().quorate(), cluster.describe());
+    assertTrue(
+        cluster.fenced.stream().anyMatch(order -> order.request().target().equals("x")),
+        cluster.fenced.toString());
+    assertEquals(Set.of("x"), cluster.placesOf("db"), "x runs it still");
+    cluster.fencingWorks(true);
+    cluster.machine("b").answer(new Command.FenceNow("x", "off"));
+    cluster.settle();
+    assertEquals(Set.of("y"), cluster.placesOf("db"), cluster.describe());
+  }
+
+  private static boolean looksForXOnB(PerformOperation order) {
+    return order.node().equals("b") && order.request().key().equals("x_monitor_0");
+  }
+}

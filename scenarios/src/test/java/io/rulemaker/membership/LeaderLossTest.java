@@ -1,0 +1,342 @@
+package io.rulemaker.membership;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.Effect.PerformOperation;
+import io.rulemaker.controller.Event;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Tests leader failure, node failure and partitions (L-3, L-5, L-6, L-18, L-33). */
+class LeaderLossTest {
+
+  private static List<String> performed(ScriptedCluster cluster) {
+    return cluster.performed.stream()
+        .map(order -> order.node() + " " + order.request().key())
+        .toList();
+  }
+
+  @Test
+  void takesOverWithoutReprobingHealthyNodes() {
+    ScriptedCluster cluster = ScriptedCluster.three(false);
+    String place = cluster.placesOf("db").iterator().next();
+    assertEquals("a", place);
+    cluster.machine("c").answer(new Command.Happen(attribute("b", "colour", "red")));
+    long epoch = cluster.machine("b").state().epoch();
+    cluster.performed.clear();
+    cluster.machine("a").powerOff();
+    cluster.settle();
+    Reply.State state = cluster.machine("c").state();
+    assertEquals("b", state.leader());
+    assertTrue(state.epoch() > epoch);
+    assertEquals(1, cluster.placesOf("db").size());
+    assertTrue(ScriptedCluster.text(state.cib()).contains("colour"), "attributes are kept");
+    assertTrue(
+        cluster.performed.stream().noneMatch(order -> order.request().key().equals("db_monitor_0")),
+        performed(cluster).toString());
+  }
+
+  /**
+   * The member still follows the failed leader, so it rejects the candidate at first. The candidate
+   * must not become leader without it and then stop resources for lack of quorum.
+   */
+  @Test
+  void retriesVoteRequestToMemberThatDetectsFailureLate() {
+    ScriptedCluster cluster =
+        new ScriptedCluster(false, false, ScriptedCluster.cib(false, "b"), "a", "b", "c");
+
+    cluster.startAll();
+    cluster.settle();
+    assertEquals(Set.of("b"), cluster.placesOf("db"));
+    cluster.performed.clear();
+    ScriptedCluster.Machine late = cluster.machine("c");
+    late.blind(true);
+    cluster.machine("a").powerOff();
+    cluster.run(60);
+    late.blind(false);
+    cluster.settle();
+    assertEquals("b", late.state().leader());
+    assertTrue(cluster.machine("b").state().quorate());
+    assertFalse(performed(cluster).contains("b db_stop_0"), performed(cluster).toString());
+  }
+
+  /** No result would ever arrive, so the resource would appear to be stopping indefinitely. */
+  @Test
+  void doesNotWaitForActionThatWasNeverDelivered() {
+    ScriptedCluster cluster =
+        new ScriptedCluster(false, false, ScriptedCluster.cib(false, "c"), "a", "b", "c");
+
+    cluster.startAll();
+    cluster.settle();
+    assertEquals(Set.of("c"), cluster.placesOf("db"));
+    cluster.performed.clear();
+    cluster.cut("a", "c"); // actions sent to c are lost, but updates reach b
+    ScriptedCluster.Machine a = cluster.machine("a");
+    a.answer(new Command.Happen(attribute("c", "standby", "on")));
+    cluster.until(() -> status(cluster.machine("b")).contains("op-status=\"-1\""));
+    a.answer(new Command.Happen(attribute("c", "standby", null)));
+    cluster.run(10);
+    a.powerOff();
+    cluster.settle();
+    assertEquals("b", cluster.machine("c").state().leader());
+    assertEquals(Set.of("c"), cluster.placesOf("db"), cluster.describe());
+    assertEquals(List.of("c db_monitor_0", "c db_monitor_10000"), performed(cluster));
+    assertFalse(status(cluster.machine("b")).contains("op-status=\"-1\""));
+  }
+
+  /**
+   * Regression test from {@code try faults}: unconfigured resources are not probed, so the resource
+   * ran indefinitely.
+   */
+  @Test
+  void stopsDeletedResourceAlthoughStopActionWasLost() {
+    ScriptedCluster cluster =
+        new ScriptedCluster(false, false, ScriptedCluster.cib(false, "c"), "a", "b", "c");
+    cluster.startAll();
+    cluster.settle();
+    assertEquals(Set.of("c"), cluster.placesOf("db"));
+    cluster.cut("a", "c");
+    ScriptedCluster.Machine a = cluster.machine("a");
+    Element configuration = a.state().cib().child("configuration").copy();
+    configuration.child("resources").removeChildren(any -> true);
+    configuration.child("constraints").removeChildren(any -> true);
+    a.answer(new Command.ChangeConfiguration(null, configuration, "db was deleted", "the test"));
+    cluster.until(() -> status(cluster.machine("b")).contains("op-status=\"-1\""));
+    a.powerOff();
+    cluster.settle();
+    assertEquals(Set.of(), cluster.placesOf("db"), cluster.describe());
+  }
+
+  private static String status(ScriptedCluster.Machine machine) {
+    return ScriptedCluster.text(machine.state().cib().child("status"));
+  }
+
+  private static Event attribute(String node, String name, String value) {
+    return new Event.AttributeChanged(node, name, value);
+  }
+
+  @Test
+  void startsNothingBeforeLostLeaderIsFenced() {
+    ScriptedCluster cluster = ScriptedCluster.three(true);
+    String place = cluster.placesOf("db").iterator().next();
+    cluster.machine(place).kill(); // its resources keep running
+    cluster.run(70);
+    assertEquals(Set.of(place), cluster.placesOf("db"));
+    cluster.settle();
+    assertEquals(1, cluster.fenced.size());
+    assertEquals(place, cluster.fenced.get(0).request().target());
+    assertEquals(1, cluster.placesOf("db").size());
+    assertNotEquals(Set.of(place), cluster.placesOf("db"));
+    List<Reply.Fencing> fencings = cluster.machine("c").state().fencings();
+    assertEquals("done", fencings.get(fencings.size() - 1).outcome());
+  }
+
+  @Test
+  void probesFencedNodeWhenItRejoins() {
+    ScriptedCluster cluster = ScriptedCluster.three(true);
+    cluster.machine("c").powerOff();
+    cluster.settle();
+    cluster.performed.clear();
+    cluster.machine("c").start();
+    cluster.settle();
+    assertEquals("a", cluster.machine("c").state().leader());
+    assertTrue(performed(cluster).contains("c db_monitor_0"), performed(cluster).toString());
+  }
+
+  @Test
+  void redirectsOperationResultToNewLeader() {
+    ScriptedCluster cluster =
+        new ScriptedCluster(false, false, ScriptedCluster.cib(false, "b"), "a", "b", "c");
+    cluster.startAll();
+    cluster.until(() -> cluster.performed.stream().anyMatch(LeaderLossTest::isStart));
+    assertEquals("a", cluster.machine("b").state().leader());
+    cluster.machine("a").powerOff(); // the start on b is in progress
+    cluster.settle();
+    assertEquals(Set.of("b"), cluster.placesOf("db"));
+    String status = ScriptedCluster.text(cluster.machine("c").state().cib().child("status"));
+    assertFalse(status.contains("rc-code=\"193\""), status);
+    assertTrue(status.contains("db_monitor_10000"), status);
+  }
+
+  private static boolean isStart(PerformOperation order) {
+    return order.request().key().equals("db_start_0");
+  }
+
+  @Test
+  void stopsResourcesInMinorityWhileMajorityFencesIt() {
+    ScriptedCluster cluster = ScriptedCluster.three(true);
+    cluster.fencingWorks(false);
+    String place = cluster.placesOf("db").iterator().next();
+    List<String> others =
+        cluster.machines.keySet().stream().filter(name -> !name.equals(place)).toList();
+    cluster.part(List.of(place), others);
+    cluster.run(5_000);
+    assertEquals(Set.of(), cluster.placesOf("db"), "the part without quorum stops by itself");
+    assertFalse(cluster.machine(place).state().quorate());
+    assertTrue(cluster.machine(others.get(0)).state().quorate());
+    assertTrue(cluster.fenced.stream().allMatch(f -> f.request().target().equals(place)));
+    cluster.heal();
+    cluster.settle();
+    String leader = cluster.machine("a").state().leader();
+    for (ScriptedCluster.Machine machine : cluster.machines.values()) {
+      assertEquals(leader, machine.state().leader(), cluster.describe());
+      assertEquals(
+          cluster.machine("a").state().epoch(), machine.state().epoch(), cluster.describe());
+    }
+    assertEquals(1, cluster.placesOf("db").size(), cluster.describe());
+  }
+
+  @Test
+  void rejectsActionsOfPausedLeaderAfterItResumes() {
+    ScriptedCluster cluster = ScriptedCluster.three(false);
+    cluster.machine("a").pause(true);
+    cluster.until(() -> "b".equals(cluster.machine("c").state().leader()));
+    long epoch = cluster.machine("c").state().epoch();
+    cluster.run(3_000);
+    cluster.performed.clear();
+    cluster.machine("a").pause(false);
+    cluster.run(50);
+    assertTrue(
+        cluster.performed.stream().allMatch(order -> order.term() >= epoch),
+        "an old leader's orders");
+    cluster.settle();
+    for (ScriptedCluster.Machine machine : cluster.machines.values()) {
+      assertEquals("b", machine.state().leader(), cluster.describe());
+    }
+  }
+
+  @Test
+  void replacesLeaderThatCanReceiveButNotSend() {
+    ScriptedCluster cluster = ScriptedCluster.three(true);
+    cluster.cut("a", "b");
+    cluster.cut("a", "c"); // a receives from b and c, but they do not receive from a
+    cluster.until(() -> "b".equals(cluster.machine("c").state().leader()));
+    cluster.until(() -> !cluster.machine("a").up());
+    cluster.settle();
+    assertEquals(1, cluster.placesOf("db").size(), cluster.describe());
+    assertEquals("a", cluster.fenced.get(0).request().target());
+  }
+
+  @Test
+  void keepsQuorumWithOneOfTwoNodesOnceBothWereSeen() {
+    ScriptedCluster cluster = new ScriptedCluster(true, true, ScriptedCluster.cib(true), "a", "b");
+    cluster.machine("a").start();
+    cluster.run(60_000);
+    assertEquals("a", cluster.machine("a").state().leader());
+    assertFalse(cluster.machine("a").state().quorate(), "it never saw the other one");
+    assertEquals(Set.of(), cluster.placesOf("db"));
+    cluster.machine("b").start();
+    cluster.settle();
+    assertTrue(cluster.machine("b").state().quorate());
+    cluster.machine("a").powerOff();
+    cluster.settle();
+    assertTrue(cluster.machine("b").state().quorate());
+    assertEquals(Set.of("b"), cluster.placesOf("db"));
+    assertEquals("a", cluster.fenced.get(0).request().target());
+  }
+
+  @Test
+  void propagatesWaitForAllStateToJoiningMember() {
+    ScriptedCluster cluster =
+        new ScriptedCluster(false, true, ScriptedCluster.cib(false), "a", "b", "c");
+    cluster.startAll();
+    cluster.settle();
+    cluster.machine("c").powerOff();
+    cluster.machine("b").powerOff();
+    cluster.settle();
+    cluster.machine("b").start();
+    cluster.settle();
+    cluster.machine("a").powerOff();
+    cluster.machine("c").start();
+    cluster.settle();
+    assertTrue(cluster.machine("b").state().quorate(), "b heard of it from a");
+  }
+
+  @Test
+  void keepsResourcesRunningAcrossQuickServiceRestart() {
+    ScriptedCluster cluster = ScriptedCluster.three(false);
+    String place = cluster.placesOf("db").iterator().next();
+    cluster.performed.clear();
+    cluster.exitDetectionMs = 500; // longer than the downtime
+    cluster.machine(place).kill();
+    cluster.machine(place).start();
+    cluster.settle();
+    assertEquals(List.of(place + " db_monitor_10000"), performed(cluster));
+    assertEquals(Set.of(place), cluster.placesOf("db"));
+  }
+
+  @Test
+  void retriesFailedFencingFromAnotherNode() {
+    ScriptedCluster cluster = ScriptedCluster.three(true);
+    cluster.fencingWorks(false);
+    cluster.machine("c").powerOff();
+    cluster.until(() -> cluster.fenced.size() >= 2);
+    assertEquals(
+        cluster.fenced.get(0).key(), cluster.fenced.get(1).key(), "the second tries the same");
+    cluster.fencingWorks(true);
+    cluster.settle();
+    assertEquals(1, cluster.placesOf("db").size());
+  }
+
+  @Test
+  void acceptsManualConfirmationInPlaceOfFencing() {
+    ScriptedCluster cluster = ScriptedCluster.three(true);
+    cluster.fencingWorks(false);
+    String place = cluster.placesOf("db").iterator().next();
+    cluster.machine(place).powerOff();
+    cluster.run(3_000);
+    assertEquals(Set.of(), cluster.placesOf("db"));
+    String other = place.equals("c") ? "b" : "c";
+    Reply alive = cluster.machine(other).answer(new Command.ConfirmDown(other));
+    assertEquals(Reply.Kind.INVALID, ((Reply.Refused) alive).kind());
+    Reply reply = cluster.machine(other).answer(new Command.ConfirmDown(place));
+    assertTrue(reply instanceof Reply.Done, reply.toString());
+    cluster.settle();
+    assertEquals(1, cluster.placesOf("db").size(), cluster.describe());
+  }
+
+  @Test
+  void fencesNodeOnClientRequest() {
+    ScriptedCluster cluster = ScriptedCluster.three(true);
+    Reply reply = cluster.machine("b").answer(new Command.FenceNow("c", "off"));
+    assertTrue(reply instanceof Reply.Done, reply.toString());
+    cluster.settle();
+    assertFalse(cluster.machine("c").up());
+    assertEquals(1, cluster.fenced.size(), "and not a second time");
+    assertEquals(1, cluster.placesOf("db").size());
+  }
+
+  /**
+   * Regression test from {@code try faults} with slow decisions: the node became leader before
+   * receiving messages from the others, and assumed that it was still running the resources of its
+   * previous incarnation.
+   */
+  @Test
+  void doesNotSendStaleOwnHistoryToRejoiningNode() {
+    ScriptedCluster cluster = ScriptedCluster.three(false);
+    String place = cluster.placesOf("db").iterator().next();
+    String other = place.equals("b") ? "c" : "b";
+    cluster.machine(other).powerOff();
+    cluster.run(30);
+    cluster.statuses.clear();
+    cluster.machine(other).start();
+    cluster.settle();
+    MemberMessage.FullStatus first =
+        cluster.statuses.stream()
+            .filter(status -> status.getKey().equals(other))
+            .findFirst()
+            .orElseThrow()
+            .getValue();
+    for (MemberMessage.NodeSnapshot node : first.status().nodes()) {
+      boolean begun =
+          node.histories().stream()
+              .allMatch(history -> ScriptedCluster.text(history).contains("op-status=\"-1\""));
+      assertTrue(begun || !node.name().equals(other), "of an earlier run: " + node.histories());
+    }
+  }
+}

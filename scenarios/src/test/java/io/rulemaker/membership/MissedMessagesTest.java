@@ -1,0 +1,109 @@
+package io.rulemaker.membership;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.controller.Event;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Tests recovery from lost messages, since the bus does not guarantee delivery. */
+class MissedMessagesTest {
+  private static final String ONLY_ON_B =
+      "<rsc_location id=\"l-c\" rsc=\"db\" score=\"-INFINITY\" node=\"c\"/>";
+
+  /** Regression test from {@code try faults}: the stop appeared to be pending indefinitely. */
+  @Test
+  void doesNotWaitForUndeliveredActionAfterNodeRejoins() {
+    String onlyOnB =
+        ScriptedCluster.cib(false, "b")
+            .replace("score=\"100\" node=\"b\"", "score=\"-INFINITY\" node=\"a\"")
+            .replace("</constraints>", ONLY_ON_B + "</constraints>");
+    ScriptedCluster cluster = new ScriptedCluster(false, false, onlyOnB, "a", "b", "c");
+    cluster.startAll();
+    cluster.until(() -> cluster.placesOf("db").equals(Set.of("b")));
+    cluster.settle();
+    ScriptedCluster.Machine leader = cluster.machine("a");
+    long epoch = leader.state().epoch();
+    cluster.machine("b").blind(true);
+    cluster.part(List.of("a"), List.of("b"));
+    leader.ask(new Command.Happen(new Event.AttributeChanged("b", "standby", "on")));
+    cluster.until(() -> !leader.state().members().contains("b"));
+    leader.ask(new Command.Happen(new Event.AttributeChanged("b", "standby", null)));
+    cluster.heal();
+    cluster.machine("b").blind(false);
+    cluster.settle();
+    cluster.run(5_000);
+    assertEquals(epoch, leader.state().epoch());
+    assertEquals(Set.of("b"), cluster.placesOf("db"), cluster.describe());
+    String known = ScriptedCluster.text(leader.state().cib());
+    assertFalse(known.contains("op-status=\"-1\""), known);
+  }
+
+  /**
+   * Regression test from {@code lab bench safety}: no later update reveals that the last one was
+   * missed.
+   */
+  @Test
+  void resynchronizesFollowerThatMissedLastStatusUpdate() {
+    ScriptedCluster cluster = ScriptedCluster.three(false);
+    ScriptedCluster.Machine leader = cluster.machine("a");
+    ScriptedCluster.Machine other = cluster.machine("c");
+    long epoch = leader.state().epoch();
+    drop(cluster, leader, other);
+    leader.step(new MemberInput.LocalEvent(new Event.AttributeChanged("a", "rack", "5")));
+    cluster.run(20);
+    assertTrue(knowsRack(leader));
+    assertFalse(knowsRack(other));
+    cluster.run(3 * ScriptedCluster.LEASE_MS);
+    assertEquals("a", other.state().leader());
+    assertEquals(epoch, other.state().epoch());
+    assertTrue(knowsRack(other), cluster.describe());
+  }
+
+  /**
+   * Makes the follower briefly assume that it was dropped from the partition, so that it ignores
+   * the leader's messages.
+   */
+  private static void drop(
+      ScriptedCluster cluster, ScriptedCluster.Machine leader, ScriptedCluster.Machine other) {
+    ConfigurationVersion order = ConfigurationVersion.of(leader.disk());
+    long epoch = leader.state().epoch();
+    List<String> rest = List.of("a", "b");
+    other.step(
+        new MemberInput.MessageReceived(
+            "a",
+            new MemberMessage.Heartbeat(
+                epoch, cluster.nowMs(), rest, true, true, order, 0, List.of(), 1_000, false)));
+  }
+
+  /** The leader would otherwise wait for the result until the operation times out. */
+  @Test
+  void rejectsActionReceivedWhileNotFollowingLeader() {
+    ScriptedCluster cluster = ScriptedCluster.three(false);
+    ScriptedCluster.Machine leader = cluster.machine("a");
+    ScriptedCluster.Machine other = cluster.machine("c");
+    drop(cluster, leader, other);
+    leader.step(new MemberInput.LocalEvent(new Event.HistoryCleared("db", "c", false)));
+    cluster.run(20);
+    assertFalse(leader.state().settled(), "a probe is under way");
+    cluster.run(4 * ScriptedCluster.LEASE_MS);
+    assertTrue(leader.state().settled(), cluster.describe());
+    assertTrue(other.state().settled(), cluster.describe());
+  }
+
+  /** The status is not resent to a follower that is up to date. */
+  @Test
+  void doesNotResendStatusToUpToDateFollowers() {
+    ScriptedCluster cluster = ScriptedCluster.three(false);
+    cluster.statuses.clear();
+    cluster.run(10 * ScriptedCluster.LEASE_MS);
+    assertEquals(List.of(), cluster.statuses);
+  }
+
+  private static boolean knowsRack(ScriptedCluster.Machine machine) {
+    return ScriptedCluster.text(machine.state().cib().child("status")).contains("\"rack\"");
+  }
+}

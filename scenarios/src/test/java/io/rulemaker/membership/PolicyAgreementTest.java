@@ -1,0 +1,169 @@
+package io.rulemaker.membership;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.PolicyRecord;
+import io.rulemaker.rules.PolicySource;
+import io.rulemaker.scenarios.virtual.SimulatedPolicies.Fate;
+import io.rulemaker.scheduler.policy.ConfiguredPolicies;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Tests that policies are activated only if all members can use them, regardless of their versions.
+ */
+class PolicyAgreementTest {
+  private static final String TEXT =
+      """
+      package site;
+      import io.rulemaker.rules.fact.ConfiguredResource;
+      import io.rulemaker.rules.place.NodeBan;
+      rule "never on a" when ConfiguredResource( $r : id )
+      then insertLogical( new NodeBan( $r, "a", "full" ) ); end
+      """;
+
+  private static final String UNKNOWN = "site.drl:2: unknown fact type 'ConfiguredResource'";
+
+  private final ScriptedCluster cluster = ScriptedCluster.three(false);
+
+  private static Command load(ScriptedCluster.Machine machine, String text) {
+    return load(machine, "site.drl", text);
+  }
+
+  private static Command load(ScriptedCluster.Machine machine, String name, String text) {
+    Element configuration = machine.state().cib().child("configuration").copy();
+    ConfiguredPolicies.put(configuration, new PolicySource(name, text));
+    return new Command.ChangeConfiguration(null, configuration, "policies", "the test");
+  }
+
+  private String refusal(String node, String text) {
+    ScriptedCluster.Machine asked = cluster.machine(node);
+    Reply.Refused refused =
+        assertInstanceOf(Reply.Refused.class, asked.answer(load(asked, text)), "it is refused");
+    assertEquals(Reply.Kind.INVALID, refused.kind());
+    cluster.settle();
+    for (ScriptedCluster.Machine machine : cluster.machines.values()) {
+      assertEquals(List.of(), ConfiguredPolicies.of(machine.disk().cib()), "no disk has them");
+    }
+    return refused.text();
+  }
+
+  private void loads(String node) {
+    ScriptedCluster.Machine asked = cluster.machine(node);
+    assertInstanceOf(Reply.Done.class, asked.answer(load(asked, TEXT)));
+    cluster.settle();
+    for (ScriptedCluster.Machine machine : cluster.machines.values()) {
+      if (machine.up()) {
+        assertEquals(1, ConfiguredPolicies.of(machine.disk().cib()).size(), machine.name);
+      }
+    }
+  }
+
+  @Test
+  void activatesPoliciesThatAllMembersCanUse() {
+    loads("b");
+  }
+
+  @Test
+  void rejectsPoliciesUnusableOnOneMemberWithNameAndReason() {
+    cluster.virtual.simulatedPolicies().markUnusableOn("c", UNKNOWN);
+    assertEquals(
+        "nothing was changed: c cannot use these policies: " + UNKNOWN, refusal("b", TEXT));
+    cluster.virtual.simulatedPolicies().markUnusableOn("c", null);
+    loads("b");
+  }
+
+  @Test
+  void rejectsInvalidPolicyWithoutConsultingOtherMembers() {
+    String text = refusal("b", TEXT.replace("ConfiguredResource(", "ConfiguredResorce("));
+    assertTrue(text.startsWith("nothing was changed: site.drl:4: "), text);
+  }
+
+  /** Each member writes a file with the policy's name. */
+  @Test
+  void rejectsUnsafePolicyFileName() {
+    ScriptedCluster.Machine asked = cluster.machine("b");
+    for (String name : List.of("", "/", "../../etc/passwd", "a\nb", "x".repeat(300))) {
+      Reply.Refused refused =
+          assertInstanceOf(Reply.Refused.class, asked.answer(load(asked, name, TEXT)), name);
+      assertTrue(refused.text().contains("invalid policy name"), refused.text());
+    }
+  }
+
+  @Test
+  void rejectsPoliciesWhenOlderMemberDoesNotRespond() {
+    cluster.virtual.simulatedPolicies().simulateOlderVersionOn("c");
+    String text = refusal("a", TEXT);
+    assertTrue(text.startsWith("nothing was changed: c did not confirm within 10 s"), text);
+  }
+
+  @Test
+  void acceptsOtherChangesWhilePolicyCheckIsPending() {
+    cluster.virtual.simulatedPolicies().simulateOlderVersionOn("c");
+    ScriptedCluster.Machine asked = cluster.machine("b");
+    long waits = asked.ask(load(asked, TEXT));
+    Element configuration = asked.state().cib().child("configuration").copy();
+    configuration.getOrCreateChild("tags").add(new Element("tag").set("id", "t"));
+    Reply other =
+        asked.answer(new Command.ChangeConfiguration(null, configuration, "a tag", "the test"));
+    assertInstanceOf(Reply.Done.class, other);
+    assertEquals(null, asked.reply(waits));
+  }
+
+  @Test
+  void stopsWaitingForMemberLostDuringPolicyCheck() {
+    cluster.virtual.simulatedPolicies().simulateOlderVersionOn("c");
+    ScriptedCluster.Machine asked = cluster.machine("b");
+    long waits = asked.ask(load(asked, TEXT));
+    cluster.run(50);
+    cluster.machine("c").kill();
+    cluster.until(() -> asked.reply(waits) != null);
+    assertInstanceOf(Reply.Done.class, asked.reply(waits));
+  }
+
+  @Test
+  void failsPendingPolicyChangeWhenLeaderIsLost() {
+    cluster.virtual.simulatedPolicies().simulateOlderVersionOn("c");
+    ScriptedCluster.Machine asked = cluster.machine("b");
+    long waits = asked.ask(load(asked, TEXT));
+    cluster.run(50);
+    cluster.machine("a").kill();
+    cluster.until(() -> asked.reply(waits) != null);
+    assertEquals(Reply.Kind.NO_LEADER, ((Reply.Refused) asked.reply(waits)).kind());
+  }
+
+  @Test
+  void reportsLateJoinerThatCannotUsePoliciesUntilItCan() {
+    cluster.machine("c").kill();
+    cluster.settle();
+    loads("b");
+    cluster.virtual.simulatedPolicies().markUnusableOn("c", UNKNOWN);
+    cluster.machine("c").start();
+    cluster.settle();
+    assertEquals(Map.of("c", UNKNOWN), unusable("b"));
+    cluster.machine("a").kill();
+    cluster.settle();
+    assertEquals(Map.of("c", UNKNOWN), unusable("b"), "the next leader says so too");
+    cluster.virtual.simulatedPolicies().markUnusableOn("c", null);
+    cluster.install("site", Fate.DECIDES);
+    cluster.settle();
+    assertEquals(Map.of(), unusable("c"));
+  }
+
+  @Test
+  void prefersLeaderThatCanUsePolicies() {
+    cluster.virtual.simulatedPolicies().markUnusableOn("b", UNKNOWN);
+    cluster.install("site", Fate.DECIDES);
+    cluster.machine("a").kill();
+    cluster.settle();
+    assertEquals("c", cluster.machine("b").state().leader());
+  }
+
+  private Map<String, String> unusable(String node) {
+    return PolicyRecord.of(cluster.machine(node).state().cib()).unusableBy();
+  }
+}

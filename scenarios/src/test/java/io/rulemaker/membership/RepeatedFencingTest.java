@@ -1,0 +1,53 @@
+package io.rulemaker.membership;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.scenarios.virtual.AgentFault;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** Tests a resource that fails to start and to stop on every node, again after each reboot. */
+class RepeatedFencingTest {
+  private final ScriptedCluster cluster = ScriptedCluster.three(true);
+
+  /** Runs the cluster for the given time, booting each host as soon as it has been fenced. */
+  private void live(int minutes) {
+    for (int second = 0; second < minutes * 60; second++) {
+      cluster.run(1_000);
+      cluster.machines.values().stream().filter(host -> !host.up()).forEach(host -> host.start());
+    }
+  }
+
+  private Map<String, Integer> fencings() {
+    Map<String, Integer> fencings = new TreeMap<>();
+    cluster.fenced.forEach(order -> fencings.merge(order.request().target(), 1, Integer::sum));
+    return fencings;
+  }
+
+  @Test
+  void stopsRepeatedFencingAndNotifiesOperator() {
+    for (String task : List.of("start", "stop")) {
+      cluster.virtual.world().arm(new AgentFault("db", null, task, 1, false, "", -1));
+    }
+    cluster.machine(cluster.placesOf("db").iterator().next()).powerOff();
+    live(20);
+    Map<String, Integer> rounds = fencings();
+    assertTrue(rounds.values().stream().allMatch(each -> each <= 4), rounds.toString());
+    cluster.fenced.clear();
+    live(5);
+    assertEquals(Map.of(), fencings(), "what did not help is not repeated");
+    assertTrue(cluster.machines.values().stream().allMatch(ScriptedCluster.Machine::up));
+    assertTrue(
+        cluster.machine("a").state().notes().toString().contains("recurred after repeated fencing"),
+        cluster.machine("a").state().notes().toString());
+
+    assertInstanceOf(
+        Reply.Done.class, cluster.machine("a").answer(new Command.FenceNow("b", "reboot")));
+    live(1);
+    assertTrue(fencings().containsKey("b"), "an operator is obeyed");
+  }
+}

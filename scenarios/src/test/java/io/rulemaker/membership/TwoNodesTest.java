@@ -1,0 +1,191 @@
+package io.rulemaker.membership;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.port.MemberDocument;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Tests two-node clusters, in which one member has quorum once both have seen each other. A change
+ * acknowledged by one member must survive anything that the other did on its own (L-9, L-33).
+ */
+class TwoNodesTest {
+
+  private static ScriptedCluster two(boolean fencing) {
+    ScriptedCluster cluster =
+        new ScriptedCluster(true, true, ScriptedCluster.cib(fencing), "a", "b");
+    cluster.startAll();
+    cluster.settle();
+    return cluster;
+  }
+
+  private static Command change(ScriptedCluster.Machine machine, String id) {
+    Element configuration = machine.state().cib().child("configuration").copy();
+    configuration
+        .getOrCreateChild("tags")
+        .add(new Element("tag").set("id", id))
+        .add(new Element("obj_ref").set("id", "db"));
+    return new Command.ChangeConfiguration(null, configuration, id + " was added", "the test");
+  }
+
+  private static boolean has(MemberDocument disk, String id) {
+    return ScriptedCluster.text(disk.cib()).contains("\"" + id + "\"");
+  }
+
+  /**
+   * Regression test: the sole leader could not record the executor, and did not do so after its
+   * peer returned.
+   */
+  @Test
+  void recordsExecutorThatJoinedSoleMemberOncePeerReturns() {
+    ScriptedCluster cluster = two(true);
+    ScriptedCluster.Machine a = cluster.machine("a");
+    ScriptedCluster.Machine b = cluster.machine("b");
+    ScriptedCluster.Machine x = cluster.addExecutor("x");
+    cluster.fencingWorks(false);
+    b.kill();
+    cluster.run(3_000);
+    x.start();
+    cluster.run(5_000);
+    assertFalse(has(a.disk(), "x"), "b may be changing its own copy");
+    a.ask(new Command.AddMembers(List.of(new Command.MemberAddress("c", List.of()))));
+    b.start();
+    cluster.settle();
+    assertTrue(has(b.disk(), "x"), cluster.describe());
+  }
+
+  /**
+   * Regression test from {@code try faults}: both members became leader and fenced, and the fenced
+   * member's CIB later won.
+   */
+  @Test
+  void keepsAcknowledgedChangeOverWritesOfFencedPeer() {
+    ScriptedCluster cluster = two(true);
+    ScriptedCluster.Machine a = cluster.machine("a");
+    ScriptedCluster.Machine b = cluster.machine("b");
+    long together = b.disk().writtenIn();
+    cluster.fencingWorks(false);
+    cluster.part(List.of("a"), List.of("b"));
+    cluster.run(3_000);
+    assertEquals("a", a.state().leader());
+    assertEquals("b", b.state().leader());
+    assertEquals(together, b.disk().writtenIn(), "nothing is written before the other is down");
+    assertInstanceOf(
+        Reply.Refused.class, a.answer(change(a, "mine")), "b may be changing its own copy");
+    assertFalse(has(a.disk(), "mine"));
+    b.powerOff();
+    a.answer(new Command.ConfirmDown("b"));
+    assertInstanceOf(Reply.Done.class, a.answer(change(a, "mine")));
+    a.powerOff();
+    cluster.heal();
+    cluster.fencingWorks(true);
+    cluster.startAll();
+    cluster.settle();
+    assertTrue(has(a.disk(), "mine"));
+    assertTrue(has(b.disk(), "mine"));
+  }
+
+  /**
+   * Regression test from Kafka: both members became candidates before hearing from each other, and
+   * then alternated as leader.
+   */
+  @Test
+  void convergesOnOneLeaderDespiteSlowMessagesAndDisks() {
+    Random random = new Random(5);
+    for (int i = 0; i < 100; i++) {
+      ScriptedCluster cluster = two(true);
+      cluster.fencingWorks(false);
+      cluster.virtual.network().slowestMs(1 + random.nextInt(120));
+      cluster.disksTake(1 + random.nextInt(100));
+      cluster.part(List.of("a"), List.of("b"));
+      cluster.run(1_500 + random.nextInt(3_000));
+      long before = epoch(cluster, "b");
+      cluster.machine("a").blind(true); // it sees the other member later
+      cluster.heal();
+      cluster.run(random.nextInt(1_500));
+      cluster.machine("a").blind(false);
+      cluster.run(10_000);
+      // Each candidacy raises the epoch by 64 (Core.nextEpoch).
+      long claims = (epoch(cluster, "a") - before) / 64;
+      assertTrue(claims <= 10, () -> claims + " claims\n" + cluster.describe());
+      assertEquals(cluster.machine("a").state().leader(), cluster.machine("b").state().leader());
+    }
+  }
+
+  /**
+   * Regression test from Kafka: the resumed member requested a vote, was rejected, and became
+   * leader anyway.
+   */
+  @Test
+  void followsCurrentLeaderAfterResumingFromPause() {
+    Random random = new Random(7);
+    for (int i = 0; i < 200; i++) {
+      ScriptedCluster cluster = two(false);
+      cluster.virtual.network().slowestMs(1 + random.nextInt(120));
+      cluster.disksTake(1 + random.nextInt(100));
+      ScriptedCluster.Machine a = cluster.machine("a");
+      ScriptedCluster.Machine b = cluster.machine("b");
+      a.pause(true);
+      cluster.cutOff(true, "a");
+      cluster.until(() -> "b".equals(b.state().leader()) && b.state().quorate());
+      cluster.run(random.nextInt(5_000));
+      a.pause(false);
+      cluster.run(random.nextInt(3_000));
+      cluster.cutOff(false, "a");
+      cluster.run(10_000);
+      assertEquals("b", b.state().leader(), cluster::describe);
+      assertEquals("b", a.state().leader(), cluster::describe);
+    }
+  }
+
+  private static long epoch(ScriptedCluster cluster, String name) {
+    return cluster.machine(name).state().epoch();
+  }
+
+  @Test
+  void deniesSoleQuorumToJoinerUntilItHasConfiguration() {
+    ScriptedCluster cluster = two(true);
+    ScriptedCluster.Machine a = cluster.machine("a");
+    ScriptedCluster.Machine b = cluster.machine("b");
+    b.powerOff();
+    cluster.settle();
+    assertInstanceOf(Reply.Done.class, a.answer(change(a, "mine")));
+    b.start();
+    for (int i = 0; i < 5_000 && !"a".equals(b.state().leader()); i++) {
+      cluster.run(1);
+    }
+    b.diskWorks(false); // the configuration is in flight to b
+    cluster.run(5);
+    assertFalse(has(b.disk(), "mine"));
+    cluster.part(List.of("a"), List.of("b"));
+    b.diskWorks(true);
+    cluster.fencingWorks(false);
+    cluster.run(3_000);
+    assertEquals("b", b.state().leader(), cluster.describe());
+    assertFalse(b.state().quorate(), "it would go on with an old configuration");
+    assertTrue(a.state().quorate());
+  }
+
+  /**
+   * Regression test from {@code try faults}: the other member had also been leader but had written
+   * nothing except its own epoch.
+   */
+  @Test
+  void keepsChangeOverUnchangedPeerLeaderWithoutFencing() {
+    ScriptedCluster cluster = two(false);
+    ScriptedCluster.Machine a = cluster.machine("a");
+    cluster.part(List.of("a"), List.of("b"));
+    cluster.run(3_000);
+    assertInstanceOf(Reply.Done.class, a.answer(change(a, "mine")));
+    cluster.heal();
+    cluster.settle();
+    assertTrue(has(a.disk(), "mine"));
+    assertTrue(has(cluster.machine("b").disk(), "mine"));
+  }
+}

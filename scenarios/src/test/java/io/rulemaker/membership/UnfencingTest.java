@@ -1,0 +1,89 @@
+package io.rulemaker.membership;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.controller.Event;
+import io.rulemaker.scenarios.virtual.AgentFault;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Tests unfencing with an agent whose {@code on} action must run on the target. */
+class UnfencingTest {
+  private static final String DISK =
+      """
+      <primitive id="power" class="stonith" type="fence_scsi">
+        <meta_attributes id="d"><nvpair id="p" name="provides" value="unfencing"/></meta_attributes>
+      </primitive>
+      """;
+
+  private final ScriptedCluster cluster =
+      new ScriptedCluster(
+          false,
+          false,
+          ScriptedCluster.cib(true, "c").replaceFirst("<primitive id=\"power\"[^>]*>", DISK),
+          "a",
+          "b",
+          "c");
+
+  UnfencingTest() {
+    cluster.startAll();
+    cluster.settle();
+  }
+
+  private List<String> history(String target) {
+    return cluster.machine("a").state().fencings().stream()
+        .filter(fencing -> fencing.target().equals(target))
+        .map(fencing -> fencing.action() + " " + fencing.outcome())
+        .toList();
+  }
+
+  @Test
+  void unfencesEveryNodeOnceAndStartsResources() {
+    for (String node : List.of("a", "b", "c")) {
+      assertEquals(List.of("on done"), history(node), node);
+    }
+    assertEquals(Set.of("c"), cluster.placesOf("db"));
+  }
+
+  @Test
+  void doesNotUnfenceStillRunningFencedNodeWhenLinkReturns() {
+    cluster.virtual.fencer().disablePowerSwitching();
+    cluster.part(List.of("c"), List.of("a", "b"));
+    cluster.until(() -> history("c").contains("reboot done"));
+    cluster.heal();
+    cluster.until(() -> cluster.machine("c").left != null || history("c").size() > 2);
+    assertEquals(List.of("on done", "reboot done"), history("c"));
+    assertEquals("at once: " + MemberOutput.Leave.FENCED, cluster.machine("c").left);
+  }
+
+  @Test
+  void rejectsUnfencingOfNodeThatIsDown() {
+    cluster.machine("c").powerOff();
+    cluster.until(() -> history("c").contains("reboot done"));
+    Reply reply = cluster.machine("a").answer(new Command.FenceNow("c", "on"));
+    String why = assertInstanceOf(Reply.Refused.class, reply).toString();
+    assertTrue(why.contains("must run on [c] itself"), why);
+  }
+
+  @Test
+  void excludesUnfencingFromRepeatedFencingLimit() {
+    cluster.machine("c").powerOff();
+    cluster.until(() -> history("c").contains("reboot done"));
+    cluster.machine("c").start();
+    cluster.until(() -> cluster.placesOf("db").equals(Set.of("c")));
+    cluster.settle();
+    assertEquals(List.of("on done", "reboot done", "on done"), history("c"));
+
+    cluster.virtual.world().arm(new AgentFault("db", "c", "stop", 1, false, "", 1));
+    cluster
+        .machine("a")
+        .answer(new Command.Happen(new Event.AttributeChanged("c", "standby", "on")));
+    cluster.run(30_000);
+    assertEquals(List.of("on done", "reboot done", "on done", "reboot done"), history("c"));
+    assertFalse(cluster.placesOf("db").contains("c"));
+  }
+}

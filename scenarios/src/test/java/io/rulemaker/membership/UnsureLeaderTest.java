@@ -1,0 +1,93 @@
+package io.rulemaker.membership;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.controller.Event;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Tests that a leader whose quorum is lost or unconfirmed dispatches no action that requires quorum
+ * (L-33, F-10).
+ */
+class UnsureLeaderTest {
+
+  /**
+   * Regression test from {@code try faults}: the leader decided as if the others were still
+   * present.
+   */
+  @Test
+  void doesNotFenceAfterLosingAllFollowersWhilePaused() {
+    ScriptedCluster cluster = ScriptedCluster.three(true);
+    cluster.performed.clear();
+    ScriptedCluster.Machine leader = cluster.machine("a");
+    leader.pause(true);
+    cluster.part(List.of("c"), List.of("a", "b"));
+    cluster.run(30);
+    cluster.machine("c").kill();
+    cluster.machine("b").kill();
+    cluster.run(2 * ScriptedCluster.LEASE_MS);
+    leader.pause(false);
+    cluster.run(500);
+    assertFalse(leader.state().quorate());
+    assertEquals(List.of(), cluster.fenced);
+    assertTrue(
+        cluster.performed.stream().noneMatch(order -> order.request().task().equals("start")),
+        cluster.performed.toString());
+  }
+
+  /**
+   * Regression test from {@code try faults}: a second node was told to retry a failed fencing
+   * although quorum was lost.
+   */
+  @Test
+  void doesNotRetryFailedFencingWithoutQuorum() {
+    ScriptedCluster cluster =
+        new ScriptedCluster(false, false, ScriptedCluster.cib(true), "a", "b", "c", "d");
+    cluster.startAll();
+    cluster.settle();
+    cluster.fencingWorks(false);
+    cluster.machine("d").powerOff();
+    cluster.until(() -> !cluster.fenced.isEmpty());
+    cluster.machine("c").powerOff();
+    cluster.run(300);
+    assertFalse(cluster.machine("a").state().quorate());
+    assertEquals(1, cluster.fenced.size(), cluster.fenced.toString());
+  }
+
+  /**
+   * Regression test from {@code try faults}: executors had adopted the new epoch for which the
+   * leader was a candidate, and rejected its actions.
+   */
+  @Test
+  void dispatchesNoActionsWhileLeaderIsCandidateForNewEpoch() {
+    ScriptedCluster cluster = ScriptedCluster.three(false);
+    ScriptedCluster.Machine leader = cluster.machine("a");
+    long epoch = leader.state().epoch();
+    cluster.part(List.of("c"), List.of("a", "b"));
+    cluster.run(3_000); // c becomes leader in a higher epoch
+    cluster.heal();
+    for (int i = 0; i < 10_000 && leader.disk().promised() == epoch; i++) {
+      cluster.run(1);
+    }
+    cluster.machine("c").stall(true); // prolongs the election
+    cluster.performed.clear();
+    leader.step(
+        new MemberInput.MessageReceived(
+            "b",
+            new MemberMessage.HeartbeatResponse(epoch, cluster.nowMs(), "b#2", 0, null, false)));
+    leader.step(
+        new MemberInput.LocalEvent(
+            new Event.AttributeChanged("a", "standby", "on"))); // would move db
+    cluster.run(100);
+    assertEquals(epoch, leader.state().epoch());
+    assertEquals(List.of(), cluster.performed);
+    cluster.machine("c").stall(false);
+    cluster.settle();
+    assertTrue(leader.state().epoch() > epoch);
+    assertEquals(1, cluster.placesOf("db").size());
+    assertFalse(cluster.placesOf("db").contains("a"), "what it had to wait with is done");
+  }
+}

@@ -1,0 +1,91 @@
+package io.rulemaker.membership;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.edit.ConfigurationEdit;
+import io.rulemaker.cib.edit.EditException;
+import io.rulemaker.scenarios.virtual.SimulatedMachine;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Tests that a node is reset by its watchdog before its resources start elsewhere. */
+class WatchdogFencingTest {
+  /** Three members with watchdogs; a is the leader, and db runs on c. */
+  private final ScriptedCluster cluster = WatchdogClusters.three("c");
+
+  private final SimulatedMachine c = cluster.virtual.machine("c");
+
+  @Test
+  void delaysFailoverByTimeoutConfirmedByDevice() {
+    c.watchdog().forceTimeout(60_000);
+    start();
+
+    cluster.machine("c").pause(true);
+    cluster.run(50_000);
+    assertTrue(c.isOn());
+    cluster.run(90_000);
+
+    assertFailedOverSafely();
+  }
+
+  @Test
+  void doesNotPostponeResetDuringServiceCrashLoop() {
+    start();
+
+    cluster.part(List.of("c"), List.of("a", "b"));
+    for (int i = 0; i < 15; i++) {
+      c.kill();
+      cluster.run(1_000);
+      c.start();
+      cluster.run(3_000);
+    }
+
+    assertFailedOverSafely();
+  }
+
+  @Test
+  void doesNotResetMachineAfterQuickServiceRestart() {
+    start();
+
+    c.kill();
+    cluster.run(1_000);
+    c.start();
+    cluster.run(60_000);
+
+    assertTrue(c.isOn());
+    assertEquals(List.of(), cluster.virtual.world().drainViolations());
+  }
+
+  @Test
+  void doesNotSuspendSelfFencingForUncommittedMaintenanceMode() throws EditException {
+    start();
+    cluster.machine("a").diskWorks(false);
+    cluster.machine("b").diskWorks(false);
+    Element cib = cluster.machine("a").state().cib();
+    ConfigurationEdit edit = new ConfigurationEdit(cib);
+    edit.property("maintenance-mode", "true");
+    cluster.machine("a").ask(Command.ChangeConfiguration.of(cib, edit.result(), "", "operator", 0));
+    cluster.run(3_000);
+
+    cluster.part(List.of("c"), List.of("a", "b"));
+    cluster.run(15_000);
+
+    assertFalse(c.isOn());
+  }
+
+  private void start() {
+    cluster.startAll();
+    cluster.settle();
+    cluster.run(2_000);
+  }
+
+  private void assertFailedOverSafely() {
+    assertEquals(List.of(), cluster.virtual.world().drainViolations());
+    assertFalse(c.isOn());
+    assertEquals(Set.of("db"), Set.copyOf(cluster.machine("a").running()));
+  }
+}

@@ -1,2 +1,0 @@
-/** Binds YAML files to records, and reports errors with their file and line. */
-package io.rulemaker.transport.yaml;
