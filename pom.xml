@@ -458,6 +458,10 @@
                   </ignoredUsedUndeclaredDependencies>
                   <ignoredNonTestScopedDependencies>
                     <ignoredNonTestScopedDependency>io.rulemaker:*</ignoredNonTestScopedDependency>
+                    <!-- The tests of the commands use these dependencies of other modules. -->
+                    <ignoredNonTestScopedDependency>io.prometheus:*</ignoredNonTestScopedDependency>
+                    <ignoredNonTestScopedDependency>com.fasterxml.jackson.dataformat:*</ignoredNonTestScopedDependency>
+                    <ignoredNonTestScopedDependency>org.apache.commons:commons-compress</ignoredNonTestScopedDependency>
                   </ignoredNonTestScopedDependencies>
                   <!-- Camel finds them by the names in routes, the rule engine its parts at run time. -->
                   <ignoredUnusedDeclaredDependencies>

@@ -161,8 +161,8 @@ class MemberLoopTest {
       await(all);
     }
     assertEquals(List.of(), ends);
-    assertEquals("NotStored[ticket=7, why=service-2", heard.get(0));
-    assertEquals("Undecided[question=8, why=service-3", heard.get(1));
+    assertEquals("StoreFailed[writeId=7, reason=service-2", heard.get(0));
+    assertEquals("DecisionFailed[requestId=8, reason=service-3", heard.get(1));
     assertTrue(heard.get(2).contains("OperationFinished") && heard.get(2).endsWith("service-4"));
     assertTrue(heard.get(3).contains("FencingFinished") && heard.get(3).endsWith("service-5"));
   }
