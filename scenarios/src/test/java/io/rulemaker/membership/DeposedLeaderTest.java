@@ -74,7 +74,7 @@ class DeposedLeaderTest {
   }
 
   @Test
-  void detectsStartStillRunningForDeposedLeader() {
+  void detectsInFlightStartOfDeposedLeader() {
     cluster.startMs = 3_000;
     orderUnseen();
     runsOnceUntilSettled();

@@ -274,7 +274,7 @@ class HealthyQuorumTest {
   }
 
   @Test
-  void twoCrashLoopsDoNotBlockRecoveryInTurns() throws Exception {
+  void alternatingCrashLoopsOfTwoNodesDoNotBlockRecovery() throws Exception {
     start(
         5,
         WATCHDOGS

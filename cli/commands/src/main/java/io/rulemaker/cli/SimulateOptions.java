@@ -20,7 +20,7 @@ final class SimulateOptions {
 
     @Option(
         names = {"-p", "--xml-pipe"},
-        description = "Read the cluster from standard input (the default).")
+        description = "Read the CIB from standard input (the default).")
     boolean pipe;
 
     @Option(

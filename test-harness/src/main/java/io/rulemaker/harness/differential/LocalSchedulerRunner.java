@@ -45,7 +45,7 @@ final class LocalSchedulerRunner {
       Decision decision = new LocalSchedulerRunner().decide(cib, lines);
       return Optional.of(new Decided(decision.cluster(), lines));
     } catch (CibException | RuntimeException e) {
-      LOG.debug("Cannot schedule a cluster", e);
+      LOG.debug("The scheduler failed", e);
       return Optional.empty();
     }
   }

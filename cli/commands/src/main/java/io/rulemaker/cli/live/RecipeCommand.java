@@ -28,7 +28,7 @@ import picocli.CommandLine.ScopeType;
     scope = ScopeType.INHERIT,
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    description = "Configure a common application from a recipe and a few values.",
+    description = "Configure a common application from a recipe and its parameters.",
     exitCodeList = {
       LiveExitCodes.DONE,
       LiveExitCodes.CONDITION_NOT_MET,

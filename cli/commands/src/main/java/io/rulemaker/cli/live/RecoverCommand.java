@@ -29,7 +29,9 @@ public final class RecoverCommand extends ClusterQueryCommand implements Runnabl
 
   @Mixin private LiveSession session;
 
-  @Option(names = "--force", description = "Confirm that later changes may be lost.")
+  @Option(
+      names = "--force",
+      description = "Accept the loss of changes newer than this member's configuration.")
   private boolean force;
 
   @Override

@@ -199,7 +199,7 @@ public final class MemberLoop implements AutoCloseable {
     long tookMs = (System.nanoTime() - startedNanos) / 1_000_000;
     if (tookMs > SLOW_STEP_THRESHOLD_MS) {
       LOG.warn(
-          "Slow member step: processing [{}] took {} ms", input.getClass().getSimpleName(), tookMs);
+          "Slow event loop: processing [{}] took {} ms", input.getClass().getSimpleName(), tookMs);
     }
   }
 

@@ -91,7 +91,7 @@ class OrderingStepsTest {
   }
 
   @Test
-  void restartsGroupMembersAfterFailedMember() {
+  void restartsFailedGroupMemberAndSubsequentMembers() {
     assertSteps(
         """
         stop web on a
