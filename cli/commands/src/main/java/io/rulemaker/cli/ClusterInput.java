@@ -55,7 +55,7 @@ final class ClusterInput {
   private CommandSpec command;
 
   private List<PolicySource> activePolicies = List.of();
-  private RuntimeFacts surroundings = RuntimeFacts.UNKNOWN;
+  private RuntimeFacts runtimeFacts = RuntimeFacts.UNKNOWN;
 
   /** Called by the CLI's command factory. */
   ClusterInput(Console console, LiveConnector source) {
@@ -126,7 +126,7 @@ final class ClusterInput {
   private Element running() throws CommandFailure {
     Reply.State state = session.admin().state();
     activePolicies = state.policies();
-    surroundings = state.surroundings();
+    runtimeFacts = state.surroundings();
     return state.cib();
   }
 
@@ -137,7 +137,7 @@ final class ClusterInput {
 
   /** Returns the runtime facts of the live cluster that are not part of its CIB. */
   RuntimeFacts surroundings() {
-    return surroundings;
+    return runtimeFacts;
   }
 
   /**

@@ -39,21 +39,23 @@ final class CommandRegistry {
    * Registers the command named by the first argument. Registers all commands if that argument
    * names none, or names one that needs all of them, such as {@code completion}.
    *
-   * @param more additional commands that are not in this table, by name
+   * @param extraCommands additional commands that are not in this table, by name
    */
-  static void addTo(CommandLine root, String[] args, Map<String, Class<?>> more, IFactory factory) {
+  static void addTo(
+      CommandLine root, String[] args, Map<String, Class<?>> extraCommands, IFactory factory) {
     String first = args.length == 0 ? "" : args[0];
     if (first.equals("--version") || first.equals("-V")) {
       return;
     }
     List<String> names = new ArrayList<>(LiveCommands.NAMES);
     names.addAll(OFFLINE);
-    names.addAll(more.keySet());
-    boolean one = names.contains(first) && !first.equals("completion");
-    for (String name : one ? List.of(first) : names) {
-      Class<?> further = more.get(name);
+    names.addAll(extraCommands.keySet());
+    boolean singleCommand = names.contains(first) && !first.equals("completion");
+    for (String name : singleCommand ? List.of(first) : names) {
+      Class<?> extraCommand = extraCommands.get(name);
       root.addSubcommand(
-          name, further == null ? make(name, factory) : new CommandLine(further, factory));
+          name,
+          extraCommand == null ? make(name, factory) : new CommandLine(extraCommand, factory));
     }
   }
 
@@ -67,9 +69,9 @@ final class CommandRegistry {
     return command;
   }
 
-  private static List<Class<?>> parts(List<Class<?>> classes, List<Class<?>> more) {
+  private static List<Class<?>> parts(List<Class<?>> classes, List<Class<?>> extraCommands) {
     List<Class<?>> all = new ArrayList<>(classes);
-    all.addAll(more);
+    all.addAll(extraCommands);
     return all;
   }
 

@@ -93,13 +93,13 @@ final class CrmShell {
 
   /** Reads commands from a file or standard input and executes them. */
   static int run(TranslatedCommandLine typed, Console console, LiveConnector live) {
-    boolean person = typed.script() == null && System.console() != null;
+    boolean interactive = typed.script() == null && System.console() != null;
     String level = typed.words().isEmpty() ? "" : typed.words().get(0);
     try (BufferedReader input =
         typed.script() == null
             ? new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))
             : Files.newBufferedReader(typed.script())) {
-      return new CrmShell(console, live, person).run(level, input);
+      return new CrmShell(console, live, interactive).run(level, input);
     } catch (IOException e) {
       console.error(Program.name() + ": cannot read [" + typed.script() + "]: " + e.getMessage());
       return ExitCodes.BAD_INPUT;
@@ -133,7 +133,7 @@ final class CrmShell {
         if (!words.isEmpty() && Set.of("quit", "exit", "bye").contains(words.get(0))) {
           break;
         }
-        int code = words.isEmpty() ? ExitCodes.OK : carryOut(words);
+        int code = words.isEmpty() ? ExitCodes.OK : executeLine(words);
         worst = worst == ExitCodes.OK ? code : worst;
       }
     } catch (IOException e) {
@@ -144,7 +144,7 @@ final class CrmShell {
     // instead.
     if (draft != null && draft.changed()) {
       if (!prompts && worst == ExitCodes.OK) {
-        return carryOut(List.of("commit"));
+        return executeLine(List.of("commit"));
       }
       console.error(Program.name() + ": uncommitted changes were discarded");
     }
@@ -207,7 +207,7 @@ final class CrmShell {
     }
   }
 
-  private int carryOut(List<String> typed) {
+  private int executeLine(List<String> typed) {
     List<String> words = CrmCommandNames.complete(level, typed);
     String first = words.get(0);
     if (Set.of("up", "back", "end", "cd", "..").contains(first)) {

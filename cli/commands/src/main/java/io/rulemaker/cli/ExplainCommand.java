@@ -65,7 +65,7 @@ final class ExplainCommand implements Callable<Integer> {
     Element cib = input.read(console);
     ExplainedDecision explained = ExplainedDecision.of(cib, input.policies(), input.now(cib));
     Decision decision = explained.decision();
-    new PolicyAdvice(console).tell(decision.cluster());
+    new PolicyAdvice(console).printWarnings(decision.cluster());
     Explainer explainer = explained.explainer();
     Resource resource = explained.find(subject);
     if (resource == null) {

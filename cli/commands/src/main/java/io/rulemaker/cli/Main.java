@@ -43,22 +43,22 @@ public final class Main {
   /**
    * Runs a built-in or additional command.
    *
-   * @param more the classes of additional commands by name; their constructors receive a {@link
-   *     Console}
+   * @param extraCommands the classes of additional commands by name; their constructors receive a
+   *     {@link Console}
    * @return the exit code
    */
-  public static int run(String[] args, Console console, Map<String, Class<?>> more) {
-    return run(args, console, ClusterLocator.standard(), more);
+  public static int run(String[] args, Console console, Map<String, Class<?>> extraCommands) {
+    return run(args, console, ClusterLocator.standard(), extraCommands);
   }
 
   private static int run(
-      String[] args, Console console, LiveConnector live, Map<String, Class<?>> more) {
+      String[] args, Console console, LiveConnector live, Map<String, Class<?>> extraCommands) {
     int exitCode;
     try {
       exitCode =
-          args.length > 0 && more.containsKey(args[0])
-              ? execute(List.of(args), console, live, more)
-              : typed(args, console, live, more);
+          args.length > 0 && extraCommands.containsKey(args[0])
+              ? execute(List.of(args), console, live, extraCommands)
+              : typed(args, console, live, extraCommands);
     } catch (OutOfMemoryError e) {
       exitCode = ExitCodes.UNAVAILABLE;
       console.error(
@@ -76,13 +76,13 @@ public final class Main {
    * known tool.
    */
   private static int typed(
-      String[] args, Console console, LiveConnector live, Map<String, Class<?>> more) {
+      String[] args, Console console, LiveConnector live, Map<String, Class<?>> extraCommands) {
     try {
       TranslatedCommandLine typed = TranslatedCommandLine.of(args);
       LiveConnector source = typed.source(live);
       return CrmShell.isFor(typed)
           ? CrmShell.run(typed, console, source)
-          : execute(typed.words(), console, source, more);
+          : execute(typed.words(), console, source, extraCommands);
     } catch (CommandTranslator.UnsupportedCommandException e) {
       console.error(Program.name() + ": " + e.getMessage());
       return ExitCodes.USAGE;
@@ -94,9 +94,12 @@ public final class Main {
    * more}.
    */
   static int execute(
-      List<String> words, Console console, LiveConnector live, Map<String, Class<?>> more) {
+      List<String> words,
+      Console console,
+      LiveConnector live,
+      Map<String, Class<?>> extraCommands) {
     String[] args = words.toArray(new String[0]);
-    return commandLine(args, console, live, more).execute(args);
+    return commandLine(args, console, live, extraCommands).execute(args);
   }
 
   /** Returns the model of all commands, from which the man pages are generated. */
@@ -105,11 +108,11 @@ public final class Main {
   }
 
   private static CommandLine commandLine(
-      String[] args, Console console, LiveConnector live, Map<String, Class<?>> more) {
+      String[] args, Console console, LiveConnector live, Map<String, Class<?>> extraCommands) {
     CommandFactory factory = new CommandFactory(console, live);
     CommandLine commandLine = new CommandLine(new Main(), factory);
-    CommandRegistry.addTo(commandLine, args, more, factory);
-    CommandOverview.install(commandLine, more.keySet());
+    CommandRegistry.addTo(commandLine, args, extraCommands, factory);
+    CommandOverview.install(commandLine, extraCommands.keySet());
     return CommandErrorHandling.prepare(commandLine, console);
   }
 }

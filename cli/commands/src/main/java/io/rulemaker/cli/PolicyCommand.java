@@ -83,7 +83,7 @@ final class PolicyCommand {
     if (cluster == null) {
       policies.user().ifPresent(user -> user.warnings().forEach(console::error));
     } else {
-      new PolicyAdvice(console).tell(configured(cluster, policies));
+      new PolicyAdvice(console).printWarnings(configured(cluster, policies));
     }
     int rules = policies.user().orElseThrow().size();
     output.show(

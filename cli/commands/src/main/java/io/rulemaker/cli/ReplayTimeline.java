@@ -49,6 +49,6 @@ final class ReplayTimeline implements ReplayListener {
 
   @Override
   public void happened(long timeMs, String what) {
-    builder.news(timeMs, what);
+    builder.addClusterEvent(timeMs, what);
   }
 }

@@ -111,8 +111,8 @@ final class SurviveCommand implements Callable<Integer> {
     }
   }
 
-  private static String seconds(Map.Entry<String, Long> away) {
-    return away.getKey() + " " + away.getValue() + " s";
+  private static String seconds(Map.Entry<String, Long> downtime) {
+    return downtime.getKey() + " " + downtime.getValue() + " s";
   }
 
   private void print(String what, List<String> names) {

@@ -43,8 +43,9 @@ public final class ClusterQueries {
           cluster,
           resources.stream()
               .filter(
-                  each ->
-                      each.primitives().stream().allMatch(p -> p.config.agent().isFenceDevice())
+                  candidate ->
+                      candidate.primitives().stream()
+                              .allMatch(p -> p.config.agent().isFenceDevice())
                           == fenceDevices)
               .toList());
     }
@@ -122,10 +123,10 @@ public final class ClusterQueries {
         id == null ? cluster.resources : List.of(ActiveNodes.require(cluster, id))) {
       for (Primitive primitive : resource.primitives()) {
         Map<String, String> counts = new LinkedHashMap<>();
-        for (Node each : cluster.nodes) {
-          int count = FailCounts.of(cluster, primitive, each, false, false);
-          if (count > 0 && (node == null || node.equals(each.name))) {
-            counts.put(each.name, Score.text(count));
+        for (Node candidate : cluster.nodes) {
+          int count = FailCounts.of(cluster, primitive, candidate, false, false);
+          if (count > 0 && (node == null || node.equals(candidate.name))) {
+            counts.put(candidate.name, Score.text(count));
           }
         }
         if (!counts.isEmpty()) {

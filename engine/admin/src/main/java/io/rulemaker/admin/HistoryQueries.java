@@ -63,9 +63,12 @@ public final class HistoryQueries {
     for (PolicySource policy : ConfiguredPolicies.in(configuration)) {
       text.append("policy ").append(policy.file()).append('\n').append(policy.text());
     }
-    for (Integration each : Integration.of(Cibs.with(new Element("cib"), configuration))) {
-      text.append("integration ").append(each.id()).append(' ').append(each.kind().text());
-      ConfigurationQueries.redacted(each)
+    for (Integration integration : Integration.of(Cibs.with(new Element("cib"), configuration))) {
+      text.append("integration ")
+          .append(integration.id())
+          .append(' ')
+          .append(integration.kind().text());
+      ConfigurationQueries.redacted(integration)
           .forEach((name, value) -> text.append(' ').append(name).append('=').append(value));
       text.append('\n');
     }

@@ -112,12 +112,12 @@ public final class XmlObjectChanges {
               context.note("No element matches " + (xpath == null ? wanted : xpath) + ".");
             }
             StringBuilder description = new StringBuilder("Deleted");
-            for (Element each : all || found.isEmpty() ? found : found.subList(0, 1)) {
-              if (each.is("node")) {
-                NodeChanges.rejectMember(state, each.get("uname"));
+            for (Element match : all || found.isEmpty() ? found : found.subList(0, 1)) {
+              if (match.is("node")) {
+                NodeChanges.rejectMember(state, match.get("uname"));
               }
-              description.append(' ').append(each);
-              MatchingObjects.delete(edit, each);
+              description.append(' ').append(match);
+              MatchingObjects.delete(edit, match);
             }
             return description.toString();
           });

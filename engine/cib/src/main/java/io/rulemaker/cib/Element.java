@@ -65,8 +65,8 @@ public final class Element {
   }
 
   private void changed() {
-    for (Element each = this; each != null; each = each.parent) {
-      each.revision++;
+    for (Element ancestor = this; ancestor != null; ancestor = ancestor.parent) {
+      ancestor.revision++;
     }
   }
 

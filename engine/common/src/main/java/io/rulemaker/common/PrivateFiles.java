@@ -18,7 +18,7 @@ public final class PrivateFiles {
       PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
 
   /** Mode 0700, for new directories. */
-  public static final FileAttribute<Set<PosixFilePermission>> FOLDER =
+  public static final FileAttribute<Set<PosixFilePermission>> DIRECTORY_PERMISSIONS =
       PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
 
   private PrivateFiles() {}
@@ -27,8 +27,8 @@ public final class PrivateFiles {
   public static void delete(Path path) throws IOException {
     if (Files.exists(path)) {
       try (Stream<Path> below = Files.walk(path)) {
-        for (Path each : below.sorted(Comparator.reverseOrder()).toList()) {
-          Files.deleteIfExists(each);
+        for (Path entry : below.sorted(Comparator.reverseOrder()).toList()) {
+          Files.deleteIfExists(entry);
         }
       } catch (UncheckedIOException e) {
         throw e.getCause(); // For example, a file was removed during the directory walk.

@@ -209,13 +209,13 @@ public final class Controller {
    * @param nowMs the time, in ms since the Unix epoch
    * @return the effects, to be executed in order
    */
-  public Effects step(List<Event> news, long nowMs) {
+  public Effects step(List<Event> batch, long nowMs) {
     if (question != null) {
       question.causes().forEach(this::requestDecision);
       question = null;
     }
     Step step = new Step(nowMs);
-    news.forEach(event -> take(event, step));
+    batch.forEach(event -> take(event, step));
     advance(step);
     return step.effects();
   }
@@ -228,7 +228,7 @@ public final class Controller {
    */
   public Effects decided(Decision made) {
     Step step = new Step(question.atMs());
-    carryOut(made, step);
+    executeDecision(made, step);
     advance(step);
     return step.effects();
   }
@@ -316,7 +316,7 @@ public final class Controller {
           continue;
         }
         releaseLeavingNodes(false, step);
-        if (!transition.over()) {
+        if (!transition.isComplete()) {
           return;
         }
         if (transition.unblockProbes()) {
@@ -337,11 +337,11 @@ public final class Controller {
     causes.clear();
     Decision made = decider.decide(new ClusterSnapshot(cib.element(), step.nowSeconds()));
     if (made != null) {
-      carryOut(made, step);
+      executeDecision(made, step);
     }
   }
 
-  private void carryOut(Decision made, Step step) {
+  private void executeDecision(Decision made, Step step) {
     List<String> why = question.causes();
     isRetryForUnexecutedActions = why.equals(List.of(UNEXECUTED_ACTIONS_CAUSE));
     question = null;
@@ -405,8 +405,8 @@ public final class Controller {
   }
 
   /** Returns whether the result of an action that was held back is still awaited. */
-  public boolean isAwaitingResult(PerformOperation order) {
-    return isCurrent(order.key()) && transition.underWay(order.key().action()) != null;
+  public boolean isAwaitingResult(PerformOperation operation) {
+    return isCurrent(operation.key()) && transition.underWay(operation.key().action()) != null;
   }
 
   /** Allows a node to leave as soon as no action is in flight on it. */

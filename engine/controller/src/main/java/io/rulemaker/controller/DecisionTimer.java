@@ -85,8 +85,9 @@ final class DecisionTimer {
     scheduleRecheck(settings, last, Long.MAX_VALUE, step);
   }
 
-  private void scheduleRecheck(Settings settings, Decision last, long mostMs, Step step) {
-    long delayMs = settings.recheckMs() == 0 ? mostMs : Math.min(mostMs, settings.recheckMs());
+  private void scheduleRecheck(Settings settings, Decision last, long maxDelayMs, Step step) {
+    long delayMs =
+        settings.recheckMs() == 0 ? maxDelayMs : Math.min(maxDelayMs, settings.recheckMs());
     long recheckAt = last == null ? 0 : last.cluster().recheckAt();
     if (recheckAt > 0) {
       delayMs = Math.min(delayMs, Math.max(1000, recheckAt * 1000 - step.nowMs()));

@@ -36,7 +36,7 @@ public record PolicyRecord(
   private static final String UNUSABLE_BY = "policies-unusable-by-";
 
   /** The maximum number of failed sets that are recorded. */
-  private static final int MOST = 8;
+  private static final int MAX_ENTRIES = 8;
 
   private static final int MAX_REASON_CHARS = 1_000;
 
@@ -46,7 +46,7 @@ public record PolicyRecord(
 
   public PolicyRecord {
     int size = setAside.size();
-    setAside = List.copyOf(setAside.subList(Math.max(0, size - MOST), size));
+    setAside = List.copyOf(setAside.subList(Math.max(0, size - MAX_ENTRIES), size));
     undecided = undecided == null ? null : writable(undecided);
     unusableBy = Collections.unmodifiableSortedMap(new TreeMap<>(unusableBy));
   }
@@ -79,7 +79,7 @@ public record PolicyRecord(
   /** Reads the record from the CIB root. Malformed parts are treated as missing. */
   public static PolicyRecord of(Element cib) {
     List<SetAside> setAside = new ArrayList<>();
-    for (int i = 0; i < MOST; i++) {
+    for (int i = 0; i < MAX_ENTRIES; i++) {
       String[] parts = cib.get(QUARANTINED + i, "").split(" ", 4);
       if (parts.length == 4 && parts[1].matches("\\d{1,9}") && parts[2].matches("\\d{1,18}")) {
         setAside.add(
@@ -102,21 +102,21 @@ public record PolicyRecord(
     cib.set(GOOD, good).set(TRIED, tried).set(TRIED_BY, triedBy).set(UNDECIDED, undecided);
     of(cib).unusableBy.keySet().forEach(node -> cib.set(UNUSABLE_BY + node, null));
     unusableBy.forEach((node, why) -> cib.set(UNUSABLE_BY + node, why));
-    for (int i = 0; i < MOST; i++) {
-      SetAside one = i < setAside.size() ? setAside.get(i) : null;
+    for (int i = 0; i < MAX_ENTRIES; i++) {
+      SetAside entry = i < setAside.size() ? setAside.get(i) : null;
       cib.set(
           QUARANTINED + i,
-          one == null
+          entry == null
               ? null
-              : one.policies() + " " + one.times() + " " + one.untilMs() + " " + one.why());
+              : entry.policies() + " " + entry.times() + " " + entry.untilMs() + " " + entry.why());
     }
   }
 
   /** Returns the recorded failure of a set, or null if there is none. */
   public SetAside setAside(String policies) {
-    for (SetAside one : setAside) {
-      if (one.policies().equals(policies)) {
-        return one;
+    for (SetAside entry : setAside) {
+      if (entry.policies().equals(policies)) {
+        return entry;
       }
     }
     return null;
@@ -174,7 +174,7 @@ public record PolicyRecord(
 
   private List<SetAside> without(String policies) {
     List<SetAside> others = new ArrayList<>(setAside);
-    others.removeIf(one -> one.policies().equals(policies));
+    others.removeIf(entry -> entry.policies().equals(policies));
     return others;
   }
 }

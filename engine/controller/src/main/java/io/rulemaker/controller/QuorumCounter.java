@@ -76,8 +76,8 @@ public final class QuorumCounter {
      * Returns the total votes of the given members. A member that was added later has one vote, as
      * does a witness.
      */
-    private int votesOf(Collection<String> some) {
-      return some.stream().mapToInt(name -> votes.getOrDefault(name, 1)).sum();
+    private int votesOf(Collection<String> nodeNames) {
+      return nodeNames.stream().mapToInt(name -> votes.getOrDefault(name, 1)).sum();
     }
 
     /** Returns the tie-breaker node among the counted members. */

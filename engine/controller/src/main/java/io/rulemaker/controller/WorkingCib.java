@@ -185,13 +185,13 @@ final class WorkingCib {
    */
   boolean join(String node, Element history, long nowSeconds) {
     Element state = member(node);
-    boolean away = state.has("in_ccm");
+    boolean previouslySeen = state.has("in_ccm");
     status.forget(state);
     if (history != null) {
       status.remember(state, history);
     }
     // Across a leader change, a member keeps its original join time.
-    String known = history == null || away ? "" : history.get("in_ccm", "");
+    String known = history == null || previouslySeen ? "" : history.get("in_ccm", "");
     boolean stayed = known.matches("[1-9]\\d+");
     String since = stayed ? known : Long.toString(nowSeconds);
     state.set("in_ccm", since).set("crmd", since).set("join", "member").set("expected", "member");

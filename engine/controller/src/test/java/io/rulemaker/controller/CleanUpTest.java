@@ -196,8 +196,8 @@ class CleanUpTest extends ControllerSteps {
     answer(open.get(0), OperationResult.done(1));
     parameter("state", "/run/other");
     answer(open.get(0), expected(open.get(0)));
-    answer(open("stop", "db"), OperationResult.untold("something else happened"));
-    Effects again = answer(open("stop", "db"), OperationResult.untold("the same"));
+    answer(open("stop", "db"), OperationResult.undelivered("something else happened"));
+    Effects again = answer(open("stop", "db"), OperationResult.undelivered("the same"));
     assertEquals(List.of(), again.decisions());
     assertFalse(status().contains("last_failure"), status());
   }

@@ -206,12 +206,12 @@ public sealed interface Reply extends Message {
       return survival == null ? RuntimeFacts.UNKNOWN : survival.runtimeFacts();
     }
 
-    public Findings with(Shadow news) {
-      return new Findings(news, survival);
+    public Findings with(Shadow update) {
+      return new Findings(update, survival);
     }
 
-    public Findings with(ResilienceSummary news) {
-      return new Findings(shadow, news);
+    public Findings with(ResilienceSummary update) {
+      return new Findings(shadow, update);
     }
   }
 
@@ -367,7 +367,7 @@ public sealed interface Reply extends Message {
       int different,
       int missed,
       List<ShadowDifference> last) {
-    private static final int MOST = 20;
+    private static final int MAX_DIFFERENCES = 20;
 
     public Shadow {
       Require.present(policies, "policies");
@@ -379,12 +379,12 @@ public sealed interface Reply extends Message {
      *
      * @param before the previous statistics; null if there are none
      */
-    public static Shadow after(Shadow before, MemberInput.ShadowDecided news, long nowMs) {
+    public static Shadow after(Shadow before, MemberInput.ShadowDecided update, long nowMs) {
       Shadow known =
-          before != null && before.policies.equals(news.policies())
+          before != null && before.policies.equals(update.policies())
               ? before
-              : new Shadow(news.policies(), nowMs, 0, 0, 0, List.of());
-      if (news.difference() == null) {
+              : new Shadow(update.policies(), nowMs, 0, 0, 0, List.of());
+      if (update.difference() == null) {
         return new Shadow(
             known.policies,
             known.sinceMs,
@@ -393,10 +393,10 @@ public sealed interface Reply extends Message {
             known.missed + 1,
             known.last);
       }
-      boolean differs = !news.difference().isEmpty();
+      boolean differs = !update.difference().isEmpty();
       List<ShadowDifference> last = new ArrayList<>(known.last);
       if (differs) {
-        last.add(new ShadowDifference(nowMs, news.decision(), news.difference()));
+        last.add(new ShadowDifference(nowMs, update.decision(), update.difference()));
       }
       return new Shadow(
           known.policies,
@@ -404,7 +404,7 @@ public sealed interface Reply extends Message {
           known.decisions + 1,
           known.different + (differs ? 1 : 0),
           known.missed,
-          last.subList(Math.max(0, last.size() - MOST), last.size()));
+          last.subList(Math.max(0, last.size() - MAX_DIFFERENCES), last.size()));
     }
   }
 

@@ -19,15 +19,15 @@ record EventDispatcher(Integrations integrations, AlertRunner alerts, BooleanSup
     implements TimelineRecorder.Listener {
 
   @Override
-  public void happened(long epoch, long step, Recording line, List<TimelineEvent> news) {
-    integrations.happened(epoch, step, line, news);
+  public void happened(long epoch, long step, Recording line, List<TimelineEvent> newEvents) {
+    integrations.happened(epoch, step, line, newEvents);
   }
 
   @Override
   public void ended(Incident incident) {
     integrations.ended(incident);
     if (leads.getAsBoolean()) {
-      alerts.tell(AlertEvent.of(incident));
+      alerts.dispatch(AlertEvent.of(incident));
     }
   }
 }

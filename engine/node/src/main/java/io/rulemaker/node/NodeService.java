@@ -124,7 +124,7 @@ public final class NodeService implements ClusterLink.Listener {
   private final LocalWorker worker;
   private final SbdGuard sbd;
   private final StorageProbe storageProbe;
-  private final LocalActionDispatcher orders;
+  private final LocalActionDispatcher actionDispatcher;
   private final FileConfigurationStore store;
   private final DiskWriter disk;
   private final InputSeries inputs;
@@ -185,7 +185,7 @@ public final class NodeService implements ClusterLink.Listener {
             member,
             clocks.monotonic(),
             timers,
-            this::carryOut,
+            this::handleOutput,
             this::leads,
             this::handleFatalError);
     this.decisions =
@@ -205,9 +205,9 @@ public final class NodeService implements ClusterLink.Listener {
     this.inputs =
         new InputSeries(
             config.data().resolve("pengine"),
-            (input, kept) -> {
-              shadows.decided(input, kept);
-              survival.decided(input, kept);
+            (input, inputFile) -> {
+              shadows.decided(input, inputFile);
+              survival.decided(input, inputFile);
             });
     this.integrations =
         new Integrations(
@@ -265,7 +265,7 @@ public final class NodeService implements ClusterLink.Listener {
       running = new RunningAgents(runtimePath("agents"));
       this.tools =
           new AgentTools(
-              config.data().resolve(AgentTools.FOLDER),
+              config.data().resolve(AgentTools.DIRECTORY),
               runtimePath("tools"),
               toolCommands()::perform);
     } catch (IOException e) {
@@ -308,7 +308,7 @@ public final class NodeService implements ClusterLink.Listener {
     BooleanSupplier runsNothing = config.role().isExecutor() ? () -> false : worker::isIdle;
     this.watchdog = new NodeWatchdog(config, runtimePath("watchdog"), loop, runsNothing);
     this.end = new ServiceShutdown(manager, watchdog);
-    this.orders = new LocalActionDispatcher(link, loop, worker, eventLogger);
+    this.actionDispatcher = new LocalActionDispatcher(link, loop, worker, eventLogger);
   }
 
   /** Returns a runtime path next to the socket. Its contents do not survive a reboot. */
@@ -448,7 +448,8 @@ public final class NodeService implements ClusterLink.Listener {
    * {@link #awaitShutdown} to wait for completion.
    */
   public void leave() {
-    end.handOver(config.node(), loop, timers, why -> carryOut(new MemberOutput.Leave(false, why)));
+    end.handOver(
+        config.node(), loop, timers, why -> handleOutput(new MemberOutput.Leave(false, why)));
   }
 
   @Override
@@ -486,37 +487,37 @@ public final class NodeService implements ClusterLink.Listener {
   }
 
   /** Handles an output of the member, on the member thread. */
-  private void carryOut(MemberOutput output) {
+  private void handleOutput(MemberOutput output) {
     if (output instanceof MemberOutput.Send message) {
       link.send(message.to(), message.message());
     } else if (output instanceof MemberOutput.Broadcast message) {
       link.broadcast(message.message());
     } else if (output instanceof MemberOutput.SendToWitness ask) {
       witness.ask(ask.address(), ask.request());
-    } else if (output instanceof MemberOutput.Store order) {
-      current.set(order.document().cib());
-      policies.configured(ConfiguredPolicies.of(order.document().cib()));
-      disk.store(order);
+    } else if (output instanceof MemberOutput.Store storeRequest) {
+      current.set(storeRequest.document().cib());
+      policies.configured(ConfiguredPolicies.of(storeRequest.document().cib()));
+      disk.store(storeRequest);
     } else if (output instanceof MemberOutput.Decide request) {
       decisions.begin(request);
     } else if (output instanceof MemberOutput.AdvanceTerm promise) {
       worker.obey(promise.term());
     } else if (output instanceof MemberOutput.Perform perform) {
-      orders.perform(perform);
+      actionDispatcher.perform(perform);
     } else if (output instanceof MemberOutput.Fence fence) {
-      orders.fence(fence);
+      actionDispatcher.fence(fence);
     } else if (output instanceof MemberOutput.EndWatchdogWait wait) {
-      orders.cancelWatchdogWait(wait);
-    } else if (output instanceof MemberOutput.UpdateMembers news) {
-      members = news.members().names();
-      link.know(news.members().addresses());
-      timers.after(0, () -> membersFile.write(news.members()));
+      actionDispatcher.cancelWatchdogWait(wait);
+    } else if (output instanceof MemberOutput.UpdateMembers memberUpdate) {
+      members = memberUpdate.members().names();
+      link.know(memberUpdate.members().addresses());
+      timers.after(0, () -> membersFile.write(memberUpdate.members()));
     } else if (output instanceof MemberOutput.SetFailureTimeout change) {
       useFailureTimeout(change.timeout());
-    } else if (output instanceof MemberOutput.Publish tell) {
-      eventLogger.told(tell.effect());
+    } else if (output instanceof MemberOutput.Publish publish) {
+      eventLogger.logEffect(publish.effect());
     } else if (output instanceof MemberOutput.Alert alert) {
-      alerts.tell(alert.event());
+      alerts.dispatch(alert.event());
     } else if (output instanceof MemberOutput.ProbeStarted request) {
       worker.probeStartedResources(request.instance());
     } else if (output instanceof MemberOutput.CheckPolicies request) {

@@ -64,17 +64,17 @@ final class Section {
 
   /** Returns all subsections with the given name. */
   List<Section> all(String child) {
-    return children.stream().filter(each -> each.name.equals(child)).toList();
+    return children.stream().filter(section -> section.name.equals(child)).toList();
   }
 
   /** Returns a subsection, which is empty if the file has none. Repeated ones are merged. */
   Section section(String child) {
     Section merged = new Section(file, child);
-    for (Section each : all(child)) {
-      merged.options.putAll(each.options);
-      merged.read.addAll(each.read);
-      merged.children.addAll(each.children);
-      children.remove(each);
+    for (Section section : all(child)) {
+      merged.options.putAll(section.options);
+      merged.read.addAll(section.read);
+      merged.children.addAll(section.children);
+      children.remove(section);
     }
     children.add(merged);
     return merged;
@@ -113,7 +113,7 @@ final class Section {
     names.removeAll(read);
     children.forEach(child -> names.addAll(child.unread()));
     return names.stream()
-        .map(each -> name.isEmpty() ? each : name + "." + each)
+        .map(childName -> name.isEmpty() ? childName : name + "." + childName)
         .distinct()
         .toList();
   }

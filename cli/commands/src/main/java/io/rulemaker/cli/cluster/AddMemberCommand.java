@@ -54,7 +54,7 @@ public final class AddMemberCommand extends InvitationCommand {
   }
 
   @Override
-  int carryOut() throws CommandFailure {
+  int execute() throws CommandFailure {
     NodeConfig config = cluster().config();
     Set<String> before =
         Members.of(session.admin().state().cib())

@@ -216,12 +216,12 @@ public final class AdoptCommand implements Callable<Integer> {
   /** Prints what will differ after adoption, and returns whether the takeover can proceed. */
   private boolean check(Element cib, AdoptionPlan plan) throws CommandFailure {
     line("Members of " + plan.former().name() + ": " + plan.former().members());
-    plan.adoptedSettings().forEach(each -> line("carried over: " + each));
-    plan.findings().differences().forEach(each -> line("difference: " + each));
+    plan.adoptedSettings().forEach(setting -> line("carried over: " + setting));
+    plan.findings().differences().forEach(difference -> line("difference: " + difference));
     List<String> blockers = plan.findings().blockers();
-    blockers.forEach(each -> line("blocker: " + each));
+    blockers.forEach(blocker -> line("blocker: " + blocker));
     List<String> actions = Adoption.actions(cib);
-    actions.forEach(each -> line("would run immediately: " + each.strip()));
+    actions.forEach(action -> line("would run immediately: " + action.strip()));
     if (blockers.isEmpty() && actions.isEmpty()) {
       line("All resources can stay where they are.");
     }
@@ -237,7 +237,7 @@ public final class AdoptCommand implements Callable<Integer> {
             (name, addresses) ->
                 members.put(
                     name,
-                    String.join(",", addresses.stream().map(each -> each + ":" + port).toList())));
+                    String.join(",", addresses.stream().map(host -> host + ":" + port).toList())));
     String self = ClusterCommand.member(node, members.keySet());
     MemberDocument first = new MemberDocument(0, 0, document(cib, plan.failureTimeout()));
     String yaml =
@@ -314,11 +314,12 @@ public final class AdoptCommand implements Callable<Integer> {
   private int finishSwitchBack() throws CommandFailure {
     run("crm_resource", "--wait", "--timeout=60s");
     Element left = read(cluster.beside(HANDBACK_CIB_FILE));
-    for (Map.Entry<String, Map<String, String>> each : Adoption.attributes(left).entrySet()) {
-      for (Map.Entry<String, String> attribute : each.getValue().entrySet()) {
+    for (Map.Entry<String, Map<String, String>> nodeAttributes :
+        Adoption.attributes(left).entrySet()) {
+      for (Map.Entry<String, String> attribute : nodeAttributes.getValue().entrySet()) {
         run(
             "attrd_updater",
-            "--node=" + each.getKey(),
+            "--node=" + nodeAttributes.getKey(),
             "--name=" + attribute.getKey(),
             "--update=" + attribute.getValue());
       }

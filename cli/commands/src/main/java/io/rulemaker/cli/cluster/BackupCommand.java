@@ -80,8 +80,8 @@ public final class BackupCommand implements Callable<Integer> {
       if (document.isPresent()) {
         out.add(DOCUMENT, new String(DocumentFile.write(document.get()), StandardCharsets.UTF_8));
       }
-      for (Path each : files(file, config)) {
-        out.add(FILES + each, each);
+      for (Path entry : files(file, config)) {
+        out.add(FILES + entry, entry);
       }
       out.complete();
     } catch (FileAlreadyExistsException e) {
@@ -115,7 +115,7 @@ public final class BackupCommand implements Callable<Integer> {
         }
       }
     }
-    files.removeIf(each -> each.startsWith(config.data().toAbsolutePath()));
+    files.removeIf(entry -> entry.startsWith(config.data().toAbsolutePath()));
     return files;
   }
 }

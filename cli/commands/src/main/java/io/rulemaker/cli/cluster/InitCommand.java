@@ -79,7 +79,7 @@ public final class InitCommand extends InvitationCommand {
   }
 
   @Override
-  int carryOut() throws CommandFailure {
+  int execute() throws CommandFailure {
     for (String option : List.of("--for", "--listen")) {
       if (!startsAtOnce() && spec.commandLine().getParseResult().hasMatchedOption(option)) {
         throw new CommandFailure(
@@ -89,10 +89,11 @@ public final class InitCommand extends InvitationCommand {
     }
     int port = brokers.bus() instanceof Bus.Kafka ? 0 : AddressArgumentParser.PORT;
     Map<String, String> sorted = new TreeMap<>();
-    for (Map.Entry<String, String> one : members.entrySet()) {
+    for (Map.Entry<String, String> memberEntry : members.entrySet()) {
       sorted.put(
-          one.getKey(),
-          String.join(",", AddressArgumentParser.read(one.getKey(), one.getValue(), port)));
+          memberEntry.getKey(),
+          String.join(
+              ",", AddressArgumentParser.read(memberEntry.getKey(), memberEntry.getValue(), port)));
     }
     String self = ClusterCommand.member(node, sorted.keySet());
     boolean watchdog = witness != null && Files.exists(WATCHDOG);

@@ -73,10 +73,10 @@ abstract class InvitationCommand implements Callable<Integer> {
     if (now) {
       HostProgram.requireService(cluster);
     }
-    return carryOut();
+    return execute();
   }
 
-  abstract int carryOut() throws CommandFailure;
+  abstract int execute() throws CommandFailure;
 
   private long validityMs() throws CommandFailure {
     long ms = Durations.interval(time).orElse(0);

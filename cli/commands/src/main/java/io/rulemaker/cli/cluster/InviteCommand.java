@@ -41,7 +41,7 @@ public final class InviteCommand extends InvitationCommand {
   }
 
   @Override
-  int carryOut() throws CommandFailure {
+  int execute() throws CommandFailure {
     NodeConfig config = cluster().config();
     return invite(config, guests(config));
   }

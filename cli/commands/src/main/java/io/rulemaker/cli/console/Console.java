@@ -70,13 +70,15 @@ public final class Console {
    */
   public void confirm(String question) throws CommandFailure {
     flush();
-    java.io.Console person = System.console();
-    String answer = person == null ? null : person.readLine("%s [y/N] ", question);
+    java.io.Console terminal = System.console();
+    String answer = terminal == null ? null : terminal.readLine("%s [y/N] ", question);
     if (answer == null || !answer.strip().toLowerCase(Locale.ROOT).matches("y|yes")) {
       throw new CommandFailure(
           ExitCodes.UNSAFE,
           "nothing was changed"
-              + (person == null ? ": confirmation requires a terminal; use --yes to confirm" : ""));
+              + (terminal == null
+                  ? ": confirmation requires a terminal; use --yes to confirm"
+                  : ""));
     }
   }
 

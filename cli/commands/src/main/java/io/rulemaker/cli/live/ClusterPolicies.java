@@ -130,10 +130,13 @@ final class ClusterPolicies {
           if (policies.isEmpty()) {
             session.line("No custom policies.");
           }
-          for (PolicyQueries.PolicySummary each : policies) {
+          for (PolicyQueries.PolicySummary summary : policies) {
             session.line(
-                each.name() + ": " + each.rules() + (each.rules() == 1 ? " rule" : " rules"));
-            each.changes().forEach(change -> session.line("  " + change));
+                summary.name()
+                    + ": "
+                    + summary.rules()
+                    + (summary.rules() == 1 ? " rule" : " rules"));
+            summary.changes().forEach(change -> session.line("  " + change));
           }
           queries.shadow().summary().ifPresent(text -> session.line("In shadow mode: " + text));
         },
@@ -166,7 +169,7 @@ final class ClusterPolicies {
         .admin()
         .policies()
         .sources(List.of())
-        .forEach(each -> active.put(each.file(), each.text()));
+        .forEach(summary -> active.put(summary.file(), summary.text()));
     List<String> diffs = new ArrayList<>();
     for (PolicySource file : read(files)) {
       String name = file.file();
@@ -215,7 +218,7 @@ final class ClusterPolicies {
   static void history(@Mixin LiveSession session) {
     session.output.list(
         session.admin().policies().history(),
-        each -> ConfigureHistory.line(each.revision()) + ": " + each.policies());
+        summary -> ConfigureHistory.line(summary.revision()) + ": " + summary.policies());
   }
 
   @Command(

@@ -21,21 +21,24 @@ final class ConfigureHistory extends ClusterChangeCommand {
   static void history(@Mixin LiveSession session) {
     List<HistoryQueries.Revision> versions = session.admin().history().versions();
     session.output.show(
-        versions, () -> versions.forEach(each -> session.line(line(each))), () -> xml(versions));
+        versions,
+        () -> versions.forEach(revision -> session.line(line(revision))),
+        () -> xml(versions));
   }
 
-  static String line(HistoryQueries.Revision each) {
-    return "%s  %s  %s (%s)".formatted(each.version(), each.written(), each.what(), each.origin());
+  static String line(HistoryQueries.Revision revision) {
+    return "%s  %s  %s (%s)"
+        .formatted(revision.version(), revision.written(), revision.what(), revision.origin());
   }
 
   private static Element xml(List<HistoryQueries.Revision> versions) {
     Element list = new Element("history");
-    for (HistoryQueries.Revision each : versions) {
+    for (HistoryQueries.Revision revision : versions) {
       list.add(new Element("change"))
-          .set("version", each.version())
-          .set("written", each.written())
-          .set("what", each.what())
-          .set("origin", each.origin());
+          .set("version", revision.version())
+          .set("written", revision.written())
+          .set("what", revision.what())
+          .set("origin", revision.origin());
     }
     return list;
   }

@@ -95,8 +95,8 @@ final class IncidentCommand extends ClusterQueryCommand {
             .formatted(
                 incident.id(),
                 incident.summary(),
-                incident.lasts()
-                    ? incident.away()
+                incident.ongoing()
+                    ? incident.describeOngoingOutages()
                     : "resolved after " + seconds(incident.toMs() - incident.fromMs())));
     incident.failures().stream()
         .filter(failure -> !failure.equals(incident.summary()))
@@ -134,7 +134,7 @@ final class IncidentCommand extends ClusterQueryCommand {
             .set("id", incident.id())
             .set("summary", incident.summary())
             .set("duration-ms", Long.toString(incident.toMs() - incident.fromMs()))
-            .set("over", Boolean.toString(!incident.lasts()))
+            .set("over", Boolean.toString(!incident.ongoing()))
             .set("remedy", incident.remedy());
     for (Incident.Outage outage : incident.outages()) {
       xml.add(new Element("outage"))

@@ -65,27 +65,27 @@ final class IntegrationCommand extends ClusterChangeCommand {
       description = "List the integrations and their problems, with secrets hidden.")
   static void list(@Mixin LiveSession session) {
     List<IntegrationState> all = session.admin().configuration().integrations();
-    session.output.show(all, () -> all.forEach(each -> session.line(line(each))), () -> xml(all));
+    session.output.show(all, () -> all.forEach(state -> session.line(line(state))), () -> xml(all));
   }
 
-  private static String line(IntegrationState each) {
-    return each.id()
+  private static String line(IntegrationState state) {
+    return state.id()
         + ": "
-        + each.kind()
-        + (each.receives() ? ", receives " : " ")
-        + each.parameters()
-        + (each.problem().isEmpty() ? "" : " FAILING: " + each.problem());
+        + state.kind()
+        + (state.receives() ? ", receives " : " ")
+        + state.parameters()
+        + (state.problem().isEmpty() ? "" : " FAILING: " + state.problem());
   }
 
   private static Element xml(List<IntegrationState> all) {
     Element list = new Element("integrations");
-    for (IntegrationState each : all) {
+    for (IntegrationState state : all) {
       list.add(new Element("integration"))
-          .set("id", each.id())
-          .set("kind", each.kind())
-          .set("receives", String.valueOf(each.receives()))
-          .set("parameters", each.parameters().toString())
-          .set("problem", each.problem());
+          .set("id", state.id())
+          .set("kind", state.kind())
+          .set("receives", String.valueOf(state.receives()))
+          .set("parameters", state.parameters().toString())
+          .set("problem", state.problem());
     }
     return list;
   }

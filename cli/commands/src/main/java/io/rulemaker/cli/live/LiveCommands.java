@@ -84,8 +84,8 @@ public final class LiveCommands {
   public static CommandLine assemble(List<Class<?>> classes, IFactory factory) {
     CommandLine command = new CommandLine(classes.get(0), factory);
     for (Class<?> part : classes.subList(1, classes.size())) {
-      CommandLine more = new CommandLine(part, factory);
-      for (CommandLine sub : new LinkedHashSet<>(more.getSubcommands().values())) {
+      CommandLine partCommands = new CommandLine(part, factory);
+      for (CommandLine sub : new LinkedHashSet<>(partCommands.getSubcommands().values())) {
         command.addSubcommand(sub);
       }
     }

@@ -16,7 +16,7 @@ import java.util.List;
 public record PolicyAdvice(Console console) implements SimulationListener {
   @Override
   public void current(Cluster cluster, EffectiveTime time) {
-    tell(cluster);
+    printWarnings(cluster);
   }
 
   @Override
@@ -37,7 +37,7 @@ public record PolicyAdvice(Console console) implements SimulationListener {
    *
    * @return the number of warnings printed
    */
-  public int tell(Cluster cluster) {
+  public int printWarnings(Cluster cluster) {
     List<String> warnings = EffectivePolicies.warnings(cluster);
     warnings.forEach(console::error);
     return warnings.size();

@@ -38,13 +38,14 @@ final class ResourceCommand extends ClusterChangeCommand {
     StatusReport report = new StatusReport(cluster, true, Set.of());
     OutlineWriter text = new OutlineWriter(session::line);
     if (services || devices) {
-      ClusterQueries.ResourceList some = all.only(devices);
-      session.output.show(some, () -> report.writeResources(text, some.resources()::contains));
+      ClusterQueries.ResourceList filtered = all.only(devices);
+      session.output.show(
+          filtered, () -> report.writeResources(text, filtered.resources()::contains));
     } else if (ids) {
       session.output.list(
           cluster.resources.stream()
               .flatMap(top -> top.primitives().stream())
-              .map(each -> each.id)
+              .map(primitive -> primitive.id)
               .toList(),
           id -> id);
     } else {
@@ -133,9 +134,11 @@ final class ResourceCommand extends ClusterChangeCommand {
     session.output.show(
         failures,
         () -> {
-          for (ClusterQueries.ResourceFailures each : failures) {
-            session.line("Failcounts for resource '" + each.resource() + "'");
-            each.nodes().forEach((node, count) -> session.line("  " + node + ": " + count));
+          for (ClusterQueries.ResourceFailures resourceFailures : failures) {
+            session.line("Failcounts for resource '" + resourceFailures.resource() + "'");
+            resourceFailures
+                .nodes()
+                .forEach((node, count) -> session.line("  " + node + ": " + count));
           }
           if (failures.isEmpty()) {
             session.line(id == null ? "No failcounts" : "No failcounts for resource '" + id + "'");

@@ -106,7 +106,7 @@ public final class AgentActionCommand implements Callable<Integer> {
         NodeTimers timers = new NodeTimers(1)) {
       Path lines = Files.createTempFile("trace", "");
       Map<String, String> environment =
-          new HashMap<>(AgentTools.environment(config.data().resolve(AgentTools.FOLDER)));
+          new HashMap<>(AgentTools.environment(config.data().resolve(AgentTools.DIRECTORY)));
       CompletableFuture<OperationResult> done = new CompletableFuture<>();
       new AgentExecutor(AgentSettings.standard().withEnvironment(environment), processes, timers)
           .perform(request(cluster, primitive, config.node(), lines), done::complete);

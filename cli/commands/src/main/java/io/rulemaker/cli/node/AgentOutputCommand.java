@@ -54,8 +54,8 @@ public final class AgentOutputCommand implements Callable<Integer> {
   @Override
   public Integer call() throws CommandFailure {
     Path directory = NodeConfigReader.read(file).agentLogs();
-    Path kept = AgentLog.file(directory, resource);
-    if (!Files.exists(kept)) {
+    Path logFile = AgentLog.file(directory, resource);
+    if (!Files.exists(logFile)) {
       throw new CommandFailure(
           ExitCodes.NO_SUCH_THING,
           ("no saved output for [%s] on this host, only for %s; run this command on the"
@@ -64,14 +64,14 @@ public final class AgentOutputCommand implements Callable<Integer> {
     }
     try {
       List<String> lines = new ArrayList<>();
-      if (Files.exists(AgentLog.old(kept))) {
-        select(Files.readString(AgentLog.old(kept)), lines);
+      if (Files.exists(AgentLog.old(logFile))) {
+        select(Files.readString(AgentLog.old(logFile)), lines);
       }
-      select(Files.readString(kept), lines);
+      select(Files.readString(logFile), lines);
       output.list(lines, line -> line);
       return ExitCodes.OK;
     } catch (IOException e) {
-      throw new CommandFailure(ExitCodes.BAD_INPUT, "cannot read [" + kept + "]: " + e, e);
+      throw new CommandFailure(ExitCodes.BAD_INPUT, "cannot read [" + logFile + "]: " + e, e);
     }
   }
 

@@ -105,7 +105,7 @@ class FileConfigurationStoreTest {
       store.store(document(64, i));
     }
     try (Stream<Path> files = Files.list(folder)) {
-      assertEquals(FileConfigurationStore.KEPT, files.count());
+      assertEquals(FileConfigurationStore.RETAINED_VERSIONS, files.count());
     }
     assertEquals("130", epoch(store().load().orElseThrow()));
   }

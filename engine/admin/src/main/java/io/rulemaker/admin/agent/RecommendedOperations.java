@@ -50,24 +50,27 @@ public final class RecommendedOperations {
   /** Adds the operations that a resource lacks, given the actions from the agent's metadata. */
   static void complete(Element resource, List<String> typed, List<Operation> advised) {
     Element operations = resource.getOrCreateChild("operations");
-    boolean monitors = advised.stream().anyMatch(each -> isMonitor(each.name()));
+    boolean monitors = advised.stream().anyMatch(operation -> isMonitor(operation.name()));
     if (monitors && !typed.contains("monitor")) {
       operations.removeChildren(known -> isMonitor(known.get("name")));
     }
     Set<String> named = new HashSet<>();
     operations.children("op").forEach(known -> named.add(known.get("name")));
     Set<String> ids = new HashSet<>();
-    for (Operation each : advised) {
-      String interval = isMonitor(each.name()) ? orElse(each.interval(), "10s") : "0s";
-      String id = resource.id() + "-" + each.name() + "-interval-" + interval;
-      boolean deeper = each.depth() != null && !each.depth().equals("0");
-      if (USED.contains(each.name()) && !named.contains(each.name()) && !deeper && ids.add(id)) {
+    for (Operation operation : advised) {
+      String interval = isMonitor(operation.name()) ? orElse(operation.interval(), "10s") : "0s";
+      String id = resource.id() + "-" + operation.name() + "-interval-" + interval;
+      boolean deeper = operation.depth() != null && !operation.depth().equals("0");
+      if (USED.contains(operation.name())
+          && !named.contains(operation.name())
+          && !deeper
+          && ids.add(id)) {
         operations
             .add(new Element("op"))
-            .set("name", each.name())
+            .set("name", operation.name())
             .set("interval", interval)
-            .set("timeout", each.timeout())
-            .set("role", role(each.role()))
+            .set("timeout", operation.timeout())
+            .set("role", role(operation.role()))
             .set("id", id);
       }
     }

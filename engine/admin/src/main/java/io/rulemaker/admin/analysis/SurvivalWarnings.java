@@ -57,8 +57,10 @@ public final class SurvivalWarnings {
     List<String> lines =
         new ArrayList<>(worse.stream().limit(MAX_LINES).map(SurvivalWarnings::line).toList());
     if (worse.size() > MAX_LINES) {
-      int more = worse.size() - MAX_LINES;
-      lines.add(more + " more failures would have a worse impact; see 'rulemaker survive --live'");
+      int omittedCount = worse.size() - MAX_LINES;
+      lines.add(
+          omittedCount
+              + " more failures would have a worse impact; see 'rulemaker survive --live'");
     }
     return lines;
   }

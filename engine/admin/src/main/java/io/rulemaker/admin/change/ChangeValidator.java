@@ -70,8 +70,8 @@ record ChangeValidator(Reply.State state, boolean force, Consumer<String> warnin
       }
     }
     if (!errors.isEmpty()) {
-      String more = errors.size() > 1 ? " (and " + (errors.size() - 1) + " more)" : "";
-      throw rejected(errors.get(0) + more, null);
+      String suffix = errors.size() > 1 ? " (and " + (errors.size() - 1) + " more)" : "";
+      throw rejected(errors.get(0) + suffix, null);
     }
   }
 

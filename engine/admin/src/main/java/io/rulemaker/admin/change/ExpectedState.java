@@ -210,8 +210,8 @@ public record ExpectedState(Set<String> resources, List<Element> places, Set<Str
       reasons.add(explained.explainer().resource(resource).decision());
     }
     reasons.removeIf(String::isEmpty);
-    String more = " (see 'rulemaker explain --live " + resource.id + "')";
-    return (reasons.isEmpty() ? "" : ": " + String.join(", ", reasons)) + more;
+    String hint = " (see 'rulemaker explain --live " + resource.id + "')";
+    return (reasons.isEmpty() ? "" : ": " + String.join(", ", reasons)) + hint;
   }
 
   private static List<FailedOperationEntry> failures(Cluster cluster, Resource resource) {

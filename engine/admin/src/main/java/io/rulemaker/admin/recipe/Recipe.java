@@ -135,20 +135,20 @@ public record Recipe(
     }
     List<String> missing = new ArrayList<>();
     Map<String, String> values = new LinkedHashMap<>();
-    for (Map.Entry<String, Parameter> each : parameters.entrySet()) {
-      Parameter parameter = each.getValue();
-      String value = given.getOrDefault(each.getKey(), parameter.value());
+    for (Map.Entry<String, Parameter> entry : parameters.entrySet()) {
+      Parameter parameter = entry.getValue();
+      String value = given.getOrDefault(entry.getKey(), parameter.value());
       if (value == null || value.isEmpty() && parameter.required()) {
-        missing.add(each.getKey() + "=… (" + parameter.about() + ")");
+        missing.add(entry.getKey() + "=… (" + parameter.about() + ")");
       } else if (!value.isEmpty() && !parameter.kind().fits(value)) {
         throw new RecipeException(
             "%s [%s] has to be %s"
                 .formatted(
-                    each.getKey(),
+                    entry.getKey(),
                     parameter.kind() == ParameterType.PASSWORD ? "…" : value,
                     parameter.kind().description()));
       } else {
-        values.put(each.getKey(), value);
+        values.put(entry.getKey(), value);
       }
     }
     if (!missing.isEmpty()) {

@@ -33,10 +33,10 @@ public final class IntegrationStates {
     return states;
   }
 
-  private static String newer(String one, String other) {
-    Progress first = Progress.parse(one.split(" ", 2)[0]);
-    Progress second = Progress.parse(other.split(" ", 2)[0]);
-    return first.and(second).equals(first) ? one : other;
+  private static String newer(String left, String right) {
+    Progress first = Progress.parse(left.split(" ", 2)[0]);
+    Progress second = Progress.parse(right.split(" ", 2)[0]);
+    return first.and(second).equals(first) ? left : right;
   }
 
   /** Returns the current problem of each failing integration, by ID. */

@@ -35,7 +35,7 @@ public final class OperationList {
   private static void history(Element history, Cluster cluster, OutlineWriter out) {
     List<Element> operations =
         history.children("lrm_rsc_op").stream()
-            .filter(each -> !isProbe(each))
+            .filter(operation -> !isProbe(operation))
             .sorted(Comparator.comparingInt(OperationList::call))
             .toList();
     if (operations.isEmpty()) {
@@ -46,15 +46,17 @@ public final class OperationList {
             ? " migration-threshold=" + cluster.migrationThreshold(primitive) + ":"
             : "";
     out.begin((history.id() + ":" + threshold).replaceFirst(":$", ""));
-    for (Element each : operations) {
-      String interval = each.get("interval", "0");
+    for (Element operation : operations) {
+      String interval = operation.get("interval", "0");
       out.item(
           "("
-              + call(each)
+              + call(operation)
               + ") "
-              + each.get("operation")
+              + operation.get("operation")
               + (interval.equals("0") ? "" : ": interval=\"" + interval + "ms\"")
-              + (each.get("rc-code", "0").equals("0") ? "" : " rc=" + each.get("rc-code")));
+              + (operation.get("rc-code", "0").equals("0")
+                  ? ""
+                  : " rc=" + operation.get("rc-code")));
     }
     out.end();
   }

@@ -50,9 +50,9 @@ public record ShadowReport(List<String> policies, Reply.Shadow statistics) {
   public List<String> lines() {
     List<String> lines = new ArrayList<>(List.of(summary().orElse("No policy is in shadow mode.")));
     if (statistics != null) {
-      for (Reply.ShadowDifference each : statistics.last()) {
-        lines.add(time(each.atMs()) + ", decision " + each.decision() + ":");
-        each.lines().forEach(line -> lines.add("  " + line));
+      for (Reply.ShadowDifference difference : statistics.last()) {
+        lines.add(time(difference.atMs()) + ", decision " + difference.decision() + ":");
+        difference.lines().forEach(line -> lines.add("  " + line));
       }
     }
     return lines;

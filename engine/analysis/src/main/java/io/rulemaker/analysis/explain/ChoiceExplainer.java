@@ -27,18 +27,18 @@ final class ChoiceExplainer {
 
   private static String because(Resource resource, Reason.Choice choice) {
     Node node = choice.node();
-    Node over = choice.over();
+    Node runnerUp = choice.over();
     return switch (choice.by()) {
       case ONLY_NODE -> "it is the only eligible node";
-      case SCORE -> score(resource, node, over);
-      case SPARE_CAPACITY -> "it has more free capacity than " + over.name;
+      case SCORE -> score(resource, node, runnerUp);
+      case SPARE_CAPACITY -> "it has more free capacity than " + runnerUp.name;
       case FEWER_RESOURCES ->
-          "tied with " + over.name + " on score, and has fewer resources assigned";
+          "tied with " + runnerUp.name + " on score, and has fewer resources assigned";
       case CURRENT_NODE ->
-          "the resource already runs there, and " + over.name + " does not score higher";
+          "the resource already runs there, and " + runnerUp.name + " does not score higher";
       case NAME ->
           "tied with "
-              + over.name
+              + runnerUp.name
               + " at score "
               + Score.text(resource.placement.allowed().scoreOrBanned(node))
               + "; tie broken by node name";
@@ -48,15 +48,15 @@ final class ChoiceExplainer {
     };
   }
 
-  private static String score(Resource resource, Node node, Node over) {
-    if (!over.available()) {
-      return over.name + " is " + ConditionExplainer.nodeObstacle(over);
+  private static String score(Resource resource, Node node, Node runnerUp) {
+    if (!runnerUp.available()) {
+      return runnerUp.name + " is " + ConditionExplainer.nodeObstacle(runnerUp);
     }
     return "its score "
         + Score.text(resource.placement.allowed().scoreOrBanned(node))
         + " is higher than "
-        + Score.text(resource.placement.allowed().scoreOrBanned(over))
+        + Score.text(resource.placement.allowed().scoreOrBanned(runnerUp))
         + " on "
-        + over.name;
+        + runnerUp.name;
   }
 }

@@ -277,7 +277,7 @@ public final class Explainer {
     if (reason instanceof Reason.Colocated c && c.node() == node && c.before() != c.after()) {
       String text =
           c.wish()
-              ? "dependent resource " + c.other() + " " + wish(c)
+              ? "dependent resource " + c.other() + " " + describePreference(c)
               : "colocation with " + c.other();
       int delta = difference(c.before(), c.after());
       return new Contribution(delta, false, c.by().id(), text, List.of());
@@ -305,7 +305,7 @@ public final class Explainer {
         constraint ? List.of() : rule.facts());
   }
 
-  private static String wish(Reason.Colocated c) {
+  private static String describePreference(Reason.Colocated c) {
     return c.after() > c.before() ? "prefers this node" : "avoids this node";
   }
 

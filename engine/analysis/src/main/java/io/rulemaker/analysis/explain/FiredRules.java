@@ -62,7 +62,7 @@ final class FiredRules {
   boolean isConstraint(String source) {
     Element constraints = cluster.document.configuration("constraints");
     return constraints != null
-        && constraints.children().stream().anyMatch(each -> source.equals(each.id()));
+        && constraints.children().stream().anyMatch(constraint -> source.equals(constraint.id()));
   }
 
   private Optional<Because> find(Predicate<Object> wanted) {
@@ -91,8 +91,8 @@ final class FiredRules {
   }
 
   private static boolean concerns(String id, Resource resource) {
-    for (Resource each = resource; each != null; each = each.parent) {
-      if (each.id.equals(id)) {
+    for (Resource ancestor = resource; ancestor != null; ancestor = ancestor.parent) {
+      if (ancestor.id.equals(id)) {
         return true;
       }
     }

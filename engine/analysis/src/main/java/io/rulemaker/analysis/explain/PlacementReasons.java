@@ -34,8 +34,8 @@ public final class PlacementReasons implements PlacementRecorder {
 
   @Override
   public void colocated(
-      Resource resource, Colocation by, Node node, int before, int after, boolean wish) {
-    add(resource, new Reason.Colocated(node, by, before, after, wish));
+      Resource resource, Colocation by, Node node, int before, int after, boolean fromDependent) {
+    add(resource, new Reason.Colocated(node, by, before, after, fromDependent));
   }
 
   @Override
@@ -50,8 +50,8 @@ public final class PlacementReasons implements PlacementRecorder {
   }
 
   @Override
-  public void chosen(Resource resource, Node node, Node over, Criterion by) {
-    add(resource, new Reason.Choice(node, over, by));
+  public void chosen(Resource resource, Node node, Node runnerUp, Criterion by) {
+    add(resource, new Reason.Choice(node, runnerUp, by));
   }
 
   @Override
@@ -65,9 +65,9 @@ public final class PlacementReasons implements PlacementRecorder {
   }
 
   @Override
-  public void tentativePlacementEnded(Resource instance, boolean kept) {
+  public void tentativePlacementEnded(Resource instance, boolean retained) {
     int start = tentativeStartIndexes.remove(tentativeStartIndexes.size() - 1);
-    if (!kept) {
+    if (!retained) {
       List<Entry> tail = journal.subList(start, journal.size());
       tail.removeIf(entry -> entry.resource == instance || instance.isAncestorOf(entry.resource));
     }

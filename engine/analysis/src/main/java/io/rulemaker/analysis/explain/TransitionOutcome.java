@@ -40,7 +40,7 @@ final class TransitionOutcome {
     TransitionRun.walk(
         possible(decision.graph()),
         step -> {
-          carryOut(action(step));
+          applyAction(action(step));
           return true;
         });
   }
@@ -92,7 +92,7 @@ final class TransitionOutcome {
     return cluster.actions.get(step.id() - 1);
   }
 
-  private void carryOut(Action action) {
+  private void applyAction(Action action) {
     executed.add(action);
     if (isFencing(action)) {
       places.values().forEach(nodes -> nodes.remove(action.node()));

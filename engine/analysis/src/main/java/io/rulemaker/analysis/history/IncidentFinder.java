@@ -181,7 +181,7 @@ public final class IncidentFinder {
   private Incident incident(Draft draft) {
     long fromMs = draft.cause.atMs();
     List<Outage> outages = draft.gaps.stream().map(OutagePeriod::outage).toList();
-    boolean lasts = outages.stream().anyMatch(outage -> outage.to().isEmpty());
+    boolean ongoing = outages.stream().anyMatch(outage -> outage.to().isEmpty());
     return new Incident(
         Instant.ofEpochSecond(Math.floorDiv(fromMs, 1000L)).toString(),
         fromMs,
@@ -196,7 +196,7 @@ public final class IncidentFinder {
         outages,
         draft.happenings.stream().filter(each -> each.kind() == Kind.DECISION).toList(),
         longest(fromMs, draft.toMs),
-        lasts && !TimelineBuilder.hasQuorum(timeline.events()) ? TimelineBuilder.NO_QUORUM : "",
+        ongoing && !TimelineBuilder.hasQuorum(timeline.events()) ? TimelineBuilder.NO_QUORUM : "",
         null);
   }
 

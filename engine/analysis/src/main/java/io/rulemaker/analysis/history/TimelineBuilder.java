@@ -37,9 +37,9 @@ public final class TimelineBuilder {
   private static final String QUORUM = "quorum regained";
 
   private volatile long detectionMs;
-  private final List<TimelineEvent> happenings = new ArrayList<>();
-  private final List<ExecutedAction> acts = new ArrayList<>();
-  private final List<RunPeriod> over = new ArrayList<>();
+  private final List<TimelineEvent> timelineEvents = new ArrayList<>();
+  private final List<ExecutedAction> timelineActions = new ArrayList<>();
+  private final List<RunPeriod> finishedPeriods = new ArrayList<>();
   private final Map<String, RunPeriod> running = new LinkedHashMap<>();
   private final Map<String, Long> fencings = new LinkedHashMap<>();
   private long fromMs = -1;
@@ -59,26 +59,26 @@ public final class TimelineBuilder {
   }
 
   /** Resumes from a saved timeline, such as that of an ongoing incident. */
-  public void resume(Timeline kept) {
-    passed(kept.fromMs());
-    passed(kept.toMs());
-    happenings.addAll(kept.events());
-    quorate = hasQuorum(happenings);
-    acts.addAll(kept.actions());
-    for (RunPeriod stay : kept.runPeriods()) {
-      if (stay.toMs() == Timeline.ONGOING) {
-        running.put(key(stay.service(), stay.node()), stay);
+  public void resume(Timeline saved) {
+    passed(saved.fromMs());
+    passed(saved.toMs());
+    timelineEvents.addAll(saved.events());
+    quorate = hasQuorum(timelineEvents);
+    timelineActions.addAll(saved.actions());
+    for (RunPeriod period : saved.runPeriods()) {
+      if (period.toMs() == Timeline.ONGOING) {
+        running.put(key(period.service(), period.node()), period);
       } else {
-        over.add(stay);
+        finishedPeriods.add(period);
       }
     }
   }
 
   /** Adds the next line of a recording and returns the resulting timeline events. */
   public List<TimelineEvent> take(Recording line) {
-    int before = happenings.size();
+    int before = timelineEvents.size();
     read(line);
-    return List.copyOf(happenings.subList(before, happenings.size()));
+    return List.copyOf(timelineEvents.subList(before, timelineEvents.size()));
   }
 
   private void read(Recording line) {
@@ -101,10 +101,10 @@ public final class TimelineBuilder {
       take(atMs, event);
     } else if (message instanceof Effect.Decided decision) {
       decided(atMs, decision.causes(), decision.summary());
-    } else if (message instanceof Effect.FenceNode order) {
-      fencing(atMs, order.request().target());
+    } else if (message instanceof Effect.FenceNode fenceRequest) {
+      fencing(atMs, fenceRequest.request().target());
     } else if (message instanceof Effect.Note note) {
-      news(atMs, note.text());
+      addClusterEvent(atMs, note.text());
     }
   }
 
@@ -112,7 +112,7 @@ public final class TimelineBuilder {
   private void begin(Recording.SegmentBegun beginning) {
     long atMs = beginning.atMs();
     passed(atMs);
-    news(atMs, beginning.controller().node() + BECAME_LEADER);
+    addClusterEvent(atMs, beginning.controller().node() + BECAME_LEADER);
     quorum(atMs, Booleans.isTrue(beginning.cib().get("have-quorum")));
     configured(atMs, beginning.cib().child("configuration"));
     ClusterSnapshot snapshot = new ClusterSnapshot(beginning.cib().copy(), atMs / 1000);
@@ -126,12 +126,13 @@ public final class TimelineBuilder {
     cib.add(new Element("status"));
     ClusterSnapshot snapshot = new ClusterSnapshot(cib, atMs / 1000);
     wanted = ServiceLocations.wanted(new Scheduler(PolicySet.builtIn()).observe(snapshot));
-    over.replaceAll(stay -> wanted.contains(stay.service()) ? stay : stay.neededUntil(atMs));
+    finishedPeriods.replaceAll(
+        period -> wanted.contains(period.service()) ? period : period.neededUntil(atMs));
   }
 
   /** Returns whether the cluster has quorum after the given events. */
-  static boolean hasQuorum(List<TimelineEvent> happenings) {
-    return happenings.stream()
+  static boolean hasQuorum(List<TimelineEvent> timelineEvents) {
+    return timelineEvents.stream()
         .map(TimelineEvent::text)
         .filter(text -> text.equals(NO_QUORUM) || text.equals(QUORUM))
         .reduce((first, second) -> second)
@@ -142,7 +143,7 @@ public final class TimelineBuilder {
   private void quorum(long atMs, boolean now) {
     if (now != quorate) {
       quorate = now;
-      news(atMs, now ? QUORUM : NO_QUORUM);
+      addClusterEvent(atMs, now ? QUORUM : NO_QUORUM);
     }
   }
 
@@ -160,7 +161,7 @@ public final class TimelineBuilder {
                   before.remove(key(service, node));
                   runs(atMs, service, node);
                 }));
-    before.values().forEach(stay -> ends(atMs, stay.service(), stay.node()));
+    before.values().forEach(period -> ends(atMs, period.service(), period.node()));
   }
 
   private void take(long atMs, Event event) {
@@ -188,7 +189,8 @@ public final class TimelineBuilder {
       long beganMs = fencings.getOrDefault(node, atMs);
       fencings.remove(node);
       String failure = end.result().succeeded() ? "" : "failed: " + end.result().reason();
-      acts.add(new ExecutedAction(beganMs, atMs, node, "", on ? "unfence" : "fence", failure));
+      timelineActions.add(
+          new ExecutedAction(beganMs, atMs, node, "", on ? "unfence" : "fence", failure));
       if (!on) {
         happened(
             atMs,
@@ -239,7 +241,8 @@ public final class TimelineBuilder {
         return; // does not affect which services run
       }
     }
-    acts.add(new ExecutedAction(beganMs, atMs, node, request.resource(), request.task(), failure));
+    timelineActions.add(
+        new ExecutedAction(beganMs, atMs, node, request.resource(), request.task(), failure));
     if (!failure.isEmpty()) {
       happened(atMs, Kind.FAILURE, service, words(request, failure));
     }
@@ -291,7 +294,8 @@ public final class TimelineBuilder {
     if (!summary.isEmpty()) {
       List<String> lines =
           summary.stream().map(line -> line.strip().replaceAll(" +", " ")).toList();
-      happenings.add(new TimelineEvent(atMs, Kind.DECISION, "", String.join("; ", causes), lines));
+      timelineEvents.add(
+          new TimelineEvent(atMs, Kind.DECISION, "", String.join("; ", causes), lines));
     }
   }
 
@@ -300,13 +304,13 @@ public final class TimelineBuilder {
   }
 
   /** Adds a notice. */
-  public void news(long atMs, String text) {
+  public void addClusterEvent(long atMs, String text) {
     happened(atMs, Kind.NEWS, "", text);
   }
 
   private void happened(long atMs, Kind kind, String subject, String text) {
     passed(atMs);
-    happenings.add(new TimelineEvent(atMs, kind, subject, text, List.of()));
+    timelineEvents.add(new TimelineEvent(atMs, kind, subject, text, List.of()));
   }
 
   private void recordRunningIfServing(long atMs, OperationRequest request, String service) {
@@ -322,17 +326,17 @@ public final class TimelineBuilder {
   }
 
   private void ends(long atMs, String service, String node) {
-    RunPeriod stay = running.remove(key(service, node));
-    if (stay != null) {
+    RunPeriod period = running.remove(key(service, node));
+    if (period != null) {
       boolean needed = wanted == null || wanted.contains(service);
-      over.add(needed ? stay.until(atMs) : stay.until(atMs).neededUntil(atMs));
+      finishedPeriods.add(needed ? period.until(atMs) : period.until(atMs).neededUntil(atMs));
     }
   }
 
   private void closeAllPeriods(long atMs, String node) {
     List.copyOf(running.values()).stream()
-        .filter(stay -> stay.node().equals(node))
-        .forEach(stay -> ends(atMs, stay.service(), node));
+        .filter(period -> period.node().equals(node))
+        .forEach(period -> ends(atMs, period.service(), node));
   }
 
   private static String key(String service, String node) {
@@ -348,17 +352,17 @@ public final class TimelineBuilder {
   public void forget(long beforeMs) {
     if (fromMs < beforeMs) {
       fromMs = beforeMs;
-      happenings.removeIf(each -> each.atMs() < beforeMs);
-      acts.removeIf(each -> each.toMs() < beforeMs);
-      over.removeIf(each -> each.toMs() < beforeMs);
+      timelineEvents.removeIf(each -> each.atMs() < beforeMs);
+      timelineActions.removeIf(each -> each.toMs() < beforeMs);
+      finishedPeriods.removeIf(each -> each.toMs() < beforeMs);
     }
   }
 
   /** Returns the timeline so far. */
   public Timeline build() {
-    List<RunPeriod> stays = new ArrayList<>(over);
-    stays.addAll(running.values());
-    return new Timeline(fromMs, toMs, happenings, acts, stays);
+    List<RunPeriod> periods = new ArrayList<>(finishedPeriods);
+    periods.addAll(running.values());
+    return new Timeline(fromMs, toMs, timelineEvents, timelineActions, periods);
   }
 
   /** Sets the node failure detection time, in milliseconds, for subsequent steps. */

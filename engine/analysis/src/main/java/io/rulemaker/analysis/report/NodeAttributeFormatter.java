@@ -101,8 +101,8 @@ final class NodeAttributeFormatter {
         if ("ping".equals(type) || "pingd".equals(type)) {
           Map<String, String> parameters = Parameters.of(cluster, primitive, null);
           int hosts = parameters.getOrDefault("host_list", "").trim().split("[\\s,]+").length;
-          int each = Math.max(1, number(parameters.getOrDefault("multiplier", "1")));
-          expected.put(parameters.getOrDefault("name", "pingd"), hosts * each);
+          int multiplier = Math.max(1, number(parameters.getOrDefault("multiplier", "1")));
+          expected.put(parameters.getOrDefault("name", "pingd"), hosts * multiplier);
         }
       }
     }

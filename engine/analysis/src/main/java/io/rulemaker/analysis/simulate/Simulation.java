@@ -80,7 +80,7 @@ public final class Simulation {
     if (request.stage() == Stage.SCHEDULE) {
       return new Result(cib, true);
     }
-    boolean valid = carryOut(decision);
+    boolean valid = applyDecision(decision);
     EffectiveTime time = effectiveTime();
     listener.revised(observe(time), time);
     return new Result(cib, valid);
@@ -134,7 +134,7 @@ public final class Simulation {
     if (decision.graph().synapses().isEmpty()) {
       return Optional.empty();
     }
-    carryOut(decision);
+    applyDecision(decision);
     return Optional.of(observe(effectiveTime()));
   }
 
@@ -154,7 +154,7 @@ public final class Simulation {
   }
 
   /** Executes a transition against the CIB and returns whether the graph was valid. */
-  private boolean carryOut(Decision decision) {
+  private boolean applyDecision(Decision decision) {
     listener.executing();
     StatusDocument status = new StatusDocument(cib);
     ActionNames names = new ActionNames(decision.cluster());

@@ -59,13 +59,13 @@ public final class ChangeSimulation {
    * @param cib a CIB of the latest schema version, including status; it is not modified
    * @param now the time of all scheduler runs in epoch seconds
    */
-  public ChangeSimulation(Element cib, long now, PolicySet policies, RuntimeFacts surroundings) {
+  public ChangeSimulation(Element cib, long now, PolicySet policies, RuntimeFacts runtimeFacts) {
     this.cib = cib.copy();
     this.now = now;
     this.simulation =
         new FailureSimulation(
             now,
-            new EstimatedDurations(cib, surroundings),
+            new EstimatedDurations(cib, runtimeFacts),
             decision -> actions.addAll(decision.summary().lines()));
     this.before =
         ServiceLocations.of(new Scheduler(policies).observe(new ClusterSnapshot(this.cib, now)));
@@ -169,14 +169,14 @@ public final class ChangeSimulation {
               : to.isEmpty()
                   ? "stops"
                   : from.equals(to) ? "restarts" : interrupted ? "moves" : "spreads";
-      boolean away = interrupted && !to.isEmpty();
+      boolean hasDowntime = interrupted && !to.isEmpty();
       effects.add(
           new Effect(
               name,
               change,
               List.copyOf(from),
               List.copyOf(to),
-              away ? Math.round(simulation.downtimeSeconds(name, from, false)) : 0));
+              hasDowntime ? Math.round(simulation.downtimeSeconds(name, from, false)) : 0));
     }
     return effects;
   }

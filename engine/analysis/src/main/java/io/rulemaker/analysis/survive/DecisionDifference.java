@@ -48,9 +48,9 @@ public record DecisionDifference(
     return new DecisionDifference(without(then, now), without(now, then), false);
   }
 
-  private static List<String> without(List<String> some, List<String> others) {
-    List<String> rest = new ArrayList<>(some);
-    others.forEach(rest::remove); // removes one occurrence each, because a line may occur twice
+  private static List<String> without(List<String> left, List<String> right) {
+    List<String> rest = new ArrayList<>(left);
+    right.forEach(rest::remove); // removes one occurrence each, because a line may occur twice
     return rest.stream().map(String::strip).toList();
   }
 

@@ -22,11 +22,11 @@ final class EstimatedDurations {
 
   private final Map<String, double[]> recorded = new HashMap<>();
 
-  private final RuntimeFacts surroundings;
+  private final RuntimeFacts runtimeFacts;
 
   /** Reads the recorded execution times from a CIB. */
-  EstimatedDurations(Element cib, RuntimeFacts surroundings) {
-    this.surroundings = surroundings;
+  EstimatedDurations(Element cib, RuntimeFacts runtimeFacts) {
+    this.runtimeFacts = runtimeFacts;
     cib.getOrCreateChild("status")
         .walk(
             element -> {
@@ -47,12 +47,12 @@ final class EstimatedDurations {
 
   /** Returns the duration of a fencing operation in seconds. */
   double fencingSeconds() {
-    return surroundings.fencingMs() / 1000.0;
+    return runtimeFacts.fencingMs() / 1000.0;
   }
 
   /** Returns the time to detect a node failure in seconds. */
   double detectionSeconds() {
-    return surroundings.detectionMs() / 1000.0;
+    return runtimeFacts.detectionMs() / 1000.0;
   }
 
   /**

@@ -92,9 +92,9 @@ public record FailureCase(
         });
   }
 
-  static Set<String> union(Set<String> some, Set<String> others) {
-    Set<String> all = new HashSet<>(some);
-    all.addAll(others);
+  static Set<String> union(Set<String> left, Set<String> right) {
+    Set<String> all = new HashSet<>(left);
+    all.addAll(right);
     return all;
   }
 }

@@ -35,7 +35,7 @@ public final class FailureReport {
 
   private final Scheduler scheduler;
   private final long now;
-  private final RuntimeFacts surroundings;
+  private final RuntimeFacts runtimeFacts;
   private final Element cib;
   private final EstimatedDurations durations;
   private final Cluster cluster;
@@ -53,19 +53,19 @@ public final class FailureReport {
    * @param now the time of all scheduler runs in epoch seconds
    * @throws CibException if the CIB cannot be scheduled
    */
-  public FailureReport(Element cib, long now, PolicySet policies, RuntimeFacts surroundings)
+  public FailureReport(Element cib, long now, PolicySet policies, RuntimeFacts runtimeFacts)
       throws CibException {
-    this.surroundings = surroundings;
+    this.runtimeFacts = runtimeFacts;
     this.scheduler = new Scheduler(policies);
     this.now = now;
     this.cib = cib.copy();
-    this.durations = new EstimatedDurations(cib, surroundings);
+    this.durations = new EstimatedDurations(cib, runtimeFacts);
     SchemaUpgrade.upgrade(this.cib, notice -> {});
     this.cluster = new BaselineSimulation(scheduler, this.cib, now, durations).settle();
     this.services = ServiceLocations.of(cluster);
     this.votes = new SurvivingVotes(cluster);
     this.serviceFailures = new ServiceFailures(cluster, services, votes.nodes());
-    this.scenarios = new FailureScenarios(cluster, surroundings.links(), votes, serviceFailures);
+    this.scenarios = new FailureScenarios(cluster, runtimeFacts.links(), votes, serviceFailures);
     List<List<String>> disks = SharedDisks.of(cluster);
     this.consequences = new Consequences(cluster, services, disks);
     Cluster placed = scheduler.schedule(new ClusterSnapshot(this.cib, now)).cluster();
@@ -74,7 +74,7 @@ public final class FailureReport {
 
   /** Returns the facts about the cluster that are not in its CIB. */
   RuntimeFacts surroundings() {
-    return surroundings;
+    return runtimeFacts;
   }
 
   /**
@@ -165,7 +165,7 @@ public final class FailureReport {
             .flatMap(
                 i ->
                     singles.subList(i + 1, singles.size()).stream()
-                        .map(other -> both(singles.get(i), other)));
+                        .map(second -> both(singles.get(i), second)));
     return Stream.concat(
             pairs, scenarios.doubleFailures().stream().map(failure -> simulate(failure).forecast()))
         .sorted()
@@ -176,10 +176,10 @@ public final class FailureReport {
    * Returns the forecast for two simultaneous failures. The pair is simulated only if the two can
    * interact.
    */
-  FailureForecast both(SimulatedFailure one, SimulatedFailure other) {
-    return one.isIndependentOf(other)
-        ? one.forecast().and(other.forecast())
-        : simulate(one.loss().and(other.loss())).forecast();
+  FailureForecast both(SimulatedFailure first, SimulatedFailure second) {
+    return first.isIndependentOf(second)
+        ? first.forecast().and(second.forecast())
+        : simulate(first.loss().and(second.loss())).forecast();
   }
 
   /** Returns every single failure with its simulated result. */
@@ -188,10 +188,10 @@ public final class FailureReport {
   }
 
   /** Simulates the failures in parallel, each on its own copy of the cluster. */
-  private List<FailureForecast> forecasts(List<FailureCase> some) {
+  private List<FailureForecast> forecasts(List<FailureCase> failureCases) {
     List<Remedy> remedies = Remedy.of(cluster, serviceFailures.unmonitored());
     Map<Remedy.Change, Optional<FailureReport>> remediedReports = new ConcurrentHashMap<>();
-    return some.parallelStream()
+    return failureCases.parallelStream()
         .map(
             failure -> {
               FailureForecast forecast = simulate(failure).forecast();
@@ -236,7 +236,7 @@ public final class FailureReport {
     changed.child("configuration").detach();
     changed.insert(0, edit.result());
     try {
-      return Optional.of(new FailureReport(changed, now, cluster.policies, surroundings));
+      return Optional.of(new FailureReport(changed, now, cluster.policies, runtimeFacts));
     } catch (CibException e) {
       throw new IllegalStateException("Cannot reload a CIB that was already scheduled", e);
     }

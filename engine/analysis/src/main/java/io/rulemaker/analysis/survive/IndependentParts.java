@@ -54,18 +54,18 @@ final class IndependentParts {
     this.one = isOne(cluster);
     Element configuration = cib.getOrCreateChild("configuration");
     for (Element top : configuration.getOrCreateChild("resources").children()) {
-      top.walk(each -> connect(top.id(), each.get("template")));
-      top.walk(each -> connect(top.id(), resourceId(each)));
+      top.walk(child -> connect(top.id(), child.get("template")));
+      top.walk(child -> connect(top.id(), resourceId(child)));
       connect(one ? "" : top.id(), top.id());
     }
     for (Element tag : configuration.getOrCreateChild("tags").children()) {
-      tag.children().forEach(each -> connect(tag.id(), each.id()));
+      tag.children().forEach(child -> connect(tag.id(), child.id()));
     }
     for (Element constraint : configuration.getOrCreateChild("constraints").children()) {
       List<String> named = named(constraint);
-      named.forEach(each -> connect(named.get(0), each));
+      named.forEach(id -> connect(named.get(0), id));
     }
-    together.forEach(names -> names.forEach(each -> connect(names.get(0), each)));
+    together.forEach(names -> names.forEach(id -> connect(names.get(0), id)));
     for (Resource top : cluster.resources) {
       for (Primitive primitive : top.primitives()) {
         if (primitive.config.fenceDevice()) {
@@ -74,21 +74,21 @@ final class IndependentParts {
         }
         all.add(part(top.id));
         for (Node node : primitive.seen.activeOn) {
-          onNodes.computeIfAbsent(node.name, each -> new HashSet<>()).add(part(top.id));
+          onNodes.computeIfAbsent(node.name, key -> new HashSet<>()).add(part(top.id));
         }
       }
     }
     for (String name : running) {
       String part = part(name.split(" ")[0]);
-      services.computeIfAbsent(part, each -> new ArrayList<>()).add(name);
+      services.computeIfAbsent(part, key -> new ArrayList<>()).add(name);
     }
     for (Element state : cib.getOrCreateChild("status").children("node_state")) {
       Map<String, List<Element>> ofNode = new HashMap<>();
       state.walk(
-          each -> {
-            if (each.is("lrm_resource")) {
-              String part = one ? part("") : part(ServiceLocations.name(each.id()));
-              ofNode.computeIfAbsent(part, key -> new ArrayList<>()).add(each);
+          child -> {
+            if (child.is("lrm_resource")) {
+              String part = one ? part("") : part(ServiceLocations.name(child.id()));
+              ofNode.computeIfAbsent(part, key -> new ArrayList<>()).add(child);
             }
           });
       histories.put(state, ofNode);
@@ -116,11 +116,11 @@ final class IndependentParts {
         .cib
         .getOrCreateChild("configuration")
         .walk(
-            each ->
+            child ->
                 any[0] |=
-                    "standby".equals(each.get("on-fail"))
-                        || "on-fail".equals(each.get("name"))
-                            && "standby".equals(each.get("value")));
+                    "standby".equals(child.get("on-fail"))
+                        || "on-fail".equals(child.get("name"))
+                            && "standby".equals(child.get("value")));
     return any[0];
   }
 
@@ -157,11 +157,11 @@ final class IndependentParts {
   private static List<String> named(Element constraint) {
     List<String> names = new ArrayList<>();
     constraint.walk(
-        each -> {
-          if (each.is("resource_ref")) {
-            names.add(each.id());
+        child -> {
+          if (child.is("resource_ref")) {
+            names.add(child.id());
           }
-          NAMING.stream().map(each::get).filter(name -> name != null).forEach(names::add);
+          NAMING.stream().map(child::get).filter(name -> name != null).forEach(names::add);
         });
     return names;
   }
@@ -222,17 +222,17 @@ final class IndependentParts {
 
   /** Returns a copy of the CIB that contains only the given parts and the fence devices. */
   Element excerpt(Set<String> parts) {
-    Set<String> kept = new HashSet<>(parts);
-    kept.addAll(devices);
+    Set<String> retained = new HashSet<>(parts);
+    retained.addAll(devices);
     Element excerpt = cib.copyWithoutChildren();
     for (Element section : cib.children()) {
       Element copy = excerpt.add(section.copyWithoutChildren());
-      for (Element each : section.children()) {
-        if (members.containsKey(each)) {
-          Element some = copy.add(each.copyWithoutChildren());
-          members.get(each).of(kept).forEach(one -> some.add(one.copy()));
+      for (Element child : section.children()) {
+        if (members.containsKey(child)) {
+          Element sectionCopy = copy.add(child.copyWithoutChildren());
+          members.get(child).of(retained).forEach(one -> sectionCopy.add(one.copy()));
         } else {
-          copy.add(each.is("node_state") ? state(each, kept) : each.copy());
+          copy.add(child.is("node_state") ? state(child, retained) : child.copy());
         }
       }
     }
@@ -248,7 +248,7 @@ final class IndependentParts {
               ? named(element)
               : List.of(element.id());
       String part = names.isEmpty() ? Members.OF_ALL : part(names.get(0));
-      members.byPart().computeIfAbsent(part, each -> new ArrayList<>()).add(element);
+      members.byPart().computeIfAbsent(part, key -> new ArrayList<>()).add(element);
       members.places().put(element, members.places().size());
     }
     return members;
@@ -271,16 +271,16 @@ final class IndependentParts {
     }
   }
 
-  private Element state(Element state, Set<String> kept) {
+  private Element state(Element state, Set<String> retained) {
     Element copy = state.copyWithoutChildren();
-    for (Element each : state.children()) {
-      if (each.is("lrm")) {
-        Element resources = copy.add(each.copyWithoutChildren()).add(new Element("lrm_resources"));
+    for (Element child : state.children()) {
+      if (child.is("lrm")) {
+        Element resources = copy.add(child.copyWithoutChildren()).add(new Element("lrm_resources"));
         Map<String, List<Element>> ofNode = histories.get(state);
-        kept.forEach(
+        retained.forEach(
             part -> ofNode.getOrDefault(part, List.of()).forEach(one -> resources.add(one.copy())));
       } else {
-        copy.add(each.copy());
+        copy.add(child.copy());
       }
     }
     return copy;

@@ -32,10 +32,11 @@ record Remedy(String command, String service, Change change) {
 
   /** Creates a remedy from a {@code configure} statement. */
   private static Remedy configure(String statement) {
-    return new Remedy("configure " + statement, edit -> carryOut(statement, edit));
+    return new Remedy("configure " + statement, edit -> applyStatement(statement, edit));
   }
 
-  private static void carryOut(String statement, ConfigurationEdit edit) throws EditException {
+  private static void applyStatement(String statement, ConfigurationEdit edit)
+      throws EditException {
     new CrmshLoader(edit.result(), false).statement(List.of(statement.split(" ")));
   }
 
@@ -62,7 +63,7 @@ record Remedy(String command, String service, Change change) {
     Change monitored =
         edit -> {
           for (String monitor : monitors) {
-            carryOut(monitor, edit);
+            applyStatement(monitor, edit);
           }
         };
     unmonitored.forEach(

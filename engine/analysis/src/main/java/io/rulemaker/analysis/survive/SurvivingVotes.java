@@ -98,9 +98,9 @@ final class SurvivingVotes {
         : Optional.of(FailureCase.ofPowerFailure(failure.name(), others));
   }
 
-  private Set<String> allExcept(Set<String> some) {
+  private Set<String> allExcept(Set<String> excluded) {
     Set<String> others = new TreeSet<>(nodes);
-    others.removeAll(some);
+    others.removeAll(excluded);
     return others;
   }
 }

@@ -61,8 +61,8 @@ public record Relation(Kind kind, String resource, String constraint) {
   }
 
   private static boolean isPartOf(Resource resource, Resource whole) {
-    for (Resource each = resource; each != null; each = each.parent) {
-      if (each == whole) {
+    for (Resource ancestor = resource; ancestor != null; ancestor = ancestor.parent) {
+      if (ancestor == whole) {
         return true;
       }
     }

@@ -193,11 +193,11 @@ class IncidentTest {
     configured(10_000, "");
     decision(10_010, "s1 is on standby");
     operation(11_000, "stop", "web", "s1", 0, 900);
-    builder.news(BEGIN_MS + 60_000, "later");
+    builder.addClusterEvent(BEGIN_MS + 60_000, "later");
     Incident incident = incidents().get(0);
     assertEquals("s1 is on standby: ONGOING: web down since 11:06:50Z", incident.account());
     configured(70_000, STOPPED);
-    builder.news(BEGIN_MS + 90_000, "later");
+    builder.addClusterEvent(BEGIN_MS + 90_000, "later");
     assertEquals(
         List.of(new Outage("web", "s1", Incident.ON_REQUEST, 59_900)),
         incidents().get(0).outages());
@@ -209,7 +209,7 @@ class IncidentTest {
     configured(10_000, STOPPED);
     decision(10_010, "web was stopped");
     operation(11_000, "stop", "web", "s1", 0, 900);
-    builder.news(BEGIN_MS + 60_000, "later");
+    builder.addClusterEvent(BEGIN_MS + 60_000, "later");
     assertEquals(List.of(), incidents());
   }
 }

@@ -53,7 +53,7 @@ final class AclStatements {
     this.words = words;
   }
 
-  void carryOut(String verb) throws EditException {
+  void execute(String verb) throws EditException {
     String id = words.next("the id");
     switch (verb) {
       case "role" -> role(id);

@@ -17,7 +17,7 @@ final class ClusterStatements {
     this.words = words;
   }
 
-  void carryOut(String verb) throws EditException {
+  void execute(String verb) throws EditException {
     switch (verb) {
       case "property" -> options("crm_config", "cluster_property_set", "cib-bootstrap-options");
       case "rsc_defaults" -> options("rsc_defaults", "meta_attributes", "rsc-options");
@@ -161,8 +161,8 @@ final class ClusterStatements {
       } else if (word.startsWith("attr:") || word.startsWith("pattern:")) {
         target = word;
       } else {
-        for (String each : target == null ? allNodes() : List.of(target)) {
-          levels.computeIfAbsent(each, t -> new ArrayList<>()).add(word);
+        for (String nodeName : target == null ? allNodes() : List.of(target)) {
+          levels.computeIfAbsent(nodeName, t -> new ArrayList<>()).add(word);
         }
       }
     }
@@ -172,7 +172,7 @@ final class ClusterStatements {
     Element section = new Element("fencing-topology");
     Element old = sections.configuration().child("fencing-topology");
     UniqueIdGenerator ids = new UniqueIdGenerator(sections.configuration(), old);
-    levels.forEach((each, list) -> addLevels(section, ids, each, list));
+    levels.forEach((nodeName, list) -> addLevels(section, ids, nodeName, list));
     if (old == null || !SemanticComparison.same(old, section)) {
       if (old != null) {
         old.detach();

@@ -85,7 +85,7 @@ public final class CrmshLoader {
       if (statement.verb().equals("delete")) {
         applyStatements(together);
         together.clear();
-        carryOut(statement);
+        execute(statement);
       } else {
         together.add(statement);
       }
@@ -102,41 +102,41 @@ public final class CrmshLoader {
     for (Statement statement : statements) {
       if (!CONSTRAINTS.contains(statement.verb())) {
         for (Statement next : definitions.withPendingDependencies(statement)) {
-          carryOut(next);
+          execute(next);
         }
       }
     }
     for (Statement statement : statements) {
       if (CONSTRAINTS.contains(statement.verb())) {
-        carryOut(statement);
+        execute(statement);
       }
     }
   }
 
-  private void carryOut(Statement statement) throws EditException {
-    carryOut(new StatementCursor(statement.line(), statement.words()), statement.raw());
+  private void execute(Statement statement) throws EditException {
+    execute(new StatementCursor(statement.line(), statement.words()), statement.raw());
   }
 
   /** Applies one statement that has already been split into words. */
   public void statement(List<String> words) throws EditException {
-    carryOut(new StatementCursor(0, words), String.join(" ", words));
+    execute(new StatementCursor(0, words), String.join(" ", words));
   }
 
-  private void carryOut(StatementCursor words, String raw) throws EditException {
+  private void execute(StatementCursor words, String raw) throws EditException {
     String verb = words.next("a statement");
     if (IDLE.contains(verb)) {
       return;
     }
     switch (verb) {
       case "primitive", "rsc_template", "group", "clone", "ms", "master", "bundle", "monitor" ->
-          new ResourceStatements(sections, words).carryOut(verb);
+          new ResourceStatements(sections, words).execute(verb);
       case "location", "colocation", "collocation", "order", "rsc_ticket" ->
           constraint(verb, words);
       case "role", "user", "acl_target", "acl_group" ->
-          new AclStatements(sections, words).carryOut(verb);
-      case "xml" -> new XmlStatement(sections, words).carryOut(raw);
+          new AclStatements(sections, words).execute(verb);
+      case "xml" -> new XmlStatement(sections, words).execute(raw);
       case "delete" -> delete(words);
-      default -> new ClusterStatements(sections, words).carryOut(verb);
+      default -> new ClusterStatements(sections, words).execute(verb);
     }
   }
 

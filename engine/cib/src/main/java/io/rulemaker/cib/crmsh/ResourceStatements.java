@@ -19,7 +19,7 @@ final class ResourceStatements {
     this.words = words;
   }
 
-  void carryOut(String verb) throws EditException {
+  void execute(String verb) throws EditException {
     String id = words.next("the id");
     switch (verb) {
       case "primitive" -> primitive("primitive", id);

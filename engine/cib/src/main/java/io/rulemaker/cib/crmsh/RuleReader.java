@@ -92,9 +92,9 @@ final class RuleReader {
     if (operator == null && first.is("rule")) { // the whole expression is parenthesized
       first.detach();
       rule.set("boolean-op", first.get("boolean-op"));
-      for (Element each : List.copyOf(first.children())) {
-        each.detach();
-        rule.add(each);
+      for (Element child : List.copyOf(first.children())) {
+        child.detach();
+        rule.add(child);
       }
     }
   }

@@ -36,12 +36,12 @@ final class SemanticComparison {
 
   private SemanticComparison() {}
 
-  static boolean same(Element one, Element other) {
-    List<Element> children = byTag(one);
-    List<Element> others = byTag(other);
-    if (!one.is(other.name())
+  static boolean same(Element left, Element right) {
+    List<Element> children = byTag(left);
+    List<Element> others = byTag(right);
+    if (!left.is(right.name())
         || children.size() != others.size()
-        || !attributes(one).equals(attributes(other))) {
+        || !attributes(left).equals(attributes(right))) {
       return false;
     }
     for (int i = 0; i < children.size(); i++) {

@@ -31,7 +31,7 @@ final class XmlStatement {
     this.words = words;
   }
 
-  void carryOut(String raw) throws EditException {
+  void execute(String raw) throws EditException {
     Element element = read(raw.substring("xml".length()));
     if (WHOLE.contains(element.name())) {
       Element old = sections.configuration().child(element.name());

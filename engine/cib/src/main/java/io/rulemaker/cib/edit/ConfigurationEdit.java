@@ -127,18 +127,18 @@ public final class ConfigurationEdit {
    * @return the ID of the resource on which the value was set
    */
   public String request(String resource, String name, String value) throws EditException {
-    Element told = tree.resource(resource);
-    Element clone = ConfigurationTree.enclosingClone(told);
-    if (clone != null && NameValueBlocks.get(told, META, name) == null) {
-      told = clone;
+    Element target = tree.resource(resource);
+    Element clone = ConfigurationTree.enclosingClone(target);
+    if (clone != null && NameValueBlocks.get(target, META, name) == null) {
+      target = clone;
     }
     for (Element inner : tree.resources()) {
-      if (isBelow(inner, told)) {
+      if (isBelow(inner, target)) {
         set(inner, META, name, null);
       }
     }
-    set(told, META, name, value);
-    return told.id();
+    set(target, META, name, value);
+    return target.id();
   }
 
   private static boolean isBelow(Element inner, Element outer) {

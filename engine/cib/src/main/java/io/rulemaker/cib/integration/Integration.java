@@ -147,8 +147,8 @@ public record Integration(String id, Kind kind, boolean receives, Map<String, St
     Element section = configuration == null ? null : configuration.child(SECTION);
     List<Integration> found = new ArrayList<>();
     if (section != null) {
-      for (Element each : section.children(ONE)) {
-        read(each).filter(one -> one.problem().isEmpty()).ifPresent(found::add);
+      for (Element child : section.children(ONE)) {
+        read(child).filter(one -> one.problem().isEmpty()).ifPresent(found::add);
       }
     }
     return found;

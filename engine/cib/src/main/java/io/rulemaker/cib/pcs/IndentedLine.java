@@ -84,18 +84,19 @@ record IndentedLine(int number, int indent, String text, List<IndentedLine> belo
     String name = null;
     int end = 0;
     while (matcher.find()) {
-      proceed(pairs, name, text.substring(end, matcher.start()));
+      appendContinuation(pairs, name, text.substring(end, matcher.start()));
       name = matcher.group(1);
       pairs.put(name, matcher.group(2) != null ? matcher.group(2) : matcher.group(3));
       end = matcher.end();
     }
-    proceed(pairs, name, text.substring(end));
+    appendContinuation(pairs, name, text.substring(end));
     return pairs;
   }
 
-  private static void proceed(Map<String, String> pairs, String name, String more) {
-    if (name != null && !more.isBlank()) {
-      pairs.merge(name, more.strip(), (value, words) -> value + " " + words);
+  private static void appendContinuation(
+      Map<String, String> pairs, String name, String continuation) {
+    if (name != null && !continuation.isBlank()) {
+      pairs.merge(name, continuation.strip(), (value, words) -> value + " " + words);
     }
   }
 

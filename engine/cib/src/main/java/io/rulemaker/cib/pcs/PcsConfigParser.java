@@ -281,11 +281,11 @@ public final class PcsConfigParser {
         String id = alert.plain().replaceFirst("Alert:\\s*", "");
         PcsChange.apply(edit, withOptions(List.of("alert", "create", "id=" + id), alert));
         IndentedLine recipients = alert.child("Recipients");
-        for (IndentedLine each :
+        for (IndentedLine childLine :
             recipients == null ? List.<IndentedLine>of() : recipients.below()) {
-          String recipient = "id=" + each.plain().replaceFirst("Recipient:\\s*", "");
+          String recipient = "id=" + childLine.plain().replaceFirst("Recipient:\\s*", "");
           PcsChange.apply(
-              edit, withOptions(List.of("alert", "recipient", "add", id, recipient), each));
+              edit, withOptions(List.of("alert", "recipient", "add", id, recipient), childLine));
         }
       }
     }

@@ -183,9 +183,9 @@ final class PcsConstraintPrinter {
               .map(this::set)
               .collect(Collectors.joining(" "));
       Map<String, String> options = PcsOutputBuilder.attributes(constraint, "id");
-      String more =
+      String optionsSuffix =
           options.isEmpty() ? "" : " setoptions " + PcsOutputBuilder.formatInline(options);
-      out.add(2, sets + more, constraint);
+      out.add(2, sets + optionsSuffix, constraint);
     }
   }
 

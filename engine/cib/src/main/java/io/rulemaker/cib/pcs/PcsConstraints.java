@@ -147,13 +147,13 @@ final class PcsConstraints {
     words.take("then");
     String then = name(ACTIONS);
     String kind = "Mandatory";
-    List<String> more = new ArrayList<>();
+    List<String> extraOptions = new ArrayList<>();
     String id = null;
     while (words.has()) {
       if (words.take("symmetrical")) {
-        more.add("symmetrical=true");
+        extraOptions.add("symmetrical=true");
       } else if (words.take("nonsymmetrical")) {
-        more.add("symmetrical=false");
+        extraOptions.add("symmetrical=false");
       } else if (!words.atPair()) {
         kind = words.next("the score").equals("0") ? "Optional" : "Mandatory";
       }
@@ -162,7 +162,7 @@ final class PcsConstraints {
           case "id" -> id = option.getValue();
           case "kind" -> kind = option.getValue();
           case "score" -> kind = option.getValue().equals("0") ? "Optional" : "Mandatory";
-          default -> more.add(option.getKey() + "=" + option.getValue());
+          default -> extraOptions.add(option.getKey() + "=" + option.getValue());
         }
       }
     }
@@ -170,7 +170,7 @@ final class PcsConstraints {
       id = "order-" + plain(first) + "-" + plain(then) + "-" + kind.toLowerCase(Locale.ROOT);
     }
     List<String> statement = new ArrayList<>(List.of("order", id, kind + ":", first, then));
-    statement.addAll(more);
+    statement.addAll(extraOptions);
     statement(statement);
     return "ordered " + first + " before " + then;
   }
@@ -245,7 +245,7 @@ final class PcsConstraints {
   /**
    * Removes the constraints of this kind between two resources, or all that refer to a given name.
    */
-  private String forget(String tag, String one, String other) throws EditException {
+  private String forget(String tag, String firstId, String secondId) throws EditException {
     List<String> named = words.rest();
     Element constraints = edit.result().getOrCreateChild("constraints");
     int before = constraints.children().size();
@@ -253,11 +253,11 @@ final class PcsConstraints {
         constraint ->
             constraint.is(tag)
                 && (named.size() == 2
-                    ? named.get(0).equals(constraint.get(one))
-                        && named.get(1).equals(constraint.get(other))
+                    ? named.get(0).equals(constraint.get(firstId))
+                        && named.get(1).equals(constraint.get(secondId))
                     : named.contains(constraint.id())
-                        || named.contains(constraint.get(one))
-                        || named.contains(constraint.get(other))));
+                        || named.contains(constraint.get(firstId))
+                        || named.contains(constraint.get(secondId))));
     if (constraints.children().size() == before) {
       throw new EditException(
           EditException.Kind.NO_SUCH_THING, "no such constraint exists between " + named);

@@ -75,7 +75,8 @@ final class PcsResourceParser {
     }
   }
 
-  private void primitive(String id, IndentedLine line, List<String> more) throws EditException {
+  private void primitive(String id, IndentedLine line, List<String> extraWords)
+      throws EditException {
     Map<String, String> agent =
         IndentedLine.pairs(line.text().replaceFirst("^[^(]*\\(", "").replace(")", ""));
     String provider = agent.containsKey("provider") ? agent.get("provider") + ":" : "";
@@ -92,7 +93,7 @@ final class PcsResourceParser {
     if (operations != null) {
       words.addAll(operations(operations));
     }
-    words.addAll(more);
+    words.addAll(extraWords);
     PcsChange.apply(edit, words);
     for (Map.Entry<String, String> pair : block(line, "Utilization").entrySet()) {
       edit.utilization(id, pair.getKey(), pair.getValue());

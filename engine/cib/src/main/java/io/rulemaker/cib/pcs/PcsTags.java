@@ -56,13 +56,13 @@ final class PcsTags {
 
   private String update(Element tag) throws EditException {
     while (words.has()) {
-      boolean more = words.take("add");
-      if (!more && !words.take("remove")) {
+      boolean adding = words.take("add");
+      if (!adding && !words.take("remove")) {
         words.end();
       }
       List<String> resources = words.upTo("add", "remove");
       tag.removeChildren(known -> resources.contains(known.id()));
-      if (more) {
+      if (adding) {
         add(tag, resources);
       }
     }

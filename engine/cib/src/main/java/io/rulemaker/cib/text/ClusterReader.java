@@ -38,8 +38,8 @@ public final class ClusterReader {
   private ClusterReader() {}
 
   /** Reads a file, plain or compressed. */
-  public static Element read(Path file, Status unsaid) throws CibException {
-    return CibReader.read(file, in -> read(in, file.toString(), unsaid));
+  public static Element read(Path file, Status defaultStatus) throws CibException {
+    return CibReader.read(file, in -> read(in, file.toString(), defaultStatus));
   }
 
   /**
@@ -47,7 +47,8 @@ public final class ClusterReader {
    *
    * @param name the name of the source, for messages
    */
-  public static Element read(InputStream in, String name, Status unsaid) throws CibException {
+  public static Element read(InputStream in, String name, Status defaultStatus)
+      throws CibException {
     try {
       BufferedInputStream plain = new BufferedInputStream(CibReader.decompressed(in));
       if (isEmpty(plain)) {
@@ -57,7 +58,7 @@ public final class ClusterReader {
                 + "]: the file is empty: expected a CIB, or a crmsh or pcs configuration");
       }
       Element cib = isText(plain) ? cluster(text(plain, name), name) : CibReader.read(plain, name);
-      if (unsaid == Status.NODES_UP && neverRan(cib)) {
+      if (defaultStatus == Status.NODES_UP && neverRan(cib)) {
         nodesUp(cib);
       }
       return cib;
@@ -67,8 +68,9 @@ public final class ClusterReader {
   }
 
   /** Reads a cluster from a text. */
-  public static Element parse(String text, String name, Status unsaid) throws CibException {
-    return read(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), name, unsaid);
+  public static Element parse(String text, String name, Status defaultStatus) throws CibException {
+    return read(
+        new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), name, defaultStatus);
   }
 
   /** Returns whether a file contains a text configuration rather than XML. */

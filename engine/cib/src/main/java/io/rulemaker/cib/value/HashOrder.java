@@ -65,8 +65,8 @@ public final class HashOrder {
 
   private int home(String key) {
     int hash = 5381;
-    for (byte each : key.getBytes(StandardCharsets.UTF_8)) {
-      hash = 33 * hash + each;
+    for (byte octet : key.getBytes(StandardCharsets.UTF_8)) {
+      hash = 33 * hash + octet;
     }
     return Integer.remainderUnsigned(hash * FACTOR, prime);
   }

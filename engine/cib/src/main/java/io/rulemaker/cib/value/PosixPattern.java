@@ -64,7 +64,7 @@ public final class PosixPattern {
         part += groups.pop()[0];
         group = groups.peek();
       } else if (c == '{') {
-        part = group[1] * (most(expression, i) - 1);
+        part = group[1] * (maxRepetitions(expression, i) - 1);
       } else if (c == '\\') {
         i++;
       } else if (c == '[') {
@@ -77,15 +77,15 @@ public final class PosixPattern {
   }
 
   /** Returns the largest number in the braces that start at a position, or 1 if there is none. */
-  private static double most(String expression, int from) {
-    double most = 1;
+  private static double maxRepetitions(String expression, int from) {
+    double max = 1;
     double number = 0;
     for (int i = from + 1; i < expression.length() && expression.charAt(i) != '}'; i++) {
       char c = expression.charAt(i);
       number = Character.isDigit(c) ? 10 * number + c - '0' : 0;
-      most = Math.max(most, number);
+      max = Math.max(max, number);
     }
-    return most;
+    return max;
   }
 
   /** Returns whether the pattern matches anywhere in the text. */

@@ -258,8 +258,8 @@ public final class AccessControl {
   /** Returns whether the user may change an element of a CIB. */
   public boolean mayWrite(Element cib, Element element) {
     Map<Element, Kind> granted = granted(cib);
-    for (Element each = element; each != null; each = each.parent()) {
-      Kind kind = granted.get(each);
+    for (Element ancestor = element; ancestor != null; ancestor = ancestor.parent()) {
+      Kind kind = granted.get(ancestor);
       if (kind != null) {
         return kind.mayWrite();
       }

@@ -61,16 +61,18 @@ final class AclChanges {
   }
 
   private boolean sameOrder(Element before, Element after) {
-    Set<Element> kept = Collections.newSetFromMap(new IdentityHashMap<>());
+    Set<Element> matched = Collections.newSetFromMap(new IdentityHashMap<>());
     List<Element> expected = new ArrayList<>();
     for (Element child : before.children()) {
       Element match = siblings.match(child, after);
-      if (match != null && kept.add(match)) {
+      if (match != null && matched.add(match)) {
         expected.add(match);
       }
     }
     Iterator<Element> next = expected.iterator();
-    return after.children().stream().filter(kept::contains).allMatch(child -> child == next.next());
+    return after.children().stream()
+        .filter(matched::contains)
+        .allMatch(child -> child == next.next());
   }
 
   /**

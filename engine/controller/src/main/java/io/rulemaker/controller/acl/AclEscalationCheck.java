@@ -94,10 +94,10 @@ final class AclEscalationCheck {
     return COMMANDS.contains(pair.get("name", ""));
   }
 
-  private static boolean same(List<Element> some, List<Element> others) {
-    boolean same = some.size() == others.size();
-    for (int i = 0; same && i < some.size(); i++) {
-      same = some.get(i).contentEquals(others.get(i));
+  private static boolean same(List<Element> left, List<Element> right) {
+    boolean same = left.size() == right.size();
+    for (int i = 0; same && i < left.size(); i++) {
+      same = left.get(i).contentEquals(right.get(i));
     }
     return same;
   }

@@ -46,7 +46,7 @@ public record OperationResult(
   /**
    * Creates the result of an action that was never delivered to a node and therefore had no effect.
    */
-  public static OperationResult untold(String why) {
+  public static OperationResult undelivered(String why) {
     return failed(ExitCode.UNKNOWN, ExecutionStatus.INVALID, why);
   }
 

@@ -42,9 +42,9 @@ public record FailureForecast(
   }
 
   /** Returns a copy with additional services that may be multiple active. */
-  public FailureForecast withMultipleActive(List<String> more) {
+  public FailureForecast withMultipleActive(List<String> additional) {
     List<String> all =
-        Stream.concat(multipleActive.stream(), more.stream()).distinct().sorted().toList();
+        Stream.concat(multipleActive.stream(), additional.stream()).distinct().sorted().toList();
     return new FailureForecast(
         failure, stopped, downtimeSeconds, restarted, degraded, all, unfenceable, remedy, advice);
   }
@@ -110,10 +110,8 @@ public record FailureForecast(
         advice);
   }
 
-  private static List<String> both(List<String> some, List<String> others) {
-    return others.isEmpty()
-        ? some
-        : Stream.concat(some.stream(), others.stream()).sorted().toList();
+  private static List<String> both(List<String> left, List<String> right) {
+    return right.isEmpty() ? left : Stream.concat(left.stream(), right.stream()).sorted().toList();
   }
 
   private long totalDowntimeSeconds() {

@@ -76,14 +76,14 @@ public record Incident(
   }
 
   /** Returns whether a service that should be running is still down. */
-  public boolean lasts() {
+  public boolean ongoing() {
     return outages.stream().anyMatch(outage -> outage.to().isEmpty());
   }
 
   /** Returns a one-line summary of the cause and the resulting outages. */
   public String account() {
-    if (lasts()) {
-      return summary + ": " + away();
+    if (ongoing()) {
+      return summary + ": " + describeOngoingOutages();
     }
     long longestMs = outages.stream().mapToLong(Outage::durationMs).max().orElse(0);
     return summary
@@ -97,7 +97,7 @@ public record Incident(
   }
 
   /** Describes which services are still down, since when (UTC) and, if known, why. */
-  public String away() {
+  public String describeOngoingOutages() {
     List<Outage> ongoing = outages.stream().filter(outage -> outage.to().isEmpty()).toList();
     long longestMs = ongoing.stream().mapToLong(Outage::durationMs).max().orElse(0);
     return "ONGOING: "

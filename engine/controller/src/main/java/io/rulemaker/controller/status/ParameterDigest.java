@@ -57,15 +57,15 @@ public record ParameterDigest(
   }
 
   private static SortedMap<String, String> only(Map<String, String> all, List<String> names) {
-    SortedMap<String, String> some = new TreeMap<>(all);
-    some.keySet().retainAll(names);
-    return some;
+    SortedMap<String, String> filtered = new TreeMap<>(all);
+    filtered.keySet().retainAll(names);
+    return filtered;
   }
 
   private static SortedMap<String, String> without(Map<String, String> all, List<String> names) {
-    SortedMap<String, String> some = new TreeMap<>(all);
-    some.keySet().removeAll(names);
-    return some;
+    SortedMap<String, String> filtered = new TreeMap<>(all);
+    filtered.keySet().removeAll(names);
+    return filtered;
   }
 
   /** Joins the names with a space on both sides of each, so that readers can match whole names. */

@@ -140,8 +140,10 @@ public final class Takeover {
         && !quorum.isIgnoredBy(cib);
   }
 
-  private static boolean isNewer(StatusSnapshot one, StatusSnapshot other) {
-    return one.term() != other.term() ? one.term() > other.term() : one.number() > other.number();
+  private static boolean isNewer(StatusSnapshot first, StatusSnapshot second) {
+    return first.term() != second.term()
+        ? first.term() > second.term()
+        : first.number() > second.number();
   }
 
   private void mergeFollower(
@@ -266,11 +268,11 @@ public final class Takeover {
     return assumedDown;
   }
 
-  private static NodeSnapshot moreReliableCopy(NodeSnapshot one, NodeSnapshot other) {
-    if (one.confirmedTerm() != other.confirmedTerm()) {
-      return one.confirmedTerm() > other.confirmedTerm() ? one : other;
+  private static NodeSnapshot moreReliableCopy(NodeSnapshot first, NodeSnapshot second) {
+    if (first.confirmedTerm() != second.confirmedTerm()) {
+      return first.confirmedTerm() > second.confirmedTerm() ? first : second;
     }
-    return one.confirmedNumber() >= other.confirmedNumber() ? one : other;
+    return first.confirmedNumber() >= second.confirmedNumber() ? first : second;
   }
 
   private boolean follows(String node) {

@@ -173,7 +173,7 @@ final class ActionDispatcher {
   }
 
   private void reject(PerformOperation action, String reason) {
-    OperationResult result = OperationResult.untold(reason);
+    OperationResult result = OperationResult.undelivered(reason);
     results.add(new Event.OperationFinished(action.key(), action.node(), action.request(), result));
   }
 

@@ -189,12 +189,12 @@ public record CommandHandler(
       return;
     }
     FencingResult result = new FencingResult(Outcome.DONE, "confirmed by an operator", null);
-    List<PendingFencing> over = fencings.confirmed(node);
-    if (over.isEmpty()) {
+    List<PendingFencing> confirmedFencings = fencings.confirmed(node);
+    if (confirmedFencings.isEmpty()) {
       FencingRequest request = new FencingRequest(node, "off", 0, 0, 0);
       loop.submit(new FencingFinished(null, request, result));
     }
-    for (PendingFencing fencing : over) {
+    for (PendingFencing fencing : confirmedFencings) {
       loop.submit(fencing.resultEvents(result));
       if (fencing.client() != null) {
         fencing.client().accept(result);

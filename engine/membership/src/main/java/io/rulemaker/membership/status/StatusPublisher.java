@@ -63,14 +63,14 @@ public final class StatusPublisher {
   }
 
   /** Records a decision made by policies in shadow mode. */
-  public void shadow(MemberInput.ShadowDecided news, long nowMs) {
+  public void shadow(MemberInput.ShadowDecided update, long nowMs) {
     Reply.Findings known = known();
-    findings = known.with(Reply.Shadow.after(known.shadow(), news, nowMs));
+    findings = known.with(Reply.Shadow.after(known.shadow(), update, nowMs));
   }
 
   /** Records the predicted impact of each failure. */
-  public void survival(ResilienceSummary news) {
-    findings = known().with(news);
+  public void survival(ResilienceSummary update) {
+    findings = known().with(update);
   }
 
   private Reply.Findings known() {
@@ -211,8 +211,8 @@ public final class StatusPublisher {
     return member || down;
   }
 
-  private static boolean same(Element one, Element other) {
-    return one == null || other == null ? one == other : one.contentEquals(other);
+  private static boolean same(Element left, Element right) {
+    return left == null || right == null ? left == right : left.contentEquals(right);
   }
 
   private static Map<String, Element> historiesOf(Element state) {

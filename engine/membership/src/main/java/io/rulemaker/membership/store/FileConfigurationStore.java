@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
  */
 public final class FileConfigurationStore implements ConfigurationStore {
   /** The number of versions to retain. */
-  public static final int KEPT = 100;
+  public static final int RETAINED_VERSIONS = 100;
 
   private static final int FILES_RETAINED_WHEN_FULL = 10;
 
@@ -100,7 +100,7 @@ public final class FileConfigurationStore implements ConfigurationStore {
         directory.write(file, content);
       }
       if (number % 10 == 0) {
-        removeOld(KEPT);
+        removeOld(RETAINED_VERSIONS);
       }
     } catch (IOException e) {
       throw new StoreException(
@@ -160,9 +160,10 @@ public final class FileConfigurationStore implements ConfigurationStore {
     newest = versions.isEmpty() ? 0 : versions.get(0).number();
   }
 
-  private void removeOld(int kept) throws IOException, StoreException {
+  private void removeOld(int retainCount) throws IOException, StoreException {
     List<Version> versions = versions();
-    for (Version version : versions.subList(Math.min(kept, versions.size()), versions.size())) {
+    for (Version version :
+        versions.subList(Math.min(retainCount, versions.size()), versions.size())) {
       directory.delete(version.file());
     }
   }

@@ -242,9 +242,9 @@ public final class Member implements Participant {
     Reply answer = out.failed(self.instance(), input, defect);
     if (input instanceof MemberInput.ClientRequest handleClientRequest) {
       commands.failed(handleClientRequest.request(), answer);
-    } else if (input instanceof MemberInput.MessageReceived heard
-        && heard.message() instanceof MemberMessage.ForwardRequest forward) {
-      out.send(heard.sender(), new MemberMessage.ForwardResponse(forward.id(), answer));
+    } else if (input instanceof MemberInput.MessageReceived received
+        && received.message() instanceof MemberMessage.ForwardRequest forward) {
+      out.send(received.sender(), new MemberMessage.ForwardResponse(forward.id(), answer));
     }
     role.handleFailedStep(input);
   }
@@ -254,9 +254,10 @@ public final class Member implements Participant {
       role.handleView(event.view());
     } else if (input instanceof MemberInput.Outranked event) {
       role.resign(event.reason());
-    } else if (input instanceof MemberInput.MessageReceived heard) {
-      if (!heard.sender().equals(self.name()) && isPlausible(heard.sender(), heard.message())) {
-        messages.handle(heard.sender(), heard.message());
+    } else if (input instanceof MemberInput.MessageReceived received) {
+      if (!received.sender().equals(self.name())
+          && isPlausible(received.sender(), received.message())) {
+        messages.handle(received.sender(), received.message());
       }
     } else if (input instanceof MemberInput.WitnessResponded event) {
       if (state.follower() != null) {

@@ -248,13 +248,13 @@ public final class LocalServer implements AutoCloseable {
   }
 
   private boolean hasBufferCapacity(String user) {
-    long kept = 0;
+    long totalBytes = 0;
     for (ClientConnection client : clients()) {
       if (client.user().equals(ROOT) == user.equals(ROOT)) {
-        kept += client.bufferedBytes();
+        totalBytes += client.bufferedBytes();
       }
     }
-    return kept <= MAX_BUFFERED_BYTES;
+    return totalBytes <= MAX_BUFFERED_BYTES;
   }
 
   private static Reply invalid(String text) {

@@ -93,7 +93,7 @@ log-level: info
 
   /** Returns the initial configuration of a cluster, with its nodes and no resources. */
   public static MemberDocument initialDocument(
-      String cluster, Iterable<String> members, Map<String, String> more) {
+      String cluster, Iterable<String> members, Map<String, String> extraSettings) {
     Element cib =
         new Element("cib")
             .set("validate-with", SchemaUpgrade.LATEST_SCHEMA)
@@ -106,7 +106,7 @@ log-level: info
             .add(new Element("crm_config"))
             .add(new Element("cluster_property_set").set("id", "cib-bootstrap-options"));
     Map<String, String> values = new LinkedHashMap<>(Map.of("cluster-name", cluster));
-    values.putAll(more);
+    values.putAll(extraSettings);
     values.forEach(
         (name, value) ->
             options.add(

@@ -29,7 +29,7 @@ public record LocalDirectory(Path path) implements StoreDirectory {
 
   @Override
   public void write(String name, byte[] content) throws IOException {
-    DurableFile.createDirectories(path, PrivateFiles.FOLDER);
+    DurableFile.createDirectories(path, PrivateFiles.DIRECTORY_PERMISSIONS);
     try (DurableFile file = DurableFile.begin(path.resolve(name), "unfinished", Access.PRIVATE)) {
       file.write(content).commit();
     }

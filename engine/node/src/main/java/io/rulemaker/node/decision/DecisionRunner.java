@@ -72,23 +72,23 @@ public final class DecisionRunner implements AutoCloseable {
       worker.thread.start();
     }
     worker.open = request;
-    worker.over = false;
+    worker.cancelled = false;
     worker.pendingRequests.add(request);
-    look(worker, request, CHECKS_PER_PERIOD);
+    checkProgress(worker, request, CHECKS_PER_PERIOD);
   }
 
-  private void look(Worker on, MemberOutput.Decide request, int looksLeft) {
+  private void checkProgress(Worker on, MemberOutput.Decide request, int checksLeft) {
     timers.after(
         deadlineMs / CHECKS_PER_PERIOD,
         () -> {
-          if (looksLeft == 1) {
+          if (checksLeft == 1) {
             expired(on, request);
             return;
           }
           synchronized (this) {
             if (on.open == request) {
-              on.over = looksLeft == 2;
-              look(on, request, looksLeft - 1);
+              on.cancelled = checksLeft == 2;
+              checkProgress(on, request, checksLeft - 1);
             }
           }
         });
@@ -136,7 +136,7 @@ public final class DecisionRunner implements AutoCloseable {
     public MemberOutput.Decide open;
 
     /** Whether user rules must stop. */
-    volatile boolean over;
+    volatile boolean cancelled;
 
     /** The kernel thread ID, or null if unknown. */
     private volatile String number;
@@ -177,7 +177,7 @@ public final class DecisionRunner implements AutoCloseable {
 
     private Decision decide(ClusterSnapshot snapshot, PolicySet current) {
       if (session == null || current != used) {
-        session = new SchedulerSession(new Scheduler(current.stoppedWhen(() -> over)));
+        session = new SchedulerSession(new Scheduler(current.stoppedWhen(() -> cancelled)));
         used = current;
       }
       Decision decision = session.decide(snapshot);
@@ -186,7 +186,7 @@ public final class DecisionRunner implements AutoCloseable {
     }
 
     void abandon() {
-      over = true;
+      cancelled = true;
       thread.interrupt();
       if (number != null) {
         ThreadPriority.abandon(number);

@@ -33,11 +33,11 @@ import org.slf4j.LoggerFactory;
 public final class InputSeries implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(InputSeries.class);
 
-  private static final Pattern KEPT = Pattern.compile("(.+)-(\\d{1,9})\\.bz2");
+  private static final Pattern FILE_NAME_PATTERN = Pattern.compile("(.+)-(\\d{1,9})\\.bz2");
   private static final int MAX_QUEUE_SIZE = 20;
 
   private final Path directory;
-  private final BiConsumer<MemberOutput.SaveInput, Path> kept;
+  private final BiConsumer<MemberOutput.SaveInput, Path> onSaved;
   private final Map<String, Long> next = new HashMap<>();
   private final ThreadPoolExecutor writer =
       new ThreadPoolExecutor(
@@ -60,11 +60,11 @@ public final class InputSeries implements AutoCloseable {
    * Creates a series writer.
    *
    * @param directory the output directory; created if it is missing
-   * @param kept receives each file, on the thread that wrote it
+   * @param onSaved receives each file, on the thread that wrote it
    */
-  public InputSeries(Path directory, BiConsumer<MemberOutput.SaveInput, Path> kept) {
+  public InputSeries(Path directory, BiConsumer<MemberOutput.SaveInput, Path> onSaved) {
     this.directory = directory;
-    this.kept = kept;
+    this.onSaved = onSaved;
   }
 
   /** Stores an input asynchronously, unless its series limit is 0. */
@@ -96,7 +96,7 @@ public final class InputSeries implements AutoCloseable {
       Files.writeString(directory.resolve(series + ".last"), Long.toString(number + 1));
       LOG.info(
           "Decision {}{}: scheduler input saved to {}", input.decision(), remark(series), file);
-      kept.accept(input, file);
+      onSaved.accept(input, file);
     } catch (IOException e) {
       LOG.warn(
           "Decision {}: cannot save the scheduler input in [{}]: {}",
@@ -130,7 +130,7 @@ public final class InputSeries implements AutoCloseable {
   private long nextSequenceNumber(String series) throws IOException {
     try (Stream<Path> files = Files.list(directory)) {
       return files
-          .map(file -> KEPT.matcher(file.getFileName().toString()))
+          .map(file -> FILE_NAME_PATTERN.matcher(file.getFileName().toString()))
           .filter(name -> name.matches() && name.group(1).equals(series))
           .mapToLong(name -> Long.parseLong(name.group(2)) + 1)
           .max()

@@ -67,7 +67,7 @@ public final class PolicyWatcher {
   }
 
   /** Returns the member input that lists the stored policy sets and any rejection reason. */
-  MemberInput.PoliciesLoaded news() {
+  MemberInput.PoliciesLoaded policiesLoaded() {
     List<String> sets = store.names();
     int rules = 0;
     try {
@@ -107,12 +107,12 @@ public final class PolicyWatcher {
    * @param changed receives the resulting member input, initially and after each change
    */
   public void start(NodeTimers timers, Consumer<MemberInput> changed) {
-    changed.accept(news());
+    changed.accept(policiesLoaded());
     Runnable again =
         () -> {
           if (changed()) {
             LOG.info("Reloaded the policies");
-            changed.accept(news());
+            changed.accept(policiesLoaded());
           }
         };
     look = () -> timers.after(0, again);

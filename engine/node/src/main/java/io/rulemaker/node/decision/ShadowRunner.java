@@ -27,7 +27,7 @@ public final class ShadowRunner {
   private final Supplier<List<PolicySource>> activePolicies;
   private final Consumer<MemberInput> answers;
   private final LowPriorityProcesses processes;
-  private final Queue<Wish> waiting = new ArrayDeque<>();
+  private final Queue<ShadowRequest> waiting = new ArrayDeque<>();
   private boolean busy;
 
   /**
@@ -36,7 +36,7 @@ public final class ShadowRunner {
    * @param policies the content-derived name of the shadow-mode policies
    * @param input the file containing the scheduler input
    */
-  private record Wish(long decision, String policies, Path input) {}
+  private record ShadowRequest(long decision, String policies, Path input) {}
 
   /**
    * Creates the runner.
@@ -60,7 +60,7 @@ public final class ShadowRunner {
       waiting.clear();
       return;
     }
-    waiting.add(new Wish(input.decision(), PolicyStore.nameOf(shadows), file));
+    waiting.add(new ShadowRequest(input.decision(), PolicyStore.nameOf(shadows), file));
     if (waiting.size() > MAX_QUEUE_SIZE) {
       answer(waiting.remove(), null);
     }
@@ -68,7 +68,7 @@ public final class ShadowRunner {
   }
 
   private void next() {
-    Wish request = busy ? null : waiting.poll();
+    ShadowRequest request = busy ? null : waiting.poll();
     if (request == null) {
       return;
     }
@@ -80,7 +80,7 @@ public final class ShadowRunner {
         outcome -> ended(request, outcome));
   }
 
-  private synchronized void ended(Wish request, ProcessOutcome outcome) {
+  private synchronized void ended(ShadowRequest request, ProcessOutcome outcome) {
     if (!outcome.succeeded()) {
       LOG.warn(
           "Cannot evaluate decision {} with the shadow-mode policies: {} {}",
@@ -93,7 +93,7 @@ public final class ShadowRunner {
     next();
   }
 
-  private void answer(Wish request, List<String> difference) {
+  private void answer(ShadowRequest request, List<String> difference) {
     answers.accept(
         new MemberInput.ShadowDecided(request.policies(), request.decision(), difference));
   }

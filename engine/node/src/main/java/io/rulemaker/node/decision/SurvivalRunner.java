@@ -38,7 +38,7 @@ public final class SurvivalRunner {
 
   private final LowPriorityProcesses processes;
   private final TaskTimer timers;
-  private final Supplier<RuntimeFacts> surroundings;
+  private final Supplier<RuntimeFacts> runtimeFacts;
   private final BiConsumer<Command, Consumer<Reply>> member;
   private final Supplier<List<PolicySource>> activePolicies;
   private final Consumer<MemberInput> answers;
@@ -53,7 +53,7 @@ public final class SurvivalRunner {
   /**
    * Creates the runner.
    *
-   * @param surroundings supplies the timings to assume until a fencing duration has been measured
+   * @param runtimeFacts supplies the timings to assume until a fencing duration has been measured
    * @param member sends a command to the member, with a callback for the reply
    * @param activePolicies supplies the active user policies
    * @param answers receives the results
@@ -61,13 +61,13 @@ public final class SurvivalRunner {
   public SurvivalRunner(
       LowPriorityProcesses processes,
       TaskTimer timers,
-      Supplier<RuntimeFacts> surroundings,
+      Supplier<RuntimeFacts> runtimeFacts,
       BiConsumer<Command, Consumer<Reply>> member,
       Supplier<List<PolicySource>> activePolicies,
       Consumer<MemberInput> answers) {
     this.processes = processes;
     this.timers = timers;
-    this.surroundings = surroundings;
+    this.runtimeFacts = runtimeFacts;
     this.member = member;
     this.activePolicies = activePolicies;
     this.answers = answers;
@@ -114,7 +114,7 @@ public final class SurvivalRunner {
         reply -> {
           long fencingMs =
               reply instanceof Reply.State state ? Reply.Fencing.averageMs(state.fencings()) : 0;
-          play(file, surroundings.get().with(fencingMs));
+          play(file, runtimeFacts.get().with(fencingMs));
         });
   }
 

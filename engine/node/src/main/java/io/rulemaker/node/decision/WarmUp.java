@@ -72,20 +72,20 @@ public final class WarmUp {
   }
 
   private void perform(Effect effect) {
-    if (effect instanceof Effect.PerformOperation order) {
-      OperationRequest request = order.request();
+    if (effect instanceof Effect.PerformOperation operation) {
+      OperationRequest request = operation.request();
       boolean probe = request.probes();
       events.add(
           new Event.OperationFinished(
-              order.key(),
-              order.node(),
+              operation.key(),
+              operation.node(),
               request,
               OperationResult.done(probe ? ExitCode.NOT_RUNNING : ExitCode.OK)));
-    } else if (effect instanceof Effect.FenceNode order) {
+    } else if (effect instanceof Effect.FenceNode operation) {
       events.add(
           new Event.FencingFinished(
-              order.key(),
-              order.request(),
+              operation.key(),
+              operation.request(),
               new FencingResult(FencingResult.Outcome.DONE, "", "warm-up")));
     }
   }

@@ -50,8 +50,8 @@ public final class EventLogger {
     }
   }
 
-  public void ordered(Effect.PerformOperation order) {
-    OperationRequest request = order.request();
+  public void ordered(Effect.PerformOperation operation) {
+    OperationRequest request = operation.request();
     LOG.info(
         "{} {}{}: started", request.resource(), request.task(), interval(request.intervalMs()));
   }
@@ -107,11 +107,12 @@ public final class EventLogger {
     return ms % 1000 == 0 ? " every " + ms / 1000 + "s" : " every " + ms + "ms";
   }
 
-  public void ordered(Effect.FenceNode order) {
-    LOG.warn("Fencing ({}) of {}: started", order.request().action(), order.request().target());
+  public void ordered(Effect.FenceNode operation) {
+    LOG.warn(
+        "Fencing ({}) of {}: started", operation.request().action(), operation.request().target());
   }
 
-  public void told(Effect effect) {
+  public void logEffect(Effect effect) {
     if (effect instanceof Effect.Decided decided) {
       LOG.info(
           "Decision {}: {} actions, triggered by: {}",

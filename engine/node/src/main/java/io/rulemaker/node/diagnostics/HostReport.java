@@ -145,10 +145,14 @@ public final class HostReport {
 
   private static String history(List<Reply.StoredVersion> versions) {
     StringBuilder text = new StringBuilder();
-    for (Reply.StoredVersion each : versions) {
+    for (Reply.StoredVersion storedVersion : versions) {
       text.append(
           "%s  %s  %s (%s)%n"
-              .formatted(each.version(), each.written(), each.what(), each.origin()));
+              .formatted(
+                  storedVersion.version(),
+                  storedVersion.written(),
+                  storedVersion.what(),
+                  storedVersion.origin()));
     }
     return text.toString();
   }

@@ -32,7 +32,7 @@ public final class HostReports {
   /** The base for request IDs; higher than any ID that a member assigns to its own requests. */
   private static final long FIRST_REQUEST_ID = ForwardIds.LIMIT;
 
-  private static final long PATIENCE_MS = 45_000;
+  private static final long TIMEOUT_MS = 45_000;
 
   private final String node;
   private final Predicate<String> members;
@@ -79,7 +79,7 @@ public final class HostReports {
     long number = numbers.incrementAndGet();
     waiting.put(number, answer);
     timers.after(
-        PATIENCE_MS,
+        TIMEOUT_MS,
         () ->
             answered(
                 number, new Reply.Refused(Kind.NO_LEADER, request.node() + " did not respond")));
@@ -119,7 +119,7 @@ public final class HostReports {
         if (Files.isDirectory(directory)) {
           PrivateFiles.delete(directory); // left over from a download that was not completed
         }
-        Files.createDirectory(directory, PrivateFiles.FOLDER);
+        Files.createDirectory(directory, PrivateFiles.DIRECTORY_PERMISSIONS);
         maker.write(archive, request.fromMs(), request.toMs());
       }
       try (RandomAccessFile file = new RandomAccessFile(archive.toFile(), "r")) {

@@ -70,12 +70,12 @@ public final class TimelineRecorder implements AutoCloseable {
   private final Map<String, Incident> open = new ConcurrentSkipListMap<>();
 
   /** The CIB from when the cluster was last idle, before the current incident. */
-  private Element calm;
+  private Element lastIdleCib;
 
   /**
    * Whether all events have been reported, so that there is no work while the cluster stays idle.
    */
-  private boolean told;
+  private boolean idleReported;
 
   /** Receives recorded steps and incidents. Implementations must not block. */
   public interface Listener {
@@ -84,9 +84,9 @@ public final class TimelineRecorder implements AutoCloseable {
      *
      * @param epoch the leader's epoch
      * @param step the step number, which is the same on all members
-     * @param news the step's events that are relevant to operators
+     * @param newEvents the step's events that are relevant to operators
      */
-    void happened(long epoch, long step, Recording line, List<TimelineEvent> news);
+    void happened(long epoch, long step, Recording line, List<TimelineEvent> newEvents);
 
     /**
      * Called when an incident has ended, or when it is ongoing but the cluster is idle. In the
@@ -140,11 +140,11 @@ public final class TimelineRecorder implements AutoCloseable {
     Reply.Incidents oldest = null;
     for (Path file : files) {
       try {
-        Reply.Incidents kept = read(file);
-        Incident incident = kept.incidents().get(0);
-        if (incident.lasts() && incident.toMs() > clock.nowMs() - MAX_RETENTION_MS) {
+        Reply.Incidents stored = read(file);
+        Incident incident = stored.incidents().get(0);
+        if (incident.ongoing() && incident.toMs() > clock.nowMs() - MAX_RETENTION_MS) {
           open.put(incident.id(), incident);
-          oldest = kept; // the oldest timeline includes those of the later incidents
+          oldest = stored; // the oldest timeline includes those of the later incidents
         }
       } catch (IOException e) {
         LOG.error("Cannot read incident report [{}]: {}", file, e.getMessage());
@@ -163,7 +163,7 @@ public final class TimelineRecorder implements AutoCloseable {
         Thread.sleep(LOOK_MS);
         return;
       }
-      told &= epoch == page.epoch() && page.lines().isEmpty();
+      idleReported &= epoch == page.epoch() && page.lines().isEmpty();
       epoch = page.epoch();
       last = page.last();
       long number = last - page.lines().size();
@@ -177,7 +177,7 @@ public final class TimelineRecorder implements AutoCloseable {
         timeline.forget(retentionCutoffMs());
       }
       if (page.lines().isEmpty()) {
-        if (page.settled() && !told) {
+        if (page.settled() && !idleReported) {
           account();
         }
         Thread.sleep(LOOK_MS);
@@ -213,13 +213,13 @@ public final class TimelineRecorder implements AutoCloseable {
     Timeline now = past.until(clock.nowMs());
     long quietMs = clock.nowMs() - Incident.QUIET_MS;
     for (Incident incident : unreportedIncidents(now)) {
-      if ((incident.lasts() ? past.toMs() : incident.toMs()) > quietMs) {
+      if ((incident.ongoing() ? past.toMs() : incident.toMs()) > quietMs) {
         return;
       }
       boolean known = open.containsKey(incident.id());
       Incident whole = known ? incident : incident.withRemedy(remedy(incident));
       keep(new Reply.Incidents(part(now, whole), List.of(whole)));
-      if (whole.lasts()) {
+      if (whole.ongoing()) {
         open.put(whole.id(), whole);
       } else {
         open.remove(whole.id());
@@ -227,7 +227,7 @@ public final class TimelineRecorder implements AutoCloseable {
       if (!known) {
         newest = whole.id();
       }
-      if (!known || !whole.lasts()) {
+      if (!known || !whole.ongoing()) {
         listener.ended(whole);
         LOG.warn(
             "Incident {}: {}; run 'rulemaker incident show' for details",
@@ -236,8 +236,8 @@ public final class TimelineRecorder implements AutoCloseable {
       }
     }
     if (past.toMs() <= quietMs && ask(new Command.Query()) instanceof Reply.State state) {
-      calm = state.cib();
-      told = true;
+      lastIdleCib = state.cib();
+      idleReported = true;
     }
   }
 
@@ -264,10 +264,10 @@ public final class TimelineRecorder implements AutoCloseable {
   }
 
   private String remedy(Incident incident) throws CibException {
-    if (calm == null || incident.subject().isEmpty()) {
+    if (lastIdleCib == null || incident.subject().isEmpty()) {
       return null;
     }
-    Element before = calm.copy();
+    Element before = lastIdleCib.copy();
     SchemaUpgrade.upgrade(before, notice -> {});
     return new FailureReport(before, incident.fromMs() / 1000, policies.get(), RuntimeFacts.UNKNOWN)
         .single(incident.subject())
@@ -333,7 +333,7 @@ public final class TimelineRecorder implements AutoCloseable {
     }
     current.forEach(each -> incidents.put(each.id(), each));
     List<Incident> lastingFirst =
-        incidents.values().stream().sorted(Comparator.comparing(each -> !each.lasts())).toList();
+        incidents.values().stream().sorted(Comparator.comparing(each -> !each.ongoing())).toList();
     return new Reply.Incidents(now, lastingFirst, sinceMs);
   }
 

@@ -97,7 +97,7 @@ public final class AgentLog implements Executor {
     }
     Path file = file(directory, request.resource());
     try {
-      Files.createDirectories(directory, PrivateFiles.FOLDER);
+      Files.createDirectories(directory, PrivateFiles.DIRECTORY_PERMISSIONS);
       if (Files.exists(file) && Files.size(file) > LIMIT_BYTES) {
         Files.move(file, old(file), StandardCopyOption.REPLACE_EXISTING);
       }

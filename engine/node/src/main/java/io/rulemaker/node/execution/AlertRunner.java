@@ -62,7 +62,7 @@ public final class AlertRunner implements AutoCloseable {
   }
 
   /** Runs the alert agents that are configured for an event. */
-  public synchronized void tell(AlertEvent event) {
+  public synchronized void dispatch(AlertEvent event) {
     if (closed) {
       return;
     }

@@ -33,11 +33,11 @@ public record LocalActionDispatcher(
     act(wait, () -> worker.cancelWatchdogWait(wait.node()));
   }
 
-  private void act(MemberOutput request, Runnable order) {
+  private void act(MemberOutput request, Runnable action) {
     if (member.leads()) {
-      link.confirm(() -> member.attempt(request, order));
+      link.confirm(() -> member.attempt(request, action));
     } else {
-      order.run();
+      action.run();
     }
   }
 }

@@ -126,8 +126,8 @@ public final class LocalWorker implements AutoCloseable {
   }
 
   /** Runs the agent operation that an action requests. */
-  public void perform(Effect.PerformOperation order) {
-    executor.perform(order);
+  public void perform(Effect.PerformOperation operation) {
+    executor.perform(operation);
   }
 
   /** Fences a node. */

@@ -36,7 +36,7 @@ public final class StartedFiles implements StartedResourceStore {
   public StartedFiles(Path directory, String node) throws IOException {
     this.directory = directory;
     this.node = node;
-    Files.createDirectories(directory, PrivateFiles.FOLDER);
+    Files.createDirectories(directory, PrivateFiles.DIRECTORY_PERMISSIONS);
   }
 
   @Override
@@ -58,7 +58,7 @@ public final class StartedFiles implements StartedResourceStore {
           .read(Files.readAllBytes(file))
           .map(Envelope::message)
           .filter(PerformOperation.class::isInstance)
-          .ifPresent(order -> all.add(((PerformOperation) order).request()));
+          .ifPresent(operation -> all.add(((PerformOperation) operation).request()));
     } catch (IOException | WireFormat.WireException e) {
       LOG.warn("Cannot read resource start record [{}]: {}", file, e.toString());
     }
@@ -69,9 +69,9 @@ public final class StartedFiles implements StartedResourceStore {
     Path file = file(started.resource());
     Path draft = directory.resolve("draft");
     TransitionKey none = new TransitionKey(0, 0, ExitCode.OK, node);
-    PerformOperation order = new PerformOperation(none, 0, node, started);
+    PerformOperation operation = new PerformOperation(none, 0, node, started);
     try {
-      Files.write(draft, format.write(new Envelope(node, 0, order)));
+      Files.write(draft, format.write(new Envelope(node, 0, operation)));
       Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException e) {
       LOG.warn(

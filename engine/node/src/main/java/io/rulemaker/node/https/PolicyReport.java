@@ -64,8 +64,8 @@ final class PolicyReport {
     return all;
   }
 
-  private static int compare(Derivation some, Derivation other) {
-    int byPolicy = some.policy().compareTo(other.policy());
-    return byPolicy != 0 ? byPolicy : some.rule().compareTo(other.rule());
+  private static int compare(Derivation left, Derivation right) {
+    int byPolicy = left.policy().compareTo(right.policy());
+    return byPolicy != 0 ? byPolicy : left.rule().compareTo(right.rule());
   }
 }

@@ -27,13 +27,13 @@ final class EventDeliveryWorker implements AutoCloseable {
 
   private final Integration integration;
   private final Reasons reasons;
-  private final Runnable calm;
+  private final Runnable resetPriority;
   private final Consumer<String> listener;
   private final Deque<Notification> waiting = new ArrayDeque<>();
   private final Thread thread;
   private IntegrationLink link;
   private Progress seen = Progress.NONE;
-  private Progress told = Progress.NONE;
+  private Progress delivered = Progress.NONE;
   private String problem = "";
   private long leftOut;
   private boolean leads;
@@ -42,14 +42,14 @@ final class EventDeliveryWorker implements AutoCloseable {
   /**
    * Creates a delivery and starts its thread.
    *
-   * @param calm resets the calling thread to normal priority
+   * @param resetPriority resets the calling thread to normal priority
    * @param listener handles incoming messages if the integration is a receiver
    */
   EventDeliveryWorker(
-      Integration integration, Reasons reasons, Runnable calm, Consumer<String> listener) {
+      Integration integration, Reasons reasons, Runnable resetPriority, Consumer<String> listener) {
     this.integration = integration;
     this.reasons = reasons;
-    this.calm = calm;
+    this.resetPriority = resetPriority;
     this.listener = listener;
     this.thread = DaemonThread.begin(this::run, "integration-" + integration.id());
   }
@@ -73,9 +73,9 @@ final class EventDeliveryWorker implements AutoCloseable {
   }
 
   /** Removes the queued events that a leader has already sent. */
-  synchronized void told(Progress by) {
-    told = told.and(by);
-    waiting.removeIf(event -> told.covers(event.place()));
+  synchronized void markDelivered(Progress by) {
+    delivered = delivered.and(by);
+    waiting.removeIf(event -> delivered.covers(event.place()));
   }
 
   /** Sets whether this member is the leader and therefore sends events. */
@@ -93,11 +93,11 @@ final class EventDeliveryWorker implements AutoCloseable {
     String missing = leftOut == 0 ? "" : " (" + leftOut + " events dropped)";
     String all =
         problem + (problem.isEmpty() ? "" : "; " + waiting.size() + " events queued") + missing;
-    return told.text() + (all.isEmpty() ? "" : " " + all.strip());
+    return delivered.text() + (all.isEmpty() ? "" : " " + all.strip());
   }
 
   private void run() {
-    calm.run();
+    resetPriority.run();
     long pauseMs = INITIAL_BACKOFF_MS;
     try {
       while (true) {
@@ -113,7 +113,7 @@ final class EventDeliveryWorker implements AutoCloseable {
           Notification next = next();
           if (next != null) {
             link.send(next.subject(), next.json(reasons));
-            told(next.place());
+            markDelivered(next.place());
           }
           recordSuccess();
           pauseMs = INITIAL_BACKOFF_MS;

@@ -41,7 +41,7 @@ public final class Integrations implements AutoCloseable {
   private final BooleanSupplier leads;
   private final BiConsumer<Command, Consumer<Reply>> member;
   private final Reasons reasons;
-  private final Runnable calm;
+  private final Runnable resetPriority;
   private final Map<String, EventDeliveryWorker> deliveries = new LinkedHashMap<>();
   private final Map<String, String> published = new HashMap<>();
   private boolean led;
@@ -55,7 +55,7 @@ public final class Integrations implements AutoCloseable {
    * @param leads whether this member is currently the leader
    * @param member submits a command to the member, with a callback for the reply
    * @param reasons explains decisions
-   * @param calm resets the calling thread to normal priority
+   * @param resetPriority resets the calling thread to normal priority
    */
   public Integrations(
       String cluster,
@@ -64,14 +64,14 @@ public final class Integrations implements AutoCloseable {
       BooleanSupplier leads,
       BiConsumer<Command, Consumer<Reply>> member,
       Reasons reasons,
-      Runnable calm) {
+      Runnable resetPriority) {
     this.cluster = cluster;
     this.node = node;
     this.configured = configured;
     this.leads = leads;
     this.member = member;
     this.reasons = reasons;
-    this.calm = calm;
+    this.resetPriority = resetPriority;
   }
 
   /**
@@ -137,17 +137,17 @@ public final class Integrations implements AutoCloseable {
   }
 
   private void follow(List<Integration> wanted) {
-    List<EventDeliveryWorker> over =
+    List<EventDeliveryWorker> obsolete =
         deliveries.values().stream()
             .filter(delivery -> !wanted.contains(delivery.integration()))
             .toList();
-    for (EventDeliveryWorker delivery : over) {
+    for (EventDeliveryWorker delivery : obsolete) {
       deliveries.remove(delivery.integration().id()).close();
     }
     for (Integration each : wanted) {
       if (!deliveries.containsKey(each.id()) && needsDeliveryThread(each)) {
         EventDeliveryWorker delivery =
-            new EventDeliveryWorker(each, reasons, calm, message -> take(each, message));
+            new EventDeliveryWorker(each, reasons, resetPriority, message -> take(each, message));
         delivery.leads(led);
         deliveries.put(each.id(), delivery);
       }
@@ -176,7 +176,7 @@ public final class Integrations implements AutoCloseable {
             (id, text) -> {
               EventDeliveryWorker delivery = deliveries.get(id);
               if (delivery != null) {
-                delivery.told(Progress.parse(text.split(" ", 2)[0]));
+                delivery.markDelivered(Progress.parse(text.split(" ", 2)[0]));
               }
             });
     if (leads.getAsBoolean() && !led) {

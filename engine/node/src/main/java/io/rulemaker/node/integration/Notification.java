@@ -45,7 +45,7 @@ record Notification(Progress place, String kind, String subject, ObjectNode json
     json.put("subject", incident.subject());
     json.set("incident", MAPPER.valueToTree(incident));
     return new Notification(
-        new Progress(0, 0, 0, incident.lasts() ? incident.id() : incident.id() + "."),
+        new Progress(0, 0, 0, incident.ongoing() ? incident.id() : incident.id() + "."),
         "incident",
         subject(cluster, "incident: " + incident.summary()),
         json,

@@ -16,7 +16,7 @@ import java.util.function.Supplier;
  * inputs of the most recent decisions unless they are too large. Thread-safe.
  */
 public final class Reasons {
-  private static final int KEPT = 8;
+  private static final int MAX_INPUTS = 8;
 
   /**
    * The size limit, as nodes times resources, above which rerunning a decision is too expensive.
@@ -41,7 +41,7 @@ public final class Reasons {
     int nodes = configuration.getOrCreateChild("nodes").children().size();
     if (nodes * configuration.getOrCreateChild("resources").children().size() <= MAX_CLUSTER_SIZE) {
       inputs.put(decision, cib);
-      if (inputs.size() > KEPT) {
+      if (inputs.size() > MAX_INPUTS) {
         inputs.remove(inputs.keySet().iterator().next());
       }
     }

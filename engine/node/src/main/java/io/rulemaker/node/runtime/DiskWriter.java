@@ -41,38 +41,38 @@ public final class DiskWriter implements AutoCloseable {
   }
 
   /** Queues a store request. */
-  public void store(MemberOutput.Store order) {
-    waiting.add(order);
+  public void store(MemberOutput.Store request) {
+    waiting.add(request);
   }
 
   private void write() {
     try {
       while (true) {
-        List<MemberOutput.Store> orders = new ArrayList<>();
-        orders.add(waiting.take());
-        waiting.drainTo(orders);
-        write(orders);
+        List<MemberOutput.Store> requests = new ArrayList<>();
+        requests.add(waiting.take());
+        waiting.drainTo(requests);
+        write(requests);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // the service is shutting down
     }
   }
 
-  private void write(List<MemberOutput.Store> orders) {
+  private void write(List<MemberOutput.Store> requests) {
     try {
-      store.store(orders.get(orders.size() - 1).document());
-      orders.forEach(order -> reports.accept(new MemberInput.Stored(order.writeId())));
+      store.store(requests.get(requests.size() - 1).document());
+      requests.forEach(request -> reports.accept(new MemberInput.Stored(request.writeId())));
     } catch (StoreException e) {
       LOG.error("{}", e.getMessage());
-      refuse(orders, e.getMessage());
+      refuse(requests, e.getMessage());
     } catch (RuntimeException | StackOverflowError | LinkageError e) {
       LOG.error("Internal error while writing the configuration", e);
-      refuse(orders, "internal error: " + e);
+      refuse(requests, "internal error: " + e);
     }
   }
 
-  private void refuse(List<MemberOutput.Store> orders, String why) {
-    orders.forEach(order -> reports.accept(order.failureInput(why)));
+  private void refuse(List<MemberOutput.Store> requests, String why) {
+    requests.forEach(request -> reports.accept(request.failureInput(why)));
   }
 
   @Override

@@ -128,21 +128,22 @@ public final class MemberLoop implements AutoCloseable {
    * Runs the handler of an output, on any thread. If the handler fails, the error is logged, the
    * member is notified if it expects a result, and the service keeps running.
    */
-  public void attempt(MemberOutput wish, Runnable how) {
-    String id = attempt(wish.getClass().getSimpleName(), how);
+  public void attempt(MemberOutput output, Runnable action) {
+    String id = attempt(output.getClass().getSimpleName(), action);
     MemberInput undone =
         id == null
             ? null
-            : wish.failureInput("internal error [" + id + "]; search this node's log for that id");
+            : output.failureInput(
+                "internal error [" + id + "]; search this node's log for that id");
     if (undone != null) {
       offer(undone);
     }
   }
 
   /** Runs a task. Returns the ID under which its failure was logged, or null if it succeeded. */
-  private String attempt(String what, Runnable how) {
+  private String attempt(String what, Runnable action) {
     try {
-      how.run();
+      action.run();
       return null;
     } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
       String id = "service-" + failures.incrementAndGet();
@@ -190,7 +191,7 @@ public final class MemberLoop implements AutoCloseable {
     if (ended && outranked) {
       notifyLeadershipChange(false);
     }
-    wanted.forEach(this::carryOut);
+    wanted.forEach(this::handleOutput);
     if (ended && !outranked) {
       notifyLeadershipChange(false);
     }
@@ -216,7 +217,7 @@ public final class MemberLoop implements AutoCloseable {
     }
   }
 
-  private void carryOut(MemberOutput output) {
+  private void handleOutput(MemberOutput output) {
     if (output instanceof MemberOutput.Send || output instanceof MemberOutput.Broadcast) {
       // A heartbeat with the old follower list must not overtake the response to a new follower,
       // which would conclude that it had been dropped and discard its actions.
@@ -232,9 +233,9 @@ public final class MemberLoop implements AutoCloseable {
     } else if (output instanceof MemberOutput.CancelTimer unwanted) {
       cancel(pendingTimers.remove(unwanted.timer()));
     } else if (output instanceof MemberOutput.ClientResponse answer) {
-      Consumer<Reply> asker = questions.remove(answer.request());
-      if (asker != null) {
-        attempt(output, () -> asker.accept(answer.reply()));
+      Consumer<Reply> replyCallback = questions.remove(answer.request());
+      if (replyCallback != null) {
+        attempt(output, () -> replyCallback.accept(answer.reply()));
       }
     } else {
       attempt(output, () -> outputs.accept(output));

@@ -62,25 +62,25 @@ public final class ServiceManager {
 
   /** Reports that the service has started. */
   public void ready() {
-    tell("READY=1");
+    sendNotification("READY=1");
   }
 
   /** Reports that the service is healthy. */
   public void alive() {
-    tell("WATCHDOG=1");
+    sendNotification("WATCHDOG=1");
   }
 
   /** Reports that the service is shutting down. */
   public void stopping() {
-    tell("STOPPING=1");
+    sendNotification("STOPPING=1");
   }
 
   /** Sets the text that {@code systemctl status} shows. */
   public void status(String text) {
-    tell("STATUS=" + text);
+    sendNotification("STATUS=" + text);
   }
 
-  private void tell(String state) {
+  private void sendNotification(String state) {
     if (socket.isEmpty()) {
       return;
     }

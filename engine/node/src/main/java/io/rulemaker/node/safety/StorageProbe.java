@@ -74,7 +74,7 @@ public final class StorageProbe implements AutoCloseable {
   /** Returns why a directory is not writable; null if it is. */
   private static String problem(Path directory) {
     try {
-      DurableFile.createDirectories(directory, PrivateFiles.FOLDER);
+      DurableFile.createDirectories(directory, PrivateFiles.DIRECTORY_PERMISSIONS);
       Path file = directory.resolve(FILE);
       try (DurableFile probe = DurableFile.begin(file, FILE + ".tmp", Access.PRIVATE)) {
         probe.write(new byte[] {'\n'}).commit();

@@ -41,7 +41,7 @@ public final class AgentTools implements AutoCloseable {
   private final Path programs;
 
   /** The name of the tools directory within the data directory. */
-  public static final String FOLDER = "tools";
+  public static final String DIRECTORY = "tools";
 
   private final Path pipes;
   private final BiConsumer<ToolCall, Consumer<ToolCall.Result>> handler;
@@ -88,7 +88,7 @@ public final class AgentTools implements AutoCloseable {
   /** Recreates a directory as empty and accessible to root only. */
   private static void recreateDirectory(Path directory) throws IOException {
     PrivateFiles.delete(directory);
-    Files.createDirectories(directory, PrivateFiles.FOLDER);
+    Files.createDirectories(directory, PrivateFiles.DIRECTORY_PERMISSIONS);
   }
 
   private static void makePipe(Path pipe) throws IOException {

@@ -253,7 +253,7 @@ public final class AttributeChanges {
       return value;
     }
     int now = before == null ? 0 : Score.parse(before).orElse(0);
-    int more = sum.group(1) == null ? 1 : Score.parse(sum.group(1)).orElse(0);
-    return Score.text(Score.add(now, more));
+    int increment = sum.group(1) == null ? 1 : Score.parse(sum.group(1)).orElse(0);
+    return Score.text(Score.add(now, increment));
   }
 }

@@ -157,8 +157,8 @@ final class CibQueryTools {
   private static void delete(ConfigurationEdit edit, String path, boolean all)
       throws EditException {
     List<Element> found = MatchingObjects.find(edit, path);
-    for (Element each : all || found.isEmpty() ? found : found.subList(0, 1)) {
-      MatchingObjects.delete(edit, each);
+    for (Element match : all || found.isEmpty() ? found : found.subList(0, 1)) {
+      MatchingObjects.delete(edit, match);
     }
   }
 

@@ -103,9 +103,11 @@ public final class ResourceTool {
 
   /** Returns the effective meta-attribute of a resource, with defaults and inherited values. */
   private static String meta(Reply.State state, String id, String name) {
-    for (Resource each = find(observe(state), id); each != null; each = each.parent) {
-      if (each.config.meta(name) != null) {
-        return each.config.meta(name);
+    for (Resource ancestor = find(observe(state), id);
+        ancestor != null;
+        ancestor = ancestor.parent) {
+      if (ancestor.config.meta(name) != null) {
+        return ancestor.config.meta(name);
       }
     }
     return null;
@@ -126,9 +128,9 @@ public final class ResourceTool {
     List<String> lines = new ArrayList<>();
     if (resource != null) {
       Resource all = resource.enclosingClone() == null ? resource : resource.enclosingClone();
-      for (Primitive one : all.primitives()) {
-        for (Node where : one.seen.activeOn) {
-          String role = one.role() == Role.PROMOTED ? " Master" : "";
+      for (Primitive primitive : all.primitives()) {
+        for (Node where : primitive.seen.activeOn) {
+          String role = primitive.role() == Role.PROMOTED ? " Master" : "";
           String line = "resource " + id + " is running on: " + where.name + role;
           lines.add(quiet ? where.name : line);
         }

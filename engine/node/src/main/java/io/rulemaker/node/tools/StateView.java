@@ -45,9 +45,9 @@ record StateView(Element cib) {
     int count = 0;
     Element attributes = transientAttributes(node);
     if (attributes != null) {
-      for (var each : NameValueBlocks.all(attributes, "instance_attributes").entrySet()) {
-        if (each.getKey().startsWith("fail-count-" + resource + "#")) {
-          count = Score.add(count, Score.parse(each.getValue()).orElse(0));
+      for (var entry : NameValueBlocks.all(attributes, "instance_attributes").entrySet()) {
+        if (entry.getKey().startsWith("fail-count-" + resource + "#")) {
+          count = Score.add(count, Score.parse(entry.getValue()).orElse(0));
         }
       }
     }

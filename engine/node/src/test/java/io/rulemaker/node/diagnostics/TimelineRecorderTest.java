@@ -91,7 +91,7 @@ class TimelineRecorderTest {
         Reply.Refused.class, later.answer(new Command.GetIncidents("../incidents/unfinished")));
 
     // The service restarts; in the meantime, all resources have recovered.
-    assertTrue(incidents.get(0).lasts(), incidents.toString());
+    assertTrue(incidents.get(0).ongoing(), incidents.toString());
     lines.add(beginning(BEGIN_MS + 80_000));
     Incident over = recorded(2).get(0);
     assertEquals(incidents.get(0).id(), over.id());

@@ -68,7 +68,7 @@ class AlertRunnerTest {
     Path log = folder.resolve("alerts.log");
     try (AlertRunner runner =
         new AlertRunner(() -> List.of(alert(agent, log.toString(), Map.of())), "1")) {
-      runner.tell(LOST);
+      runner.dispatch(LOST);
       await(() -> lines(log).stream().anyMatch(line -> line.contains("lost")));
     }
     String line = lines(log).get(lines(log).size() - 1);
@@ -81,7 +81,7 @@ class AlertRunnerTest {
     Path agent = program("tell", "env | sort > $0.$$ && mv $0.$$ " + out + "\n");
     try (AlertRunner runner =
         new AlertRunner(() -> List.of(alert(agent, "root", Map.of("mail", "x"))), "7")) {
-      runner.tell(LOST);
+      runner.dispatch(LOST);
       await(() -> Files.exists(out));
     }
     List<String> told =
@@ -109,8 +109,8 @@ class AlertRunnerTest {
     Path out = folder.resolve("out");
     Path agent = program("tell", "echo $CRM_alert_kind >> " + out + "\n");
     try (AlertRunner runner = new AlertRunner(() -> List.of(alert(agent, null, Map.of())), "1")) {
-      runner.tell(new AlertEvent(Kind.FENCING, 0, Map.of()));
-      runner.tell(LOST);
+      runner.dispatch(new AlertEvent(Kind.FENCING, 0, Map.of()));
+      runner.dispatch(LOST);
       await(() -> !lines(out).isEmpty());
     }
     assertEquals(List.of("node"), lines(out));
@@ -135,7 +135,7 @@ class AlertRunnerTest {
                 + "/$$\n");
     try (AlertRunner runner = new AlertRunner(() -> List.of(alert(agent, null, Map.of())), "1")) {
       for (int i = 0; i < count; i++) {
-        runner.tell(LOST);
+        runner.dispatch(LOST);
       }
       await(() -> lines(out).size() == count);
     }
@@ -151,8 +151,8 @@ class AlertRunnerTest {
     try (AlertRunner runner =
         new AlertRunner(
             () -> List.of(alert(missing, null, Map.of()), alert(agent, null, Map.of())), "1")) {
-      runner.tell(LOST);
-      runner.tell(LOST);
+      runner.dispatch(LOST);
+      runner.dispatch(LOST);
       await(() -> lines(out).size() == 2);
     }
     assertFalse(Files.exists(missing));

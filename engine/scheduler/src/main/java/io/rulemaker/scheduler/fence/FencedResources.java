@@ -43,9 +43,9 @@ final class FencedResources {
     if (concerned.isEmpty()) {
       collect(cluster.resources);
     }
-    for (AffectedResource one : concerned) {
-      orderStarts(one, fencing);
-      markStopsImplied(one.resource, fencing);
+    for (AffectedResource affected : concerned) {
+      orderStarts(affected, fencing);
+      markStopsImplied(affected.resource, fencing);
     }
   }
 
@@ -83,9 +83,9 @@ final class FencedResources {
     return begins && action.migratable() ? action.resource.config.needs() : action.needs();
   }
 
-  private void orderStarts(AffectedResource one, Action fencing) {
+  private void orderStarts(AffectedResource affected, Action fencing) {
     Node target = fencing.node();
-    for (Action action : one.needy) {
+    for (Action action : affected.needy) {
       // An action that requires fencing always waits, so skip the costly per-pair node table
       // lookup.
       WaitForFencing wait =
@@ -95,8 +95,8 @@ final class FencedResources {
                   new NeedyAction(
                       false,
                       action.is(Task.START),
-                      one.resource.placement.allowed().contains(target),
-                      isUnknownOn(one.resource, target)));
+                      affected.resource.placement.allowed().contains(target),
+                      isUnknownOn(affected.resource, target)));
       if (wait != null) {
         // A guest's launcher starts after the guest is "fenced", even though it brings the guest
         // up.

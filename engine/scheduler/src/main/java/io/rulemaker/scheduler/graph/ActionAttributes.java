@@ -117,8 +117,8 @@ public final class ActionAttributes {
   /** Returns the node that hosts a guest at the time the action is executed (BR-42). */
   private static Node physicalHost(Action action) {
     Resource container = action.node().connection().launcher();
-    boolean tells = action.is(Task.NOTIFY) || action.is(Task.NOTIFIED);
-    Task task = tells ? Task.of(action.meta.get("notify_operation")) : action.task();
+    boolean isNotification = action.is(Task.NOTIFY) || action.is(Task.NOTIFIED);
+    Task task = isNotification ? Task.of(action.meta.get("notify_operation")) : action.task();
     return switch (task) {
       case STOP, STOPPED, DEMOTE, DEMOTED -> CurrentNode.of(container);
       case START, RUNNING, MONITOR, PROMOTE, PROMOTED -> container.placement.assigned();

@@ -141,19 +141,19 @@ public final class KeyedActions {
 
   private List<Action> scan(Node node) {
     Action first = null;
-    List<Action> more = null;
+    List<Action> matches = null;
     for (Action action : all) {
       if (action.node() == null || action.node() == node) {
         if (first == null) {
           first = action;
         } else {
-          more = more == null ? new ArrayList<>(List.of(first)) : more;
-          more.add(action);
+          matches = matches == null ? new ArrayList<>(List.of(first)) : matches;
+          matches.add(action);
         }
       }
     }
-    if (more != null) {
-      return more;
+    if (matches != null) {
+      return matches;
     }
     return first == null ? List.of() : List.of(first);
   }

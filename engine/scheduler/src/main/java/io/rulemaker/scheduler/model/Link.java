@@ -24,8 +24,8 @@ public final class Link {
   }
 
   /** Returns whether this link has any of the given kinds. */
-  public boolean has(int some) {
-    return (kinds & some) != 0;
+  public boolean has(int mask) {
+    return (kinds & mask) != 0;
   }
 
   /** Clears all kinds, so that {@code then} no longer waits for {@code first}. */
@@ -33,9 +33,9 @@ public final class Link {
     kinds = Kind.NONE;
   }
 
-  /** Removes the kinds in {@code some} and adds those in {@code others}. */
-  public void replace(int some, int others) {
-    kinds = (kinds & ~some) | others;
+  /** Removes the kinds in {@code mask} and adds those in {@code replacement}. */
+  public void replace(int mask, int replacement) {
+    kinds = (kinds & ~mask) | replacement;
   }
 
   /** Returns whether {@code then} waits for {@code first} in the graph. */

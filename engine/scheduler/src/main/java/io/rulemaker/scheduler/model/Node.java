@@ -283,8 +283,8 @@ public final class Node {
   }
 
   /** Adjusts the number of assigned primitives; a negative value decreases it. */
-  public void adjustAssignedCount(int more) {
-    assignedCount += more;
+  public void adjustAssignedCount(int delta) {
+    assignedCount += delta;
   }
 
   @Override

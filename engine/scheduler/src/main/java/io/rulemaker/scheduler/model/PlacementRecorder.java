@@ -47,11 +47,11 @@ public interface PlacementRecorder {
   /**
    * Called when a colocation changes the score of a node.
    *
-   * @param wish true if the change comes from the preferences of the dependent and of its own
-   *     dependents (PL-35); false if it comes from the primary's location (PL-33)
+   * @param fromDependent true if the change comes from the preferences of the dependent and of its
+   *     own dependents (PL-35); false if it comes from the primary's location (PL-33)
    */
   default void colocated(
-      Resource resource, Colocation by, Node node, int before, int after, boolean wish) {}
+      Resource resource, Colocation by, Node node, int before, int after, boolean fromDependent) {}
 
   /** Called when a colocation is ignored because it would have left no usable node. */
   default void setAside(Resource resource, Colocation by) {}
@@ -63,10 +63,10 @@ public interface PlacementRecorder {
    * Called when node selection for a primitive is finished.
    *
    * @param node the chosen node; null if there is none
-   * @param over the next best node; null if there is none
+   * @param runnerUp the next best node; null if there is none
    * @param by the deciding criterion
    */
-  default void chosen(Resource resource, Node node, Node over, Criterion by) {}
+  default void chosen(Resource resource, Node node, Node runnerUp, Criterion by) {}
 
   /**
    * Called when a tentative assignment of an instance to its current node begins; it may be undone
@@ -75,7 +75,7 @@ public interface PlacementRecorder {
   default void trial(Resource instance, Node node) {}
 
   /** Called when the tentative assignment is kept or undone. */
-  default void tentativePlacementEnded(Resource instance, boolean kept) {}
+  default void tentativePlacementEnded(Resource instance, boolean retained) {}
 
   /** Called when an instance is chosen or rejected for promotion (CL-35). */
   default void promotion(Resource instance, boolean promoted, int score, String why) {}

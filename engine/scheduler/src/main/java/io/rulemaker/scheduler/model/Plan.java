@@ -82,9 +82,9 @@ public final class Plan {
     return found;
   }
 
-  private static List<Action> merged(List<Action> some, List<Action> others) {
-    List<Action> merged = new ArrayList<>(some);
-    merged.addAll(others);
+  private static List<Action> merged(List<Action> left, List<Action> right) {
+    List<Action> merged = new ArrayList<>(left);
+    merged.addAll(right);
     merged.sort(Comparator.comparingInt(action -> action.id));
     return merged;
   }

@@ -80,16 +80,16 @@ public final class PlanFinalizer {
       return;
     }
     inputs.sort(BY_NUMBER);
-    int kept = 0;
+    int lastIndex = 0;
     for (int i = 1; i < inputs.size(); i++) {
       Link link = inputs.get(i);
-      Link last = inputs.get(kept);
+      Link last = inputs.get(lastIndex);
       if (link.other == last.other) {
         last.replace(Kind.NONE, link.kinds());
       } else {
-        inputs.set(++kept, link);
+        inputs.set(++lastIndex, link);
       }
     }
-    inputs.subList(kept + 1, inputs.size()).clear();
+    inputs.subList(lastIndex + 1, inputs.size()).clear();
   }
 }

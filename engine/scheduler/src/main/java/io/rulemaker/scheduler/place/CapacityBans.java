@@ -41,19 +41,20 @@ final class CapacityBans {
     Map<String, Integer> need = requiredCapacity(together(resource));
     List<Node> usable = new ArrayList<>();
     boolean anyHasRoom = false;
-    Node roomiest = null;
+    Node mostFreeCapacity = null;
     NodeTable table = resource.placement.allowed();
     for (Node node : cluster.nodes.hashed()) {
       if (table.contains(node) && table.score(node) >= 0 && node.available()) {
         usable.add(node);
         anyHasRoom |= Capacity.hasRoom(node, need);
-        if (roomiest == null || Capacity.compareRemainingCapacity(node, roomiest) < 0) {
-          roomiest = node;
+        if (mostFreeCapacity == null
+            || Capacity.compareRemainingCapacity(node, mostFreeCapacity) < 0) {
+          mostFreeCapacity = node;
         }
       }
     }
     banInsufficientNodes(resource, usable, anyHasRoom ? need : resource.config.utilization());
-    return anyHasRoom ? null : roomiest;
+    return anyHasRoom ? null : mostFreeCapacity;
   }
 
   private void banInsufficientNodes(

@@ -37,11 +37,11 @@ public final class Constraints {
           .thenComparing(ColocationPreference::score);
 
   private final Cluster cluster;
-  private final ConclusionApplier demands;
+  private final ConclusionApplier applier;
 
   private Constraints(Cluster cluster) {
     this.cluster = cluster;
-    this.demands = new ConclusionApplier(cluster);
+    this.applier = new ConclusionApplier(cluster);
   }
 
   /**
@@ -57,13 +57,13 @@ public final class Constraints {
     }
     Conclusions conclusions = cluster.placeConclusions;
     cluster.userConclusions.removeSame(conclusions);
-    sorted(conclusions, FencingDemand.class).forEach(constraints.demands::fence);
-    new Health(cluster).carryOut(conclusions, constraints.demands);
-    constraints.carryOut(conclusions);
+    sorted(conclusions, FencingDemand.class).forEach(constraints.applier::fence);
+    new Health(cluster).applyConclusions(conclusions, constraints.applier);
+    constraints.applyConclusions(conclusions);
     constraints.readOrderings();
-    new Health(cluster).carryOut(cluster.userConclusions, constraints.demands);
-    constraints.carryOut(cluster.userConclusions);
-    sorted(cluster.userConclusions, OrderDemand.class).forEach(constraints::carryOut);
+    new Health(cluster).applyConclusions(cluster.userConclusions, constraints.applier);
+    constraints.applyConclusions(cluster.userConclusions);
+    sorted(cluster.userConclusions, OrderDemand.class).forEach(constraints::applyOrder);
   }
 
   /** Returns the facts that placement rules see in addition to those common to all rules. */
@@ -85,13 +85,13 @@ public final class Constraints {
         .forEach(each -> OrderConstraints.read(cluster, each));
   }
 
-  private void carryOut(Conclusions conclusions) {
-    sorted(conclusions.of(LocationScore.class)).forEach(demands::addLocation);
+  private void applyConclusions(Conclusions conclusions) {
+    sorted(conclusions.of(LocationScore.class)).forEach(applier::addLocation);
     conclusions.of(ColocationPreference.class).stream()
         .sorted(COLOCATIONS)
-        .forEach(demands::addColocation);
-    sorted(conclusions, LeaveAlone.class).forEach(demands::leaveAlone);
-    sorted(conclusions, PromotionVeto.class).forEach(demands::vetoPromotion);
+        .forEach(applier::addColocation);
+    sorted(conclusions, LeaveAlone.class).forEach(applier::leaveAlone);
+    sorted(conclusions, PromotionVeto.class).forEach(applier::vetoPromotion);
   }
 
   private static <T> List<T> sorted(Conclusions conclusions, Class<T> type) {
@@ -107,7 +107,7 @@ public final class Constraints {
    * Adds an ordering constraint from a user policy. An ordering between a start or promote and a
    * stop or demote is not symmetrical, because its inverse would create a cycle.
    */
-  private void carryOut(OrderDemand order) {
+  private void applyOrder(OrderDemand order) {
     boolean symmetrical = leaves(order.firstAction()) == leaves(order.thenAction());
     OrderConstraints.read(
         cluster,

@@ -55,16 +55,16 @@ final class Health {
   }
 
   /** Adds one location preference per resource, containing the health scores of all nodes. */
-  void carryOut(Conclusions conclusions, ConclusionApplier demands) {
+  void applyConclusions(Conclusions conclusions, ConclusionApplier applier) {
     Set<String> tolerated = new HashSet<>();
     conclusions.of(HealthTolerated.class).forEach(node -> tolerated.add(node.node()));
     Map<Node, Integer> all = new HashMap<>();
     Map<Node, Integer> untolerated = new HashMap<>();
     String source = "";
     for (HealthScore health : conclusions.of(HealthScore.class)) {
-      String said = demands.source(health, health.source());
-      source = said.compareTo(source) > 0 ? said : source;
-      Node node = demands.node(said, health.node());
+      String ruleSource = applier.source(health, health.source());
+      source = ruleSource.compareTo(source) > 0 ? ruleSource : source;
+      Node node = applier.node(ruleSource, health.node());
       if (node != null) {
         all.merge(node, Score.clamp(health.score()), Score::add);
         if (!tolerated.contains(health.node())) {

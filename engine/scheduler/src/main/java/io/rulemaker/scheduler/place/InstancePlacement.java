@@ -87,12 +87,12 @@ final class InstancePlacement {
       return false;
     }
     run.recorder.trial(instance, current);
-    boolean kept = tryToKeep(instance, current);
-    run.recorder.tentativePlacementEnded(instance, kept);
-    if (kept) {
+    boolean retained = tryToKeep(instance, current);
+    run.recorder.tentativePlacementEnded(instance, retained);
+    if (retained) {
       collective.placement.allowed().addCount(current, 1);
     }
-    return kept;
+    return retained;
   }
 
   private boolean canKeepCurrentNode(Resource instance, Node current, int optimum) {

@@ -28,8 +28,8 @@ final class NodeChoice {
   void choose(Primitive resource, Node prefer, boolean last) {
     Node preferred = prefer;
     if (cluster.options().placementStrategy != Options.Placement.DEFAULT) {
-      Node roomiest = capacity.ban(resource);
-      preferred = preferred == null ? roomiest : preferred;
+      Node mostFreeCapacity = capacity.ban(resource);
+      preferred = preferred == null ? mostFreeCapacity : preferred;
     }
     NodeTable table = resource.placement.allowed();
     Node current = CurrentNode.of(resource);

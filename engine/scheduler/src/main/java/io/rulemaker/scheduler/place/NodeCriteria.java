@@ -43,10 +43,10 @@ public final class NodeCriteria {
 
   /** Applies stickiness and bans. */
   static void apply(Cluster cluster, Conclusions concluded) {
-    ConclusionApplier demands = new ConclusionApplier(cluster);
+    ConclusionApplier applier = new ConclusionApplier(cluster);
     sorted(concluded, Stickiness.class, BY_STICKINESS)
-        .forEach(stickiness -> applyStickiness(cluster, demands, stickiness));
-    sorted(concluded, NodeBan.class, BY_BAN).forEach(ban -> applyBan(cluster, demands, ban));
+        .forEach(stickiness -> applyStickiness(cluster, applier, stickiness));
+    sorted(concluded, NodeBan.class, BY_BAN).forEach(ban -> applyBan(cluster, applier, ban));
   }
 
   private static <T> List<T> sorted(Conclusions concluded, Class<T> type, Comparator<T> order) {
@@ -70,10 +70,10 @@ public final class NodeCriteria {
    * anyway.
    */
   private static void applyStickiness(
-      Cluster cluster, ConclusionApplier demands, Stickiness stickiness) {
-    String source = demands.source(stickiness, stickiness.source());
-    Resource resource = demands.resource(source, stickiness.resource());
-    Node node = demands.node(source, stickiness.node());
+      Cluster cluster, ConclusionApplier applier, Stickiness stickiness) {
+    String source = applier.source(stickiness, stickiness.source());
+    Resource resource = applier.resource(source, stickiness.resource());
+    Node node = applier.node(source, stickiness.node());
     if (resource != null
         && node != null
         && resource.isManaged()
@@ -90,9 +90,9 @@ public final class NodeCriteria {
     }
   }
 
-  private static void applyBan(Cluster cluster, ConclusionApplier demands, NodeBan ban) {
-    String source = demands.source(ban, ban.source());
-    Resource resource = demands.resource(source, ban.resource());
+  private static void applyBan(Cluster cluster, ConclusionApplier applier, NodeBan ban) {
+    String source = applier.source(ban, ban.source());
+    Resource resource = applier.resource(source, ban.resource());
     if (resource == null) {
       return;
     }
@@ -100,7 +100,7 @@ public final class NodeCriteria {
       NodeScores.add(cluster, resource, null, -Score.INFINITY, source);
       return;
     }
-    Node node = demands.node(source, ban.node());
+    Node node = applier.node(source, ban.node());
     if (node != null) {
       NodeScores.add(cluster, resource, node, -Score.INFINITY, source);
     }

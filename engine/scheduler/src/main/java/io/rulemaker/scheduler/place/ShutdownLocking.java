@@ -18,17 +18,17 @@ import io.rulemaker.scheduler.status.ShutdownLocks;
  */
 final class ShutdownLocking {
   private final Cluster cluster;
-  private final ConclusionApplier demands;
+  private final ConclusionApplier applier;
 
-  ShutdownLocking(Cluster cluster, ConclusionApplier demands) {
+  ShutdownLocking(Cluster cluster, ConclusionApplier applier) {
     this.cluster = cluster;
-    this.demands = demands;
+    this.applier = applier;
   }
 
   /** Releases a recorded lock and clears it from the CIB. */
   void release(ShutdownLockVoid released) {
     Primitive resource = primitive(released.resource());
-    Node node = demands.node(ShutdownLock.SOURCE, released.node());
+    Node node = applier.node(ShutdownLock.SOURCE, released.node());
     if (resource != null && node != null) {
       ShutdownLocks.release(cluster, resource, node);
     }
@@ -37,7 +37,7 @@ final class ShutdownLocking {
   /** Bans a resource from every node except the one it is locked to. */
   void lock(ShutdownLock lock) {
     Primitive resource = primitive(lock.resource());
-    Node home = demands.node(ShutdownLock.SOURCE, lock.node());
+    Node home = applier.node(ShutdownLock.SOURCE, lock.node());
     if (resource == null || home == null) {
       return;
     }
@@ -58,7 +58,7 @@ final class ShutdownLocking {
   }
 
   private Primitive primitive(String id) {
-    Resource resource = demands.resource(ShutdownLock.SOURCE, id);
+    Resource resource = applier.resource(ShutdownLock.SOURCE, id);
     return resource instanceof Primitive primitive ? primitive : null;
   }
 }

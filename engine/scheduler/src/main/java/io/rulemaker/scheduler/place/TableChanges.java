@@ -15,18 +15,22 @@ final class TableChanges {
   /**
    * Records the changes that a colocation made to a resource's table.
    *
-   * @param wish true if the change comes from the dependent's preferences, false if from the
-   *     primary's placement
+   * @param fromDependent true if the change comes from the dependent's preferences, false if from
+   *     the primary's placement
    */
   static void colocated(
-      AssignmentRun run, Resource resource, Colocation by, NodeTable before, boolean wish) {
+      AssignmentRun run,
+      Resource resource,
+      Colocation by,
+      NodeTable before,
+      boolean fromDependent) {
     if (run.recording()) {
       NodeTable after = resource.placement.allowed();
       for (Node node : after.nodes()) {
         if (after.contains(node)
             && (!before.contains(node) || before.score(node) != after.score(node))) {
           run.recorder.colocated(
-              resource, by, node, before.scoreOrBanned(node), after.score(node), wish);
+              resource, by, node, before.scoreOrBanned(node), after.score(node), fromDependent);
         }
       }
     }

@@ -26,20 +26,20 @@ final class Activation {
    */
   void activate(Resource resource, Node node, boolean failed) {
     boolean failedHere = failed;
-    for (Resource each = resource; each != null; each = each.parent) {
-      if (each.seen.activeOn.contains(node)) {
+    for (Resource ancestor = resource; ancestor != null; ancestor = ancestor.parent) {
+      if (ancestor.seen.activeOn.contains(node)) {
         return;
       }
-      each.seen.addActive(node);
-      if (each instanceof Primitive primitive) {
+      ancestor.seen.addActive(node);
+      if (ancestor instanceof Primitive primitive) {
         markPrimitiveActive(primitive, node, failedHere);
       }
-      if (!each.isManaged()) {
-        pinUnmanaged(each, node);
+      if (!ancestor.isManaged()) {
+        pinUnmanaged(ancestor, node);
         return;
       }
-      if (each instanceof Primitive && countActiveNodes(each) > 1) {
-        resolveMultipleActive(each);
+      if (ancestor instanceof Primitive && countActiveNodes(ancestor) > 1) {
+        resolveMultipleActive(ancestor);
       }
       failedHere = false;
     }
@@ -74,8 +74,8 @@ final class Activation {
   /** Pins an unmanaged resource to its node and marks its ancestors as active there. */
   private void pinUnmanaged(Resource resource, Node node) {
     NodeScores.add(cluster, resource, node, Score.INFINITY, "not_managed_default");
-    for (Resource each = resource.parent; each != null; each = each.parent) {
-      each.seen.addActive(node);
+    for (Resource ancestor = resource.parent; ancestor != null; ancestor = ancestor.parent) {
+      ancestor.seen.addActive(node);
     }
   }
 

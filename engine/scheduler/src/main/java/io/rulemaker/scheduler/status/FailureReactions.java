@@ -29,7 +29,7 @@ final class FailureReactions {
     Primitive resource = history.resource;
     if (reaction != OnFail.IGNORE) {
       markFailed(resource, reaction, history.active());
-      carryOut(reaction, resource, history.node, history.active());
+      applyReaction(reaction, resource, history.node, history.active());
     }
     Node far = resource.connectsTo();
     if (far != null && resource.hasFailed() && far.unclean()) {
@@ -50,7 +50,7 @@ final class FailureReactions {
     }
   }
 
-  private void carryOut(OnFail reaction, Primitive resource, Node node, boolean active) {
+  private void applyReaction(OnFail reaction, Primitive resource, Node node, boolean active) {
     switch (reaction) {
       case IGNORE -> {}
       case DEMOTE -> ActionFactory.request(cluster, resource, Task.DEMOTE, node, false);

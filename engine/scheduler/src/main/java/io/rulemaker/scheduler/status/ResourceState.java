@@ -64,9 +64,9 @@ final class ResourceState {
    * applies to the clone (ST-48).
    */
   static void markKnown(Primitive resource, Node node) {
-    for (Resource each = resource; each != null; each = each.parent) {
-      each.seen.addKnown(node);
-      if (each.isUnique()) {
+    for (Resource ancestor = resource; ancestor != null; ancestor = ancestor.parent) {
+      ancestor.seen.addKnown(node);
+      if (ancestor.isUnique()) {
         return;
       }
     }

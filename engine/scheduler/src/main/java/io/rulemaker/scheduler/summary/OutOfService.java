@@ -76,11 +76,11 @@ public record OutOfService(String cause, String remedy, List<Resource> stopped) 
   public String problem() {
     List<String> names =
         stopped.stream().limit(MAX_LISTED_NAMES).map(resource -> resource.id).toList();
-    int more = stopped.size() - names.size();
+    int omittedCount = stopped.size() - names.size();
     return cause
         + ", so "
         + String.join(", ", names)
-        + (more > 0 ? " and " + more + " more" : "")
+        + (omittedCount > 0 ? " and " + omittedCount + " more" : "")
         + (stopped.size() == 1 ? " stays stopped" : " stay stopped");
   }
 

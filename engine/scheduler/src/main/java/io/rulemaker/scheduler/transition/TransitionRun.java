@@ -139,9 +139,9 @@ public final class TransitionRun {
           held.clear();
           return null;
         }
-        PriorityQueue<Item> over = thisPass;
+        PriorityQueue<Item> finishedPass = thisPass;
         thisPass = nextPass;
-        nextPass = over;
+        nextPass = finishedPass;
         continue;
       }
       position = item.position;
@@ -227,7 +227,7 @@ public final class TransitionRun {
    * Returns whether no action is in progress. Call this after {@link #begin} has returned no
    * actions.
    */
-  public boolean over() {
+  public boolean isComplete() {
     return underWay.isEmpty();
   }
 

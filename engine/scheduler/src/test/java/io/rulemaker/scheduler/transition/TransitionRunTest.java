@@ -87,7 +87,7 @@ class TransitionRunTest {
     transition.begin();
     transition.confirm(1);
     assertEquals(List.of(), transition.begin());
-    assertTrue(transition.over());
+    assertTrue(transition.isComplete());
     assertEquals(Outcome.TERMINATED, transition.outcome());
     assertEquals(List.of(2, 3), ids(transition.deadlockedActions()));
   }
@@ -121,7 +121,7 @@ class TransitionRunTest {
     transition.confirm(2);
     assertEquals(List.of(3), ids(transition.begin()));
     transition.confirm(3);
-    assertTrue(transition.begin().isEmpty() && transition.over());
+    assertTrue(transition.begin().isEmpty() && transition.isComplete());
     assertEquals(Outcome.COMPLETE, transition.outcome());
   }
 
@@ -149,7 +149,7 @@ class TransitionRunTest {
     transition.fail(1);
     assertEquals(List.of(3, 5), ids(transition.begin()), "notifications after a failure are sent");
     transition.confirm(5);
-    assertTrue(transition.begin().isEmpty() && transition.over());
+    assertTrue(transition.begin().isEmpty() && transition.isComplete());
     assertEquals(Outcome.ABORTED, transition.outcome());
   }
 
@@ -160,10 +160,10 @@ class TransitionRunTest {
     TransitionRun transition = transition(UNLIMITED);
     transition.begin();
     transition.abort(Score.INFINITY);
-    assertTrue(!transition.over(), "the first one is under way");
+    assertTrue(!transition.isComplete(), "the first one is under way");
     transition.confirm(1);
     assertEquals(List.of(), ids(transition.begin()));
-    assertTrue(transition.over());
+    assertTrue(transition.isComplete());
     assertEquals(Outcome.ABORTED, transition.outcome());
   }
 
@@ -172,7 +172,7 @@ class TransitionRunTest {
     action(1, "n1", 0, 2);
     action(2, "n1", 0, 1);
     TransitionRun transition = transition(UNLIMITED);
-    assertTrue(transition.begin().isEmpty() && transition.over());
+    assertTrue(transition.begin().isEmpty() && transition.isComplete());
     assertEquals(Outcome.TERMINATED, transition.outcome());
   }
 

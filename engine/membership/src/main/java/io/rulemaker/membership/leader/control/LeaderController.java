@@ -177,7 +177,7 @@ public final class LeaderController {
   /** Records a decision that has been running for a full lease; it may crash the service. */
   public void checkDecisionTime() {
     if (controller.decides() && self.nowMs() - requestedMs >= self.leaseMs()) {
-      policies.lasts(request.policies());
+      policies.recordSlowDecision(request.policies());
     }
   }
 

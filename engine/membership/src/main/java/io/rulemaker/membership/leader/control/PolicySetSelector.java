@@ -96,7 +96,7 @@ public final class PolicySetSelector {
   }
 
   /** Records that a decision is taking long, since it may crash this service. */
-  void lasts(String policies) {
+  void recordSlowDecision(String policies) {
     if (policies != null) {
       known = known.trying(policies, self.instance());
     }

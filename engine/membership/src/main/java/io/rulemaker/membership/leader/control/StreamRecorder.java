@@ -167,10 +167,10 @@ public final class StreamRecorder {
     askedMs = self.nowMs();
     long from = after;
     if (ofTerm != term || after > last || after < last - lines.size()) {
-      if (!isKept(begun)) {
+      if (!isRetained(begun)) {
         requestNewSegment();
       }
-      if (!isKept(begun)) {
+      if (!isRetained(begun)) {
         return new Reply.Recorded(self.name(), 0, 0, List.of(), false);
       }
       from = begun - 1;
@@ -178,7 +178,7 @@ public final class StreamRecorder {
     return page(from, settled);
   }
 
-  private boolean isKept(long number) {
+  private boolean isRetained(long number) {
     return number > last - lines.size() && number > 0;
   }
 

@@ -34,8 +34,8 @@ public final class AwaitedExecutors {
   }
 
   /** Returns whether any of these executors is awaited. */
-  boolean anyOf(Collection<String> some) {
-    return some.stream().anyMatch(names::contains);
+  boolean anyOf(Collection<String> candidates) {
+    return candidates.stream().anyMatch(names::contains);
   }
 
   public boolean has(String name) {

@@ -27,7 +27,7 @@ final class ConfigurationChange {
   Consumer<Reply> client;
 
   /** The requesting user, if ACLs may apply; otherwise null. */
-  Command.OnBehalfOf asker;
+  Command.OnBehalfOf requester;
 
   /** See {@link Command.ChangeConfiguration#written}. */
   String written;

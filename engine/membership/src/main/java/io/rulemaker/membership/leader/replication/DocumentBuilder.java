@@ -61,10 +61,10 @@ public record DocumentBuilder(
               + (change.written == null ? "" : " of [" + change.written + "]")
               + "; read it and try again");
     }
-    if (change.asker != null) {
+    if (change.requester != null) {
       try {
         change.configuration =
-            Access.of(change.asker, active, self.wallMs()).completed(change.configuration);
+            Access.of(change.requester, active, self.wallMs()).completed(change.configuration);
       } catch (Access.CommandDeniedException e) {
         return Optional.of(e.reply());
       }

@@ -130,14 +130,14 @@ public final class Replication {
   /**
    * Submits a client's change.
    *
-   * @param asker the user, if ACLs may apply; otherwise null
+   * @param requester the user, if ACLs may apply; otherwise null
    */
   public void request(
-      Command.ChangeConfiguration command, Command.OnBehalfOf asker, Consumer<Reply> client) {
+      Command.ChangeConfiguration command, Command.OnBehalfOf requester, Consumer<Reply> client) {
     ConfigurationChange change =
         new ConfigurationChange(
             command.expected(), command.configuration(), command.what(), command.origin(), client);
-    change.asker = asker;
+    change.requester = requester;
     change.written = command.written();
     change.undoAfterMs = command.undoAfterMs();
     request(change);

@@ -79,8 +79,8 @@ public final class VoterChanges {
         new TreeSet<>(
             quorum.counter().wanted(present, control.nodesShuttingDown(), self.nowMs() - sinceMs));
     wanted.removeAll(quorum.members().names(Members.State.REMOVED));
-    boolean more = quorum.counter().usesTwoNodeQuorum() && wanted.size() > 2;
-    if (more) {
+    boolean outgrowsTwoNodeQuorum = quorum.counter().usesTwoNodeQuorum() && wanted.size() > 2;
+    if (outgrowsTwoNodeQuorum) {
       Set<String> others = quorum.counter().established();
       others.removeIf(memberChanges::isDown); // such a member must see another one before it acts
       if (!present.containsAll(others)) {
