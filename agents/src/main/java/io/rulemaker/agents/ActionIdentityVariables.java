@@ -15,11 +15,11 @@ public final class ActionIdentityVariables {
   private ActionIdentityVariables() {}
 
   /** Returns the action's request with the epoch and transition key added as meta attributes. */
-  public static OperationRequest marked(PerformOperation order) {
-    OperationRequest request = order.request();
+  public static OperationRequest marked(PerformOperation action) {
+    OperationRequest request = action.request();
     Map<String, String> meta = new HashMap<>(request.meta());
-    meta.put("epoch", String.valueOf(order.term()));
-    meta.put("transition_key", order.key().toString());
+    meta.put("epoch", String.valueOf(action.term()));
+    meta.put("transition_key", action.key().toString());
     return request.with(request.agent(), request.parameters(), meta);
   }
 }

@@ -80,8 +80,8 @@ public final class LocalExecutor {
    * Accepts an action and reports its result, even if the action is rejected. The caller must
    * filter out duplicates.
    */
-  public void perform(PerformOperation order) {
-    locked(() -> accept(order));
+  public void perform(PerformOperation action) {
+    locked(() -> accept(action));
   }
 
   /**
@@ -96,10 +96,10 @@ public final class LocalExecutor {
     locked(
         () -> {
           for (OperationRequest each : started.all()) {
-            OperationRequest look = each.withTask("monitor");
+            OperationRequest probe = each.withTask("monitor");
             TransitionKey key = new TransitionKey(0, 0, ExitCode.NOT_RUNNING, instance);
             queue(each.resource())
-                .add(new PerformOperation(key, LOCAL_OPERATION_EPOCH, each.node(), look));
+                .add(new PerformOperation(key, LOCAL_OPERATION_EPOCH, each.node(), probe));
           }
         });
   }
@@ -131,29 +131,29 @@ public final class LocalExecutor {
     locked(() -> queues.values().forEach(ResourceQueue::cancelRecurring));
   }
 
-  private void accept(PerformOperation order) {
-    if (rejectIfStale(order)) {
+  private void accept(PerformOperation action) {
+    if (rejectIfStale(action)) {
       return;
     }
 
-    newestEpoch = order.term();
+    newestEpoch = action.term();
 
     if (refusal != null) {
-      refuse(order, refusal);
+      refuse(action, refusal);
       return;
     }
-    ResourceQueue queue = queue(order.request().resource());
-    OperationRequest request = order.request();
+    ResourceQueue queue = queue(action.request().resource());
+    OperationRequest request = action.request();
     switch (request.type()) {
       case CANCEL -> {
         queue.cancel(cancelledKey(request));
-        report(order, OperationResult.done(ExitCode.OK));
+        report(action, OperationResult.done(ExitCode.OK));
       }
       case DELETE -> {
         queue.cancelRecurring();
-        report(order, OperationResult.done(ExitCode.OK));
+        report(action, OperationResult.done(ExitCode.OK));
       }
-      default -> queue.add(order);
+      default -> queue.add(action);
     }
   }
 
@@ -162,11 +162,11 @@ public final class LocalExecutor {
   }
 
   /** Rejects an action if its leader has been superseded, and returns whether it was rejected. */
-  boolean rejectIfStale(PerformOperation order) {
-    boolean stale = order.term() < newestEpoch;
+  boolean rejectIfStale(PerformOperation action) {
+    boolean stale = action.term() < newestEpoch;
     if (stale) {
       refuse(
-          order,
+          action,
           "the request is from an outdated leader; the current term is [" + newestEpoch + "]");
     }
     return stale;
@@ -177,24 +177,24 @@ public final class LocalExecutor {
     return request.resource() + "_" + task + "_" + request.intervalMs();
   }
 
-  private void refuse(PerformOperation order, String why) {
+  private void refuse(PerformOperation action, String why) {
     report(
-        order,
+        action,
         OperationResult.failed(
             ExitCode.ERROR, ExecutionStatus.INVALID, "rejected by the executor: " + why));
   }
 
   /** Queues a report to be sent after the lock is released. */
-  void report(PerformOperation order, OperationResult result) {
-    if (order.term() == LOCAL_OPERATION_EPOCH && StartedResources.isAbsent(result)) {
+  void report(PerformOperation action, OperationResult result) {
+    if (action.term() == LOCAL_OPERATION_EPOCH && StartedResources.isAbsent(result)) {
       return; // the leader already assumes this result
     }
     TransitionKey key =
-        order.term() == LOCAL_OPERATION_EPOCH && StartedResources.isActive(result)
-            ? new TransitionKey(0, 0, result.exitCode(), order.key().controller())
-            : order.key();
+        action.term() == LOCAL_OPERATION_EPOCH && StartedResources.isActive(result)
+            ? new TransitionKey(0, 0, result.exitCode(), action.key().controller())
+            : action.key();
     outbox.add(
-        () -> reports.accept(new OperationFinished(key, order.node(), order.request(), result)));
+        () -> reports.accept(new OperationFinished(key, action.node(), action.request(), result)));
   }
 
   /**
@@ -204,16 +204,16 @@ public final class LocalExecutor {
    *
    * @param whenDone receives the action, with the request as actually executed, and the result
    */
-  void call(PerformOperation order, BiConsumer<PerformOperation, OperationResult> whenDone) {
-    OperationRequest asked = order.request();
+  void call(PerformOperation action, BiConsumer<PerformOperation, OperationResult> whenDone) {
+    OperationRequest asked = action.request();
     boolean starts = asked.is(Task.START);
     if (!(starts || asked.probes()) || !started.otherwise(asked)) {
-      callAgent(order, started.effectiveRequest(asked), whenDone);
+      callAgent(action, started.effectiveRequest(asked), whenDone);
       return;
     }
     OperationRequest first = started.withStartParameters(starts ? asked.withTask("stop") : asked);
     callAgent(
-        order,
+        action,
         first,
         (done, result) -> {
           boolean gone =
@@ -221,19 +221,19 @@ public final class LocalExecutor {
                   ? result.status() == ExecutionStatus.DONE && result.exitCode() == ExitCode.OK
                   : StartedResources.isAbsent(result);
           if (gone) {
-            callAgent(order, asked, whenDone);
+            callAgent(action, asked, whenDone);
           } else {
-            whenDone.accept(starts ? order : done, result);
+            whenDone.accept(starts ? action : done, result);
           }
         });
   }
 
   private void callAgent(
-      PerformOperation order,
+      PerformOperation action,
       OperationRequest request,
       BiConsumer<PerformOperation, OperationResult> whenDone) {
     PerformOperation performed =
-        new PerformOperation(order.key(), order.term(), order.node(), request);
+        new PerformOperation(action.key(), action.term(), action.node(), request);
     started.begins(request);
     AtomicBoolean answered = new AtomicBoolean();
     Consumer<OperationResult> answer =
@@ -251,7 +251,7 @@ public final class LocalExecutor {
           try {
             agents.perform(call.apply(performed), answer);
           } catch (RuntimeException e) {
-            LOG.error("Internal error during [{}] on {}", request.key(), order.node(), e);
+            LOG.error("Internal error during [{}] on {}", request.key(), action.node(), e);
             answer.accept(
                 OperationResult.failed(
                     ExitCode.ERROR, ExecutionStatus.ERROR, "internal error: " + e.getMessage()));

@@ -68,26 +68,26 @@ class AgentExecutorTest {
     Map<String, String> meta =
         Map.of("interval", "20000", "notify-type", "pre", "on_node_uuid", "1", "timeout", "9000");
     try (AgentFixture agents = AgentFixture.ofTest(Map.of("HA_SBIN_DIR", "/opt/tools"))) {
-      Map<String, String> told =
+      Map<String, String> reported =
           AgentFixture.environment(agents.run(ENV, "monitor", parameters, meta, 9_000));
-      assertEquals("1", told.get("OCF_RA_VERSION_MAJOR"));
-      assertEquals("1", told.get("OCF_RA_VERSION_MINOR"));
-      assertEquals("demo", told.get("OCF_RESOURCE_INSTANCE"));
-      assertEquals("Env", told.get("OCF_RESOURCE_TYPE"));
-      assertEquals("test", told.get("OCF_RESOURCE_PROVIDER"));
-      assertTrue(told.get("OCF_ROOT").endsWith("/ocf"));
-      assertEquals("192.168.1.26", told.get("OCF_RESKEY_ip"));
-      assertEquals("10", told.get("OCF_CHECK_LEVEL"));
-      assertEquals("9000", told.get("OCF_RESKEY_CRM_meta_timeout"));
-      assertEquals("20000", told.get("OCF_RESKEY_CRM_meta_interval"));
-      assertEquals("monitor", told.get("OCF_RESKEY_CRM_meta_name"));
-      assertEquals("pre", told.get("OCF_RESKEY_CRM_meta_notify_type"));
-      assertEquals("n1", told.get("OCF_RESKEY_CRM_meta_on_node"));
-      assertEquals("1", told.get("OCF_RESKEY_CRM_meta_on_node_uuid"));
-      assertEquals("ocf-exit-reason:", told.get("OCF_EXIT_REASON_PREFIX"));
-      assertEquals("3.19.0", told.get("OCF_RESKEY_crm_feature_set"));
-      assertEquals("/opt/tools", told.get("HA_SBIN_DIR"));
-      assertNull(told.get("JAVA_HOME"), "nothing is inherited");
+      assertEquals("1", reported.get("OCF_RA_VERSION_MAJOR"));
+      assertEquals("1", reported.get("OCF_RA_VERSION_MINOR"));
+      assertEquals("demo", reported.get("OCF_RESOURCE_INSTANCE"));
+      assertEquals("Env", reported.get("OCF_RESOURCE_TYPE"));
+      assertEquals("test", reported.get("OCF_RESOURCE_PROVIDER"));
+      assertTrue(reported.get("OCF_ROOT").endsWith("/ocf"));
+      assertEquals("192.168.1.26", reported.get("OCF_RESKEY_ip"));
+      assertEquals("10", reported.get("OCF_CHECK_LEVEL"));
+      assertEquals("9000", reported.get("OCF_RESKEY_CRM_meta_timeout"));
+      assertEquals("20000", reported.get("OCF_RESKEY_CRM_meta_interval"));
+      assertEquals("monitor", reported.get("OCF_RESKEY_CRM_meta_name"));
+      assertEquals("pre", reported.get("OCF_RESKEY_CRM_meta_notify_type"));
+      assertEquals("n1", reported.get("OCF_RESKEY_CRM_meta_on_node"));
+      assertEquals("1", reported.get("OCF_RESKEY_CRM_meta_on_node_uuid"));
+      assertEquals("ocf-exit-reason:", reported.get("OCF_EXIT_REASON_PREFIX"));
+      assertEquals("3.19.0", reported.get("OCF_RESKEY_crm_feature_set"));
+      assertEquals("/opt/tools", reported.get("HA_SBIN_DIR"));
+      assertNull(reported.get("JAVA_HOME"), "nothing is inherited");
     }
   }
 

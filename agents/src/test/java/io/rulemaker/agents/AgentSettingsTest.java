@@ -14,14 +14,15 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the detection of installed agents. */
 class AgentSettingsTest {
-  @TempDir Path folder;
+  @TempDir Path directory;
   private Path scripts;
   private AgentSettings settings;
 
   @BeforeEach
   void begin() throws Exception {
-    settings = new AgentSettings(folder, folder.resolve("init.d"), "systemctl", Map.of(), "1");
-    scripts = Files.createDirectories(folder.resolve("resource.d").resolve("test"));
+    settings =
+        new AgentSettings(directory, directory.resolve("init.d"), "systemctl", Map.of(), "1");
+    scripts = Files.createDirectories(directory.resolve("resource.d").resolve("test"));
   }
 
   private boolean has(String type) {

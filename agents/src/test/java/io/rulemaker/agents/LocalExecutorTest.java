@@ -58,11 +58,11 @@ class LocalExecutorTest {
     }
   }
 
-  private void order(String resource, String task, long intervalMs, Map<String, String> meta) {
-    order(1, resource, task, intervalMs, meta);
+  private void dispatch(String resource, String task, long intervalMs, Map<String, String> meta) {
+    dispatch(1, resource, task, intervalMs, meta);
   }
 
-  private void order(
+  private void dispatch(
       long epoch, String resource, String task, long intervalMs, Map<String, String> meta) {
     OperationRequest request =
         new OperationRequest(resource, DUMMY, task, intervalMs, "n1", Map.of(), meta, 20_000, 0);
@@ -117,9 +117,9 @@ class LocalExecutorTest {
 
   @Test
   void runsOneOperationAtATimePerResource() {
-    order("web", "stop", 0, Map.of());
-    order("web", "start", 0, Map.of());
-    order("db", "start", 0, Map.of());
+    dispatch("web", "stop", 0, Map.of());
+    dispatch("web", "start", 0, Map.of());
+    dispatch("db", "start", 0, Map.of());
     assertEquals(List.of("web_stop_0", "db_start_0"), called);
     answer(0);
     assertEquals(List.of("web_stop_0", "db_start_0", "web_start_0"), called);
@@ -128,7 +128,7 @@ class LocalExecutorTest {
 
   @Test
   void reportsRecurringOperationInitiallyAndOnChange() {
-    order("web", "monitor", 10_000, Map.of());
+    dispatch("web", "monitor", 10_000, Map.of());
     answer(0);
     advance(10_000);
     answer(0);
@@ -144,7 +144,7 @@ class LocalExecutorTest {
 
   @Test
   void reportsEveryFailureWhenRequested() {
-    order("web", "monitor", 10_000, Map.of(GraphAction.REPORT_ALL_FAILURES, "true"));
+    dispatch("web", "monitor", 10_000, Map.of(GraphAction.REPORT_ALL_FAILURES, "true"));
     answer(0);
     for (int exitCode : new int[] {0, 7, 7, 0, 0}) {
       advance(10_000);
@@ -156,11 +156,11 @@ class LocalExecutorTest {
 
   @Test
   void stopCancelsOnlyMonitorsOfSameResource() {
-    order("web", "monitor", 10_000, Map.of());
+    dispatch("web", "monitor", 10_000, Map.of());
     answer(0);
-    order("db", "monitor", 10_000, Map.of());
+    dispatch("db", "monitor", 10_000, Map.of());
     answer(0);
-    order("web", "stop", 0, Map.of());
+    dispatch("web", "stop", 0, Map.of());
     answer(0);
     called.clear();
     advance(60_000);
@@ -169,9 +169,9 @@ class LocalExecutorTest {
 
   @Test
   void probeDoesNotCancelRecurringMonitor() {
-    order("web", "monitor", 10_000, Map.of());
+    dispatch("web", "monitor", 10_000, Map.of());
     answer(0);
-    order("web", "monitor", 0, Map.of());
+    dispatch("web", "monitor", 0, Map.of());
     answer(0);
     called.clear();
     advance(10_000);
@@ -180,8 +180,8 @@ class LocalExecutorTest {
 
   @Test
   void cancelStopsRecurringOperationAndReportsCancellation() {
-    order("web", "monitor", 10_000, Map.of());
-    order("web", "cancel", 10_000, Map.of("operation", "monitor"));
+    dispatch("web", "monitor", 10_000, Map.of());
+    dispatch("web", "cancel", 10_000, Map.of("operation", "monitor"));
     assertEquals(ExecutionStatus.CANCELLED, reports.get(0).result().status());
     assertEquals("cancel", reports.get(1).request().task());
     answer(0);
@@ -195,11 +195,11 @@ class LocalExecutorTest {
    */
   @Test
   void reportsRecurringOperationCancelledBeforeFirstResult() {
-    order("web", "start", 0, Map.of());
-    order("web", "monitor", 10_000, Map.of());
-    order("web", "monitor", 10_000, Map.of()); // replaces the queued monitor
-    order("web", "monitor", 20_000, Map.of());
-    order("web", "stop", 0, Map.of());
+    dispatch("web", "start", 0, Map.of());
+    dispatch("web", "monitor", 10_000, Map.of());
+    dispatch("web", "monitor", 10_000, Map.of()); // replaces the queued monitor
+    dispatch("web", "monitor", 20_000, Map.of());
+    dispatch("web", "stop", 0, Map.of());
     answer(0);
     answer(0); // completes the monitor queued before the stop
     answer(0);
@@ -213,13 +213,13 @@ class LocalExecutorTest {
             "web_stop_0 DONE"),
         answers());
     reports.clear();
-    order("web", "start", 0, Map.of());
-    order("web", "monitor", 10_000, Map.of());
-    order("web", "monitor", 20_000, Map.of());
+    dispatch("web", "start", 0, Map.of());
+    dispatch("web", "monitor", 10_000, Map.of());
+    dispatch("web", "monitor", 20_000, Map.of());
     executor.cancelAll();
     answer(0);
-    order("db", "monitor", 10_000, Map.of());
-    order("db", "delete", 0, Map.of());
+    dispatch("db", "monitor", 10_000, Map.of());
+    dispatch("db", "delete", 0, Map.of());
     assertEquals(
         List.of(
             "web_monitor_10000 CANCELLED",
@@ -238,9 +238,9 @@ class LocalExecutorTest {
 
   @Test
   void secondRecurringRequestReplacesFirst() {
-    order("web", "monitor", 10_000, Map.of());
+    dispatch("web", "monitor", 10_000, Map.of());
     answer(0);
-    order("web", "monitor", 10_000, Map.of());
+    dispatch("web", "monitor", 10_000, Map.of());
     answer(0);
     called.clear();
     advance(10_000);
@@ -250,8 +250,8 @@ class LocalExecutorTest {
 
   @Test
   void rejectsActionFromDeposedLeader() {
-    order(2, "web", "start", 0, Map.of());
-    order(1, "db", "start", 0, Map.of());
+    dispatch(2, "web", "start", 0, Map.of());
+    dispatch(1, "db", "start", 0, Map.of());
     assertEquals(List.of("web_start_0"), called);
     assertEquals(ExecutionStatus.INVALID, reports.get(0).result().status());
     assertTrue(reports.get(0).result().exitReason().contains("current term is [2]"));
@@ -260,16 +260,16 @@ class LocalExecutorTest {
   @Test
   void rejectsActionsWhileNodeIsLeaving() {
     executor.refuse("the node is leaving");
-    order("web", "start", 0, Map.of());
+    dispatch("web", "start", 0, Map.of());
     assertEquals(List.of(), called);
     assertEquals(ExecutionStatus.INVALID, reports.get(0).result().status());
   }
 
   @Test
   void rejectsQueuedActionsAfterLeaderChange() {
-    order("web", "stop", 0, Map.of());
-    order("web", "start", 0, Map.of());
-    order("web", "monitor", 10_000, Map.of());
+    dispatch("web", "stop", 0, Map.of());
+    dispatch("web", "start", 0, Map.of());
+    dispatch("web", "monitor", 10_000, Map.of());
     executor.obey(2);
     answer(0);
     assertEquals(List.of("web_stop_0"), called);
@@ -282,7 +282,7 @@ class LocalExecutorTest {
 
   @Test
   void continuesRecurringOperationAfterLeaderChange() {
-    order("web", "monitor", 10_000, Map.of());
+    dispatch("web", "monitor", 10_000, Map.of());
     answer(0);
     executor.obey(2);
     advance(10_000);

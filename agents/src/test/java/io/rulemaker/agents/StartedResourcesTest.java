@@ -32,22 +32,22 @@ class StartedResourcesTest {
 
   private final Map<String, Integer> failing = new HashMap<>();
   private final List<OperationFinished> reports = new ArrayList<>();
-  private final Map<String, OperationRequest> kept = new HashMap<>();
+  private final Map<String, OperationRequest> stored = new HashMap<>();
   private final StartedResourceStore store =
       new StartedResourceStore() {
         @Override
         public List<OperationRequest> load() {
-          return List.copyOf(kept.values());
+          return List.copyOf(stored.values());
         }
 
         @Override
         public void keep(OperationRequest started) {
-          kept.put(started.resource(), started);
+          stored.put(started.resource(), started);
         }
 
         @Override
         public void forget(String resource) {
-          kept.remove(resource);
+          stored.remove(resource);
         }
       };
   private LocalExecutor executor = service();
@@ -77,13 +77,13 @@ class StartedResourcesTest {
     return ExitCode.OK;
   }
 
-  private OperationFinished order(String task, AgentId agent, Map<String, String> parameters) {
+  private OperationFinished dispatch(String task, AgentId agent, Map<String, String> parameters) {
     int before = reports.size();
     OperationRequest request =
         new OperationRequest("vip", agent, task, 0, "n1", parameters, Map.of(), 20_000, 0);
     TransitionKey key = new TransitionKey(++actions, 1, 0, "test");
     executor.perform(new PerformOperation(key, 1, "n1", request));
-    assertEquals(before + 1, reports.size(), "every order is answered once");
+    assertEquals(before + 1, reports.size(), "every action gets exactly one result");
     return reports.get(before);
   }
 
@@ -93,60 +93,60 @@ class StartedResourcesTest {
 
   @Test
   void stopsWithOriginalParametersAfterChange() {
-    order("start", ADDRESS, ip(1));
-    order("stop", ADDRESS, ip(2));
+    dispatch("start", ADDRESS, ip(1));
+    dispatch("stop", ADDRESS, ip(2));
     assertEquals(Set.of(), up);
-    order("start", ADDRESS, ip(2));
+    dispatch("start", ADDRESS, ip(2));
     assertEquals(Set.of("IPaddr2 10.0.0.2"), up);
   }
 
   @Test
   void stopsDeletedResourceWithStoredParameters() {
-    order("start", ADDRESS, ip(1));
-    order("stop", ADDRESS, Map.of());
+    dispatch("start", ADDRESS, ip(1));
+    dispatch("stop", ADDRESS, Map.of());
     assertEquals(Set.of(), up);
-    assertEquals(Map.of(), kept);
+    assertEquals(Map.of(), stored);
   }
 
   @Test
   void stopsWithOriginalAgentAfterAgentChange() {
-    order("start", ADDRESS, ip(1));
-    order("stop", OTHER, ip(1));
+    dispatch("start", ADDRESS, ip(1));
+    dispatch("stop", OTHER, ip(1));
     assertEquals(Set.of(), up);
   }
 
   @Test
   void retainsStartParametersAcrossServiceRestart() {
-    order("start", ADDRESS, ip(1));
+    dispatch("start", ADDRESS, ip(1));
     executor = service();
-    order("stop", ADDRESS, ip(2));
+    dispatch("stop", ADDRESS, ip(2));
     assertEquals(Set.of(), up);
   }
 
   @Test
   void retriesFailedStopWithOriginalParameters() {
-    order("start", ADDRESS, ip(1));
+    dispatch("start", ADDRESS, ip(1));
     failing.put("stop", ExitCode.ERROR);
-    order("stop", ADDRESS, ip(2));
+    dispatch("stop", ADDRESS, ip(2));
     failing.clear();
-    order("stop", ADDRESS, ip(3));
+    dispatch("stop", ADDRESS, ip(3));
     assertEquals(Set.of(), up);
   }
 
   @Test
   void recordsParametersOfFailedStart() {
     failing.put("start", ExitCode.ERROR);
-    order("start", ADDRESS, ip(1));
+    dispatch("start", ADDRESS, ip(1));
     failing.clear();
     up.add("IPaddr2 10.0.0.1");
-    order("stop", ADDRESS, ip(2));
+    dispatch("stop", ADDRESS, ip(2));
     assertEquals(Set.of(), up);
   }
 
   @Test
   void probeFindsAndReportsInstanceStartedWithOtherParameters() {
-    order("start", ADDRESS, ip(1));
-    OperationFinished found = order("monitor", OTHER, ip(2));
+    dispatch("start", ADDRESS, ip(1));
+    OperationFinished found = dispatch("monitor", OTHER, ip(2));
     assertEquals(ExitCode.OK, found.result().exitCode());
     assertEquals(ADDRESS, found.request().agent());
     assertEquals(ip(1), found.request().parameters());
@@ -154,10 +154,10 @@ class StartedResourcesTest {
 
   @Test
   void probeUsesConfiguredParametersIfOldInstanceIsGone() {
-    order("start", ADDRESS, ip(1));
+    dispatch("start", ADDRESS, ip(1));
     up.clear();
     up.add("IPaddr2 10.0.0.2"); // set up by the administrator
-    OperationFinished found = order("monitor", ADDRESS, ip(2));
+    OperationFinished found = dispatch("monitor", ADDRESS, ip(2));
     assertEquals(ExitCode.OK, found.result().exitCode());
     assertEquals(ip(2), found.request().parameters());
   }
@@ -165,44 +165,44 @@ class StartedResourcesTest {
   @Test
   void stopsProbedResourceWithProbeParameters() {
     up.add("IPaddr2 10.0.0.1");
-    order("monitor", ADDRESS, ip(1));
-    order("stop", ADDRESS, ip(2));
+    dispatch("monitor", ADDRESS, ip(1));
+    dispatch("stop", ADDRESS, ip(2));
     assertEquals(Set.of(), up);
   }
 
   @Test
   void stopsOldInstanceBeforeStartingWithNewParameters() {
-    order("start", ADDRESS, ip(1));
-    order("start", ADDRESS, ip(2)); // the leader did not know of the other address
+    dispatch("start", ADDRESS, ip(1));
+    dispatch("start", ADDRESS, ip(2)); // the leader did not know of the other address
     assertEquals(Set.of("IPaddr2 10.0.0.2"), up);
     failing.put("stop", ExitCode.ERROR);
-    OperationFinished refused = order("start", ADDRESS, ip(3));
+    OperationFinished refused = dispatch("start", ADDRESS, ip(3));
     assertEquals(ExitCode.ERROR, refused.result().exitCode());
     assertEquals(Set.of("IPaddr2 10.0.0.2"), up);
   }
 
   @Test
   void reloadUpdatesStoredParameters() {
-    order("start", ADDRESS, ip(1));
-    order("reload-agent", ADDRESS, ip(2));
-    assertEquals(ip(2), kept.get("vip").parameters());
+    dispatch("start", ADDRESS, ip(1));
+    dispatch("reload-agent", ADDRESS, ip(2));
+    assertEquals(ip(2), stored.get("vip").parameters());
   }
 
   @Test
   void reportsStillActiveResourcesAfterServiceRestart() {
-    order("start", ADDRESS, ip(1));
+    dispatch("start", ADDRESS, ip(1));
     reports.clear();
     executor = service();
     executor.probeStartedResources("second");
     assertEquals(1, reports.size());
     assertEquals(ip(1), reports.get(0).request().parameters());
-    assertEquals(0, reports.get(0).key().targetRc(), "it is no failure that it runs");
+    assertEquals(0, reports.get(0).key().targetRc(), "a running resource is not a failure");
     reports.clear();
     up.clear();
     executor = service();
     executor.probeStartedResources("third");
-    assertEquals(List.of(), reports, "what runs no more is no news");
-    assertEquals(Map.of(), kept);
+    assertEquals(List.of(), reports, "a stopped resource is not reported");
+    assertEquals(Map.of(), stored);
   }
 
   @Test
@@ -213,17 +213,17 @@ class StartedResourcesTest {
     executor =
         new LocalExecutor(
             absent, store, PerformOperation::request, (delay, task) -> () -> {}, reports::add);
-    assertEquals(ExitCode.NOT_INSTALLED, order("start", ADDRESS, ip(1)).result().exitCode());
-    assertEquals(ExitCode.OK, order("stop", ADDRESS, ip(1)).result().exitCode());
-    kept.put(
+    assertEquals(ExitCode.NOT_INSTALLED, dispatch("start", ADDRESS, ip(1)).result().exitCode());
+    assertEquals(ExitCode.OK, dispatch("stop", ADDRESS, ip(1)).result().exitCode());
+    stored.put(
         "vip",
-        order("start", ADDRESS, ip(1)).request()); // started by a previous run of the service
+        dispatch("start", ADDRESS, ip(1)).request()); // started by a previous run of the service
     executor =
         new LocalExecutor(
             absent, store, PerformOperation::request, (delay, task) -> () -> {}, reports::add);
     assertEquals(
         ExitCode.NOT_INSTALLED,
-        order("stop", ADDRESS, ip(1)).result().exitCode(),
-        "what runs is not stopped because its agent is gone");
+        dispatch("stop", ADDRESS, ip(1)).result().exitCode(),
+        "a running resource is not stopped when its agent is removed");
   }
 }

@@ -33,17 +33,17 @@ public final class DeviceFencer {
    * Creates a fencer.
    *
    * @param configuration supplies the current configuration; called for each request
-   * @param chance supplies random numbers in [0, 1) for random delays
+   * @param random supplies random numbers in [0, 1) for random delays
    */
   public DeviceFencer(
       Supplier<FencingConfiguration> configuration,
       DeviceActions actions,
       DeviceTargets targets,
       TaskTimer timers,
-      DoubleSupplier chance) {
+      DoubleSupplier random) {
     this.configuration = configuration;
     this.targets = targets;
-    this.turn = new DeviceSequence(actions, timers, chance);
+    this.turn = new DeviceSequence(actions, timers, random);
     this.unfencer = new Unfencer(actions, targets);
     this.timers = timers;
   }

@@ -20,12 +20,12 @@ import java.util.function.DoubleSupplier;
 final class DeviceSequence {
   private final DeviceActions actions;
   private final TaskTimer timers;
-  private final DoubleSupplier chance;
+  private final DoubleSupplier random;
 
-  DeviceSequence(DeviceActions actions, TaskTimer timers, DoubleSupplier chance) {
+  DeviceSequence(DeviceActions actions, TaskTimer timers, DoubleSupplier random) {
     this.actions = actions;
     this.timers = timers;
-    this.chance = chance;
+    this.random = random;
   }
 
   /**
@@ -102,7 +102,7 @@ final class DeviceSequence {
     long delayMs =
         request.unfences()
             ? 0
-            : device.delayMs(request.target(), requestedMs, chance.getAsDouble());
+            : device.delayMs(request.target(), requestedMs, random.getAsDouble());
     if (delayMs == 0) {
       return CompletableFuture.completedFuture(null);
     }

@@ -172,15 +172,15 @@ public final class FenceDevice {
    *
    * @param requestedMs the delay of the request in ms; a negative value disables the device's own
    *     delays
-   * @param chance a random number in [0, 1)
+   * @param probability a random number in [0, 1)
    */
-  public long delayMs(String target, long requestedMs, double chance) {
+  public long delayMs(String target, long requestedMs, double probability) {
     if (requestedMs < 0) {
       return 0;
     }
     long base = baseDelayMs(target);
     long max = Durations.interval(settings.getOrDefault("pcmk_delay_max", "0")).orElse(0);
-    long random = max > base ? (long) (chance * (max - base)) : 0;
+    long random = max > base ? (long) (probability * (max - base)) : 0;
     return requestedMs + base + random;
   }
 

@@ -370,26 +370,26 @@ class FencingTest {
   @Test
   void runsOneActionPerDeviceUnlessLimitIsRaised() {
     DeviceSlots slots = new DeviceSlots();
-    List<CompletableFuture<String>> begun = new ArrayList<>();
+    List<CompletableFuture<String>> started = new ArrayList<>();
     for (int i = 0; i < 3; i++) {
-      slots.run(device(), () -> begin(begun));
+      slots.run(device(), () -> begin(started));
     }
-    assertEquals(1, begun.size());
-    begun.get(0).complete("done");
-    assertEquals(2, begun.size());
-    begun.get(1).completeExceptionally(new IllegalStateException("broken"));
-    assertEquals(3, begun.size());
+    assertEquals(1, started.size());
+    started.get(0).complete("done");
+    assertEquals(2, started.size());
+    started.get(1).completeExceptionally(new IllegalStateException("broken"));
+    assertEquals(3, started.size());
     for (int i = 0; i < 2; i++) {
       slots.run(
           FenceDevice.of("free", "fence_test", Map.of("pcmk_action_limit", "-1")),
-          () -> begin(begun));
+          () -> begin(started));
     }
-    assertEquals(5, begun.size());
+    assertEquals(5, started.size());
   }
 
-  private static CompletableFuture<String> begin(List<CompletableFuture<String>> begun) {
+  private static CompletableFuture<String> begin(List<CompletableFuture<String>> started) {
     CompletableFuture<String> action = new CompletableFuture<>();
-    begun.add(action);
+    started.add(action);
     return action;
   }
 

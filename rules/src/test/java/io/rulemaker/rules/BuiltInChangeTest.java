@@ -103,14 +103,14 @@ class BuiltInChangeTest {
                     BuiltInTexts.all()
                         .get("place/stickiness.drl")
                         .replace("$score, \"stick", "2 * $score, \"stick")));
-    List<Derivation> told = new ArrayList<>();
+    List<Derivation> derivations = new ArrayList<>();
     Conclusions changed =
-        mine.tellingChanges((fact, rule) -> told.add(rule)).derive(Phase.PLACE, WEB);
+        mine.tellingChanges((fact, rule) -> derivations.add(rule)).derive(Phase.PLACE, WEB);
     assertEquals(
         List.of(new Stickiness("web", "n1", 14, "stickiness")), changed.of(Stickiness.class));
     assertEquals(
         List.of(new Derivation("mine.drl", "a resource active in one place prefers to stay there")),
-        told);
+        derivations);
     assertEquals(
         7, PolicySet.builtIn().derive(Phase.PLACE, WEB).of(Stickiness.class).get(0).score());
   }

@@ -60,8 +60,8 @@ class PolicyMutationTest {
           failures.isEmpty() ? "" : failures.get(0).getTestIdentifier().getLegacyReportingName();
       table.add(rule + "\t" + failures.size() + "\t" + first);
     }
-    Path folder = Files.createDirectories(Path.of("target", "policy-mutations"));
-    Files.write(folder.resolve(phase.name().toLowerCase(Locale.ROOT) + ".tsv"), table);
+    Path directory = Files.createDirectories(Path.of("target", "policy-mutations"));
+    Files.write(directory.resolve(phase.name().toLowerCase(Locale.ROOT) + ".tsv"), table);
     assertEquals(List.of(), unnoticed);
   }
 }

@@ -17,7 +17,7 @@ class PolicyStoreTest {
       "package site;\nimport io.rulemaker.rules.fact.Quorum;\n"
           + "rule \"r\" when Quorum( quorate ) then end\n";
 
-  @TempDir Path folder;
+  @TempDir Path directory;
   @TempDir Path data;
 
   private PolicyStore open() throws IOException {
@@ -27,7 +27,7 @@ class PolicyStoreTest {
   }
 
   private void reload(PolicyStore store) throws IOException, PolicyException {
-    store.put(PolicySource.read(List.of(folder)));
+    store.put(PolicySource.read(List.of(directory)));
   }
 
   private static int rules(PolicyStore store, String set) throws PolicyException {
@@ -36,7 +36,7 @@ class PolicyStoreTest {
 
   @Test
   void keepsLastValidSetAfterRejectedFileAndRestart() throws IOException, PolicyException {
-    Path file = folder.resolve("site.drl");
+    Path file = directory.resolve("site.drl");
     Files.writeString(file, GOOD);
     PolicyStore store = open();
     reload(store);
@@ -56,7 +56,7 @@ class PolicyStoreTest {
 
   @Test
   void reportsOriginalPathsForStoredPolicies() throws IOException, PolicyException {
-    Path file = folder.resolve("site.drl");
+    Path file = directory.resolve("site.drl");
     Files.writeString(
         file,
         "import io.rulemaker.rules.fact.NodeAttribute; import"
@@ -65,13 +65,14 @@ class PolicyStoreTest {
             + " ), \"\" ) ); end");
     PolicyStore store = open();
     reload(store);
-    UserPolicies kept = open().get(store.names().get(0)).user().orElseThrow();
-    assertTrue(kept.warnings().get(0).startsWith(file + ":1: rule 'r'"), kept.warnings()::toString);
+    UserPolicies stored = open().get(store.names().get(0)).user().orElseThrow();
+    assertTrue(
+        stored.warnings().get(0).startsWith(file + ":1: rule 'r'"), stored.warnings()::toString);
   }
 
   @Test
   void storesEmptySetWhenLastPolicyIsDeleted() throws IOException, PolicyException {
-    Path file = folder.resolve("site.drl");
+    Path file = directory.resolve("site.drl");
     Files.writeString(file, GOOD);
     PolicyStore store = open();
     reload(store);
@@ -85,7 +86,7 @@ class PolicyStoreTest {
 
   @Test
   void namesSetByContent() throws IOException, PolicyException {
-    Path file = folder.resolve("site.drl");
+    Path file = directory.resolve("site.drl");
     Files.writeString(file, GOOD);
     PolicyStore store = open();
     reload(store);
@@ -103,7 +104,7 @@ class PolicyStoreTest {
   void retainsOnlyTenNewestSets() throws IOException, PolicyException {
     PolicyStore store = open();
     for (int i = 0; i < 15; i++) {
-      Files.writeString(folder.resolve("site.drl"), GOOD + "// " + i + "\n");
+      Files.writeString(directory.resolve("site.drl"), GOOD + "// " + i + "\n");
       reload(store);
     }
     assertEquals(10, store.names().size());

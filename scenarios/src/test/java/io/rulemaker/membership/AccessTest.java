@@ -112,54 +112,54 @@ class AccessTest {
 
   /** Returns the description of every command, followed by the users who may run it. */
   static Stream<String> commands() {
-    return wishes(cluster(), "admin").keySet().stream();
+    return commandsByName(cluster(), "admin").keySet().stream();
   }
 
-  private static Map<String, Command> wishes(ScriptedCluster cluster, String user) {
+  private static Map<String, Command> commandsByName(ScriptedCluster cluster, String user) {
     Element shown = seen(cluster, user);
-    Map<String, Command> wishes = new LinkedHashMap<>();
-    wishes.put(
+    Map<String, Command> commands = new LinkedHashMap<>();
+    commands.put(
         "change what is one's own: webmaster admin",
         change(changed(shown, "db", "description", "new")));
-    wishes.put(
+    commands.put(
         "change something else: admin", change(changed(shown, "power", "description", "new")));
-    wishes.put("change the lists: admin", change(changed(shown, "p1", "kind", "write")));
-    wishes.put(
+    commands.put("change the lists: admin", change(changed(shown, "p1", "kind", "write")));
+    commands.put(
         "attribute of one's own node: webmaster admin",
         new Command.Happen(new Event.AttributeChanged("b", "k", "v")));
-    wishes.put(
+    commands.put(
         "attribute of another node: admin",
         new Command.Happen(new Event.AttributeChanged("c", "k", "v")));
-    wishes.put(
+    commands.put(
         "dampened attribute: webmaster admin",
         new Command.Dampen(new Event.AttributeChanged("b", "d", "v"), 100));
-    wishes.put(
+    commands.put(
         "dampened attribute elsewhere: admin",
         new Command.Dampen(new Event.AttributeChanged("c", "d", "v"), 100));
-    wishes.put(
+    commands.put(
         "clean up: admin", new Command.Happen(new Event.HistoryCleared("nothing", null, true)));
-    wishes.put("ticket: admin", new Command.Happen(new Event.TicketChanged("t", true, null)));
-    wishes.put("leave: ", new Command.Happen(new Event.ShutdownRequested("c")));
-    wishes.put("fence: ", new Command.FenceNow("c", "off"));
-    wishes.put("confirm: ", new Command.ConfirmDown("c"));
-    wishes.put(
+    commands.put("ticket: admin", new Command.Happen(new Event.TicketChanged("t", true, null)));
+    commands.put("leave: ", new Command.Happen(new Event.ShutdownRequested("c")));
+    commands.put("fence: ", new Command.FenceNow("c", "off"));
+    commands.put("confirm: ", new Command.ConfirmDown("c"));
+    commands.put(
         "add a member: ",
         new Command.AddMembers(List.of(new Command.MemberAddress("d", List.of("10.0.0.4:7800")))));
-    wishes.put("remove a member: ", new Command.RemoveMember("c"));
-    wishes.put("recover: ", new Command.Recover());
-    wishes.put("keep a change: ", new Command.ConfirmChange());
-    wishes.put("collect: ", new Command.GetDiagnostics("c", 0, 1, 0));
-    wishes.put("record: ", new Command.Record(0, 0));
-    wishes.put("history: ", new Command.GetVersions(null));
-    wishes.put("what happened lately: ", new Command.GetIncidents(null));
-    wishes.put("ask the leader how things are: ", new Command.Query());
-    return wishes;
+    commands.put("remove a member: ", new Command.RemoveMember("c"));
+    commands.put("recover: ", new Command.Recover());
+    commands.put("keep a change: ", new Command.ConfirmChange());
+    commands.put("collect: ", new Command.GetDiagnostics("c", 0, 1, 0));
+    commands.put("record: ", new Command.Record(0, 0));
+    commands.put("history: ", new Command.GetVersions(null));
+    commands.put("what happened lately: ", new Command.GetIncidents(null));
+    commands.put("ask the leader how things are: ", new Command.Query());
+    return commands;
   }
 
   @Test
   void coversEveryCommandType() {
     Set<Class<?>> tried = new TreeSet<>((a, b) -> a.getName().compareTo(b.getName()));
-    wishes(cluster(), "admin").values().forEach(command -> tried.add(command.getClass()));
+    commandsByName(cluster(), "admin").values().forEach(command -> tried.add(command.getClass()));
     tried.add(Command.OnBehalfOf.class);
     Set<Class<?>> all = new TreeSet<>((a, b) -> a.getName().compareTo(b.getName()));
     all.addAll(List.of(Command.class.getPermittedSubclasses()));
@@ -168,13 +168,13 @@ class AccessTest {
 
   @ParameterizedTest
   @MethodSource("commands")
-  void authorizesEachCommandAccordingToAcls(String wish) {
+  void authorizesEachCommandAccordingToAcls(String commandName) {
     List<String> allowed = new ArrayList<>();
     for (String user : USERS) {
       // the leader, and a follower that forwards the command
       for (String asked : List.of("a", "b")) {
         ScriptedCluster cluster = cluster();
-        Command command = wishes(cluster, user).get(wish);
+        Command command = commandsByName(cluster, user).get(commandName);
         Reply reply = cluster.machine(asked).answer(by(user, command));
         cluster.run(10_000);
         assertTrue(cluster.machine("c").up());
@@ -185,7 +185,7 @@ class AccessTest {
         }
       }
     }
-    String names = wish.substring(wish.indexOf(": ") + 2);
+    String names = commandName.substring(commandName.indexOf(": ") + 2);
     List<String> expected = new ArrayList<>();
     for (String user : names.isEmpty() ? new String[0] : names.split(" ")) {
       expected.addAll(List.of(user, user));

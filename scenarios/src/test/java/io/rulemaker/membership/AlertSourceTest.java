@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** Tests which alert events are raised and which nodes call the alert agents (L-36). */
 class AlertSourceTest {
 
-  private static List<String> told(Machine machine, Kind kind, String... variables) {
+  private static List<String> alerts(Machine machine, Kind kind, String... variables) {
     return machine.alerts.stream()
         .filter(event -> event.kind() == kind)
         .map(
@@ -32,13 +32,13 @@ class AlertSourceTest {
     String host = cluster.placesOf("db").iterator().next();
     for (Machine machine : cluster.machines.values()) {
       List<String> operations =
-          told(machine, Kind.RESOURCE, "rsc", "task", "interval", "rc", "target_rc", "node");
+          alerts(machine, Kind.RESOURCE, "rsc", "task", "interval", "rc", "target_rc", "node");
       assertEquals(
           machine.name.equals(host)
               ? List.of("db start 0 0 0 " + host, "db monitor 10000 0 0 " + host)
               : List.of(),
           operations,
-          "probes that find nothing where nothing was expected are no news");
+          "probes that confirm a stopped resource raise no alert");
     }
   }
 
@@ -50,15 +50,16 @@ class AlertSourceTest {
     cluster.settle();
     for (String name : List.of("a", "b")) {
       Machine machine = cluster.machine(name);
-      assertEquals(List.of("c lost"), told(machine, Kind.NODE, "node", "desc"));
-      assertEquals(List.of("c reboot 0"), told(machine, Kind.FENCING, "node", "task", "rc"));
+      assertEquals(List.of("c lost"), alerts(machine, Kind.NODE, "node", "desc"));
+      assertEquals(List.of("c reboot 0"), alerts(machine, Kind.FENCING, "node", "task", "rc"));
     }
     cluster.machine("c").start();
     cluster.settle();
     Machine back = cluster.machine("c");
-    assertTrue(told(back, Kind.FENCING, "node").isEmpty(), "what was before it joined is no news");
+    assertTrue(
+        alerts(back, Kind.FENCING, "node").isEmpty(), "events from before the join raise no alert");
     assertEquals(
-        List.of("c lost", "c member"), told(cluster.machine("a"), Kind.NODE, "node", "desc"));
+        List.of("c lost", "c member"), alerts(cluster.machine("a"), Kind.NODE, "node", "desc"));
   }
 
   @Test
@@ -87,8 +88,8 @@ class AlertSourceTest {
     cluster.machine("a").powerOff();
     cluster.run(20_000);
     Machine left = cluster.machine("c");
-    assertTrue(told(left, Kind.FENCING, "node").stream().noneMatch("b"::equals));
-    assertTrue(told(left, Kind.ATTRIBUTE, "attribute_name").stream().noneMatch("k"::equals));
+    assertTrue(alerts(left, Kind.FENCING, "node").stream().noneMatch("b"::equals));
+    assertTrue(alerts(left, Kind.ATTRIBUTE, "attribute_name").stream().noneMatch("k"::equals));
   }
 
   @Test
@@ -103,7 +104,7 @@ class AlertSourceTest {
     for (Machine machine : cluster.machines.values()) {
       assertEquals(
           List.of("b ping 100", "b ping "),
-          told(machine, Kind.ATTRIBUTE, "node", "attribute_name", "attribute_value"));
+          alerts(machine, Kind.ATTRIBUTE, "node", "attribute_name", "attribute_value"));
     }
   }
 
@@ -114,11 +115,11 @@ class AlertSourceTest {
     String leader = cluster.machine("a").state().leader();
     for (Machine machine : cluster.machines.values()) {
       List<String> starts =
-          told(machine, Kind.RESOURCE, "rsc", "task", "node").stream()
+          alerts(machine, Kind.RESOURCE, "rsc", "task", "node").stream()
               .filter(("db start " + host)::equals)
               .toList();
       assertEquals(machine.name.equals(leader) ? 1 : 0, starts.size(), machine.name);
     }
-    assertTrue(told(cluster.machine(leader), Kind.NODE, "node").contains(host));
+    assertTrue(alerts(cluster.machine(leader), Kind.NODE, "node").contains(host));
   }
 }

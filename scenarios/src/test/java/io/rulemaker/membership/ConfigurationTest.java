@@ -107,10 +107,10 @@ class ConfigurationTest {
     ScriptedCluster.Machine leader = cluster.machine("a");
     String before = version(leader.state().cib());
     Element changed = ((Command.ChangeConfiguration) change(leader, null, "mine")).configuration();
-    Command trial =
+    Command trialCommand =
         new Command.ChangeConfiguration(before, changed, "a trial", "the test", 600, null);
-    assertInstanceOf(Reply.Done.class, leader.answer(trial));
-    assertInstanceOf(Reply.Refused.class, leader.answer(trial), "one at a time");
+    assertInstanceOf(Reply.Done.class, leader.answer(trialCommand));
+    assertInstanceOf(Reply.Refused.class, leader.answer(trialCommand), "one at a time");
     leader.powerOff();
     cluster.settle();
     ScriptedCluster.Machine next = cluster.machine("b");
@@ -206,7 +206,7 @@ class ConfigurationTest {
     cluster.until(() -> leaver.left != null);
     assertTrue(leaver.left.startsWith("clean"), leaver.left);
     cluster.settle();
-    assertEquals(List.of(), cluster.fenced, "who leaves in order is not fenced");
+    assertEquals(List.of(), cluster.fenced, "a node that shuts down gracefully is not fenced");
     assertEquals(1, cluster.placesOf("db").size());
   }
 

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.PolicyRecord;
 import io.rulemaker.membership.leader.control.PolicySetSelector;
-import io.rulemaker.scenarios.virtual.SimulatedPolicies.Fate;
+import io.rulemaker.scenarios.virtual.SimulatedPolicies.DecisionOutcome;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -38,14 +38,15 @@ class DecisionFailureTest {
   @Test
   void quarantinesFailingPoliciesAndFallsBackImmediately() {
     ScriptedCluster cluster = three();
-    cluster.install("good", Fate.DECIDES);
+    cluster.install("good", DecisionOutcome.DECIDES);
     cluster.settle();
     cluster.decidedWith.clear();
-    cluster.install("bad", Fate.FAILS);
+    cluster.install("bad", DecisionOutcome.FAILS);
     cluster.settle();
     assertEquals(List.of("a with bad", "a with good"), cluster.decidedWith);
     for (String node : List.of("a", "b")) {
-      assertEquals(WHY, known(cluster, node).setAside("bad").why(), "every member says why");
+      assertEquals(
+          WHY, known(cluster, node).setAside("bad").why(), "every member reports the reason");
       assertTrue(cluster.machine(node).state().notes().toString().contains(WHY));
     }
     assertEquals("good", known(cluster, "a").good());
@@ -55,7 +56,7 @@ class DecisionFailureTest {
   @Test
   void usesNoUserPoliciesAfterOperatorRemovesAll() {
     ScriptedCluster cluster = three();
-    cluster.install("good", Fate.DECIDES);
+    cluster.install("good", DecisionOutcome.DECIDES);
     cluster.settle();
     cluster.virtual.simulatedPolicies().remove();
     cluster.virtual.notifyPoliciesChanged();
@@ -67,7 +68,7 @@ class DecisionFailureTest {
   @Test
   void keepsQuarantineAcrossFailoverAndPowerFailure() {
     ScriptedCluster cluster = three();
-    cluster.install("bad", Fate.FAILS);
+    cluster.install("bad", DecisionOutcome.FAILS);
     cluster.settle();
     cluster.decidedWith.clear();
     cluster.machine("a").kill();
@@ -77,7 +78,7 @@ class DecisionFailureTest {
     cluster.startAll();
     cluster.settle();
     assertFalse(cluster.decidedWith.toString().contains("bad"), cluster.decidedWith.toString());
-    cluster.install("corrected", Fate.DECIDES);
+    cluster.install("corrected", DecisionOutcome.DECIDES);
     cluster.settle();
     assertTrue(cluster.decidedWith.toString().endsWith("with corrected]"), "it counts at once");
   }
@@ -85,9 +86,9 @@ class DecisionFailureTest {
   @Test
   void retriesQuarantinedPoliciesAfterPause() {
     ScriptedCluster cluster = three();
-    cluster.install("slow", Fate.FAILS);
+    cluster.install("slow", DecisionOutcome.FAILS);
     cluster.settle();
-    cluster.virtual.simulatedPolicies().install("slow", Fate.DECIDES);
+    cluster.virtual.simulatedPolicies().install("slow", DecisionOutcome.DECIDES);
     happens(cluster, "a");
     cluster.settle();
     assertEquals("a with null", cluster.decidedWith.get(cluster.decidedWith.size() - 1));
@@ -101,10 +102,10 @@ class DecisionFailureTest {
   @Test
   void retriesQuarantinedPoliciesAfterCleanup() {
     ScriptedCluster cluster = three();
-    cluster.install("usable", Fate.FAILS);
+    cluster.install("usable", DecisionOutcome.FAILS);
     cluster.settle();
     assertEquals(WHY, known(cluster, "b").setAside("usable").why());
-    cluster.virtual.simulatedPolicies().install("usable", Fate.DECIDES);
+    cluster.virtual.simulatedPolicies().install("usable", DecisionOutcome.DECIDES);
     cluster.machine("c").ask(new Command.Happen(new Event.HistoryCleared(null, null, true)));
     cluster.settle();
     assertEquals("usable", known(cluster, "b").good());
@@ -115,7 +116,7 @@ class DecisionFailureTest {
   void quarantinesPoliciesThatCrashLeader() {
     ScriptedCluster cluster = three();
     cluster.virtual.setDecisionDuration(100);
-    cluster.install("fatal", Fate.KILLS);
+    cluster.install("fatal", DecisionOutcome.KILLS);
     cluster.until(() -> !cluster.machine("a").up());
     cluster.settle();
     cluster.machine("a").start();
@@ -133,7 +134,7 @@ class DecisionFailureTest {
   @Test
   void recordsLongDecisionAsTrialEvenWithKnownGoodPolicies() {
     ScriptedCluster cluster = three();
-    cluster.install("good", Fate.DECIDES);
+    cluster.install("good", DecisionOutcome.DECIDES);
     cluster.settle();
     cluster.virtual.setDecisionDuration(3 * ScriptedCluster.LEASE_MS);
     happens(cluster, "a");
@@ -146,7 +147,7 @@ class DecisionFailureTest {
   void keepsResourcesInPlaceAndRetriesWhenNoDecisionSucceeds() {
     ScriptedCluster cluster = three();
     Set<String> places = cluster.placesOf("db");
-    cluster.virtual.simulatedPolicies().builtIn(Fate.FAILS);
+    cluster.virtual.simulatedPolicies().builtIn(DecisionOutcome.FAILS);
     happens(cluster, "a");
     cluster.until(() -> WHY.equals(known(cluster, "c").undecided()));
     cluster.run(20_000);

@@ -28,14 +28,14 @@ class DecisionInputsTest {
         .child("cluster_property_set")
         .add(new Element("nvpair").set("id", "o9").set("name", option))
         .set("value", value);
-    cluster.kept.clear();
+    cluster.savedInputs.clear();
     a.answer(new Command.ChangeConfiguration(null, configuration, "an option", "the test"));
     cluster.settle();
     return cluster;
   }
 
   private static SaveInput last(ScriptedCluster cluster) {
-    return cluster.kept.get(cluster.kept.size() - 1);
+    return cluster.savedInputs.get(cluster.savedInputs.size() - 1);
   }
 
   @Test
@@ -51,8 +51,8 @@ class DecisionInputsTest {
     ScriptedCluster.Machine a = cluster.machine("a");
     a.answer(new Command.Happen(new Event.AttributeChanged("a", "k", "v")));
     cluster.settle();
-    assertTrue(cluster.kept.size() > 1);
-    assertTrue(cluster.kept.stream().allMatch(input -> input.series().equals("pe-error")));
+    assertTrue(cluster.savedInputs.size() > 1);
+    assertTrue(cluster.savedInputs.stream().allMatch(input -> input.series().equals("pe-error")));
     assertEquals(-1, last(cluster).limit(), "all are kept unless the configuration says otherwise");
     for (String node : List.of("a", "b")) {
       List<String> notes = cluster.machine(node).state().notes();
@@ -64,10 +64,10 @@ class DecisionInputsTest {
   @Test
   void savesFencingDecisionInWarningSeries() {
     ScriptedCluster cluster = ScriptedCluster.three(true);
-    cluster.kept.clear();
+    cluster.savedInputs.clear();
     cluster.machine("c").kill();
     cluster.settle();
-    assertTrue(cluster.kept.stream().anyMatch(input -> input.series().equals("pe-warn")));
+    assertTrue(cluster.savedInputs.stream().anyMatch(input -> input.series().equals("pe-warn")));
     assertEquals(5000, last(cluster).limit());
   }
 
@@ -87,7 +87,7 @@ class DecisionInputsTest {
     ScriptedCluster cluster = new ScriptedCluster(false, false, ScriptedCluster.cib(false), "a");
     cluster.startAll();
     cluster.settle();
-    for (SaveInput input : cluster.kept) {
+    for (SaveInput input : cluster.savedInputs) {
       long now = Long.parseLong(input.cib().get("execution-date"));
       assertTrue(Math.abs(cluster.nowMs() / 1000 - now) < 60);
       assertFalse(
@@ -98,6 +98,7 @@ class DecisionInputsTest {
               .isEmpty());
     }
     assertEquals(
-        cluster.kept.stream().map(SaveInput::decision).distinct().count(), cluster.kept.size());
+        cluster.savedInputs.stream().map(SaveInput::decision).distinct().count(),
+        cluster.savedInputs.size());
   }
 }

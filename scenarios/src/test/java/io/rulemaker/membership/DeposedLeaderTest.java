@@ -43,7 +43,7 @@ class DeposedLeaderTest {
   }
 
   /** Makes the old leader move db from itself to x, with only x receiving the action. */
-  private void orderUnseen() {
+  private void dispatchUnobservedAction() {
     cluster.machine("a").blind(true);
     cluster.part(Set.of("a"), Set.of("b", "c"));
     happens("x", "nice", "1");
@@ -60,8 +60,8 @@ class DeposedLeaderTest {
         .ask(new Command.Happen(new Event.AttributeChanged(node, attribute, value)));
   }
 
-  private boolean startsOnX(PerformOperation order) {
-    return order.request().key().equals("db_start_0") && order.request().node().equals("x");
+  private boolean startsOnX(PerformOperation action) {
+    return action.request().key().equals("db_start_0") && action.request().node().equals("x");
   }
 
   private void runsOnceUntilSettled() {
@@ -76,27 +76,27 @@ class DeposedLeaderTest {
   @Test
   void detectsInFlightStartOfDeposedLeader() {
     cluster.startMs = 3_000;
-    orderUnseen();
+    dispatchUnobservedAction();
     runsOnceUntilSettled();
   }
 
   @Test
   void detectsStartThatCouldNotBeReportedToDeposedLeader() {
-    orderUnseen();
+    dispatchUnobservedAction();
     cluster.cut("x", "a");
     runsOnceUntilSettled();
   }
 
   @Test
   void detectsStartReportedOnlyToDeposedLeader() {
-    orderUnseen();
+    dispatchUnobservedAction();
     runsOnceUntilSettled();
   }
 
   /** The executor is paused while the new leader takes over. */
   @Test
   void startsNothingUntilExecutorFollowsNewLeader() {
-    orderUnseen();
+    dispatchUnobservedAction();
     x.pause(true);
     cluster.run(400);
     assertTrue(cluster.machine("b").state().quorate(), cluster.describe());

@@ -51,9 +51,9 @@ class ExecutorNodeTest {
   void registersExecutorThatHasHigherEpochThanLeader() {
     ScriptedCluster cluster = cluster(true);
     Machine executor = host(cluster);
-    MemberDocument kept = executor.disk();
+    MemberDocument stored = executor.disk();
     executor.powerOff();
-    executor.disk(new MemberDocument(1_000_000, kept.writtenIn(), kept.cib()));
+    executor.disk(new MemberDocument(1_000_000, stored.writtenIn(), stored.cib()));
     executor.start();
     cluster.run(ScriptedCluster.ISOLATION_TIMEOUT_MS + 5 * ScriptedCluster.LEASE_MS);
     assertTrue(cluster.machine("b").state().epoch() > 1_000_000, cluster.describe());
@@ -76,9 +76,9 @@ class ExecutorNodeTest {
 
   private static List<String> performed(ScriptedCluster cluster, String task) {
     return cluster.performed.stream()
-        .filter(order -> order.request().resource().equals("db"))
-        .filter(order -> order.request().task().equals(task))
-        .map(order -> order.request().node())
+        .filter(action -> action.request().resource().equals("db"))
+        .filter(action -> action.request().task().equals(task))
+        .map(action -> action.request().node())
         .toList();
   }
 
@@ -125,7 +125,7 @@ class ExecutorNodeTest {
     assertEquals(1, cluster.placesOf("db").size());
     assertTrue(
         ScriptedCluster.text(cluster.machine("a").state().cib()).contains("db_last_0"),
-        "what runs on executors is known");
+        "resources on executors are known");
   }
 
   @Test
@@ -151,7 +151,7 @@ class ExecutorNodeTest {
     ScriptedCluster cluster = cluster(true);
     Machine host = host(cluster);
     cluster.startMs = 10_000;
-    cluster.virtual.world().injectServiceFailure("db", host.name, 7);
+    cluster.virtual.actualState().injectServiceFailure("db", host.name, 7);
     cluster.until(() -> !performed(cluster, "stop").isEmpty());
     cluster.part(List.of("a"), List.of("b", "c"));
     cluster.until(() -> performed(cluster, "start").size() == 2);
@@ -264,7 +264,10 @@ class ExecutorNodeTest {
     cluster.settle();
     cluster.until(() -> x.running().contains("db"));
     x.kill();
-    cluster.virtual.world().place("x", "web", Service.RUNNING); // simulate that it was started on x
+    cluster
+        .virtual
+        .actualState()
+        .place("x", "web", Service.RUNNING); // simulate that it was started on x
     x.start();
     cluster.performed.clear();
     cluster.until(() -> performedOn(cluster, "x").size() == 1);
@@ -278,8 +281,8 @@ class ExecutorNodeTest {
 
   private static List<String> performedOn(ScriptedCluster cluster, String node) {
     return cluster.performed.stream()
-        .filter(order -> order.request().node().equals(node))
-        .map(order -> order.request().key())
+        .filter(action -> action.request().node().equals(node))
+        .map(action -> action.request().key())
         .toList();
   }
 
@@ -377,7 +380,7 @@ class ExecutorNodeTest {
     cluster.machine("b").diskWorks(false);
     cluster.performed.clear();
     x.start();
-    cluster.until(() -> cluster.performed.stream().anyMatch(ExecutorNodeTest::looksForXOnB));
+    cluster.until(() -> cluster.performed.stream().anyMatch(ExecutorNodeTest::probesXOnB));
     cluster.run(15);
     List.of("a", "c", "x").forEach(name -> cluster.cut(name, "b")); // before any member has noticed
     cluster.until(() -> cluster.placesOf("db").equals(Set.of("x")));
@@ -395,7 +398,7 @@ class ExecutorNodeTest {
     cluster.run(10_000);
     assertTrue(cluster.machine("b").state().quorate(), cluster.describe());
     assertTrue(
-        cluster.fenced.stream().anyMatch(order -> order.request().target().equals("x")),
+        cluster.fenced.stream().anyMatch(action -> action.request().target().equals("x")),
         cluster.fenced.toString());
     assertEquals(Set.of("x"), cluster.placesOf("db"), "x runs it still");
     cluster.fencingWorks(true);
@@ -404,7 +407,7 @@ class ExecutorNodeTest {
     assertEquals(Set.of("y"), cluster.placesOf("db"), cluster.describe());
   }
 
-  private static boolean looksForXOnB(PerformOperation order) {
-    return order.node().equals("b") && order.request().key().equals("x_monitor_0");
+  private static boolean probesXOnB(PerformOperation action) {
+    return action.node().equals("b") && action.request().key().equals("x_monitor_0");
   }
 }

@@ -46,7 +46,7 @@ class FailedStepTest {
     assertTrue(text.startsWith("internal error, nothing was changed [" + id + "]"), text);
     cluster.settle();
     assertTrue(cluster.machines.values().stream().allMatch(ScriptedCluster.Machine::up));
-    assertTrue(leader.state().epoch() > epoch, "what the leader knew is not trusted any more");
+    assertTrue(leader.state().epoch() > epoch, "the leader's previous state is no longer trusted");
     assertEquals(before, configuration());
     assertEquals(1, cluster.placesOf("db").size());
     assertEquals(1, cluster.failures.size());

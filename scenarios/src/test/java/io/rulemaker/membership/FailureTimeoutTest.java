@@ -54,7 +54,7 @@ class FailureTimeoutTest {
     assertInstanceOf(Reply.Done.class, set("loss-detection", "1s"));
     cluster.run(120_000);
 
-    assertEquals(List.of(), cluster.virtual.world().drainViolations());
+    assertEquals(List.of(), cluster.virtual.actualState().drainViolations());
     assertEquals(Set.of("db"), Set.copyOf(cluster.machine("a").running()));
   }
 
@@ -82,7 +82,7 @@ class FailureTimeoutTest {
     old.part(List.of("c"), List.of("a", "b"));
     old.run(60_000);
 
-    assertEquals(List.of(), old.virtual.world().drainViolations());
+    assertEquals(List.of(), old.virtual.actualState().drainViolations());
     assertEquals(Set.of(), Set.copyOf(old.machine("c").running()));
   }
 

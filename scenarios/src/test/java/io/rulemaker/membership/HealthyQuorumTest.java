@@ -50,7 +50,7 @@ class HealthyQuorumTest {
     cluster.pass(30_000);
 
     assertEquals(Set.of("n1"), cluster.fencer().drainFencedNodes());
-    assertEquals(Set.of("n2"), cluster.world().nodesOf("db"));
+    assertEquals(Set.of("n2"), cluster.actualState().nodesOf("db"));
   }
 
   @Test
@@ -74,7 +74,7 @@ class HealthyQuorumTest {
 
     for (int ms = 0; ms < 30_000; ms += 100) {
       cluster.pass(100);
-      assertEquals(Set.of("n2"), cluster.world().nodesOf("db"));
+      assertEquals(Set.of("n2"), cluster.actualState().nodesOf("db"));
     }
   }
 
@@ -90,8 +90,8 @@ class HealthyQuorumTest {
       cluster.pass(1_000);
     }
 
-    assertEquals(1, cluster.world().nodesOf("db").size());
-    assertEquals(List.of(), cluster.world().drainViolations());
+    assertEquals(1, cluster.actualState().nodesOf("db").size());
+    assertEquals(List.of(), cluster.actualState().drainViolations());
   }
 
   @Test
@@ -102,7 +102,7 @@ class HealthyQuorumTest {
     cluster.machine("n2").powerOff("power loss");
     cluster.pass(20_000);
 
-    assertEquals(1, cluster.world().nodesOf("db").size());
+    assertEquals(1, cluster.actualState().nodesOf("db").size());
   }
 
   @Test
@@ -143,12 +143,12 @@ class HealthyQuorumTest {
     cluster.machine("n5").powerOff("power loss");
     List.of("n1", "n2").forEach(one -> List.of("n3", "n4").forEach(other -> cut(one, other)));
     cluster.pass(20_000);
-    assertEquals(Set.of(), cluster.world().nodesOf("db"));
+    assertEquals(Set.of(), cluster.actualState().nodesOf("db"));
 
     cluster.network().heal("n2"); // the leaders n1 and n3 still cannot reach each other
     cluster.pass(20_000);
 
-    assertEquals(Set.of("n2"), cluster.world().nodesOf("db"));
+    assertEquals(Set.of("n2"), cluster.actualState().nodesOf("db"));
   }
 
   @Test
@@ -160,7 +160,7 @@ class HealthyQuorumTest {
     cluster.pass(5_000);
 
     assertTrue(cluster.leader().state().settled());
-    assertEquals(Set.of("n2"), cluster.world().nodesOf("db"));
+    assertEquals(Set.of("n2"), cluster.actualState().nodesOf("db"));
   }
 
   @Test
@@ -252,13 +252,13 @@ class HealthyQuorumTest {
     cluster.pass(10_000);
     cluster.boot(cluster.machine("x1"));
     cluster.pass(40_000);
-    assertEquals(Set.of("x1"), cluster.world().nodesOf("app"));
+    assertEquals(Set.of("x1"), cluster.actualState().nodesOf("app"));
 
     cluster.fencer().setConfirmDelay(0);
     cluster.network().isolate("x1");
     cluster.pass(20_000);
 
-    assertEquals(List.of(), cluster.world().drainViolations());
+    assertEquals(List.of(), cluster.actualState().drainViolations());
   }
 
   @Test
@@ -292,7 +292,7 @@ class HealthyQuorumTest {
       cluster.pass(1_000);
     }
 
-    assertEquals(1, cluster.world().nodesOf("app").size());
+    assertEquals(1, cluster.actualState().nodesOf("app").size());
   }
 
   @Test
@@ -317,8 +317,8 @@ class HealthyQuorumTest {
             .ban("x1", holder));
     cluster.pass(30_000);
 
-    assertEquals(Set.of("x1"), cluster.world().nodesOf("db"));
-    assertEquals(Set.of("n2"), cluster.world().nodesOf("app"));
+    assertEquals(Set.of("x1"), cluster.actualState().nodesOf("db"));
+    assertEquals(Set.of("n2"), cluster.actualState().nodesOf("app"));
   }
 
   private static boolean holdsConnection(Element nodeState, String executor) {
@@ -366,7 +366,7 @@ class HealthyQuorumTest {
     }
     cluster.all().forEach(cluster::boot);
     cluster.pass(30_000);
-    assertEquals(Set.of("n2"), cluster.world().nodesOf("db"));
+    assertEquals(Set.of("n2"), cluster.actualState().nodesOf("db"));
   }
 
   private void cut(String one, String other) {

@@ -17,7 +17,7 @@ class LeaderLossTest {
 
   private static List<String> performed(ScriptedCluster cluster) {
     return cluster.performed.stream()
-        .map(order -> order.node() + " " + order.request().key())
+        .map(action -> action.node() + " " + action.request().key())
         .toList();
   }
 
@@ -37,7 +37,8 @@ class LeaderLossTest {
     assertEquals(1, cluster.placesOf("db").size());
     assertTrue(ScriptedCluster.text(state.cib()).contains("colour"), "attributes are kept");
     assertTrue(
-        cluster.performed.stream().noneMatch(order -> order.request().key().equals("db_monitor_0")),
+        cluster.performed.stream()
+            .noneMatch(action -> action.request().key().equals("db_monitor_0")),
         performed(cluster).toString());
   }
 
@@ -163,8 +164,8 @@ class LeaderLossTest {
     assertTrue(status.contains("db_monitor_10000"), status);
   }
 
-  private static boolean isStart(PerformOperation order) {
-    return order.request().key().equals("db_start_0");
+  private static boolean isStart(PerformOperation action) {
+    return action.request().key().equals("db_start_0");
   }
 
   @Test
@@ -202,8 +203,8 @@ class LeaderLossTest {
     cluster.machine("a").pause(false);
     cluster.run(50);
     assertTrue(
-        cluster.performed.stream().allMatch(order -> order.term() >= epoch),
-        "an old leader's orders");
+        cluster.performed.stream().allMatch(action -> action.term() >= epoch),
+        "actions from a former leader");
     cluster.settle();
     for (ScriptedCluster.Machine machine : cluster.machines.values()) {
       assertEquals("b", machine.state().leader(), cluster.describe());
@@ -254,7 +255,7 @@ class LeaderLossTest {
     cluster.machine("a").powerOff();
     cluster.machine("c").start();
     cluster.settle();
-    assertTrue(cluster.machine("b").state().quorate(), "b heard of it from a");
+    assertTrue(cluster.machine("b").state().quorate(), "b learned of it from a");
   }
 
   @Test
@@ -333,10 +334,10 @@ class LeaderLossTest {
             .orElseThrow()
             .getValue();
     for (MemberMessage.NodeSnapshot node : first.status().nodes()) {
-      boolean begun =
+      boolean started =
           node.histories().stream()
               .allMatch(history -> ScriptedCluster.text(history).contains("op-status=\"-1\""));
-      assertTrue(begun || !node.name().equals(other), "of an earlier run: " + node.histories());
+      assertTrue(started || !node.name().equals(other), "of an earlier run: " + node.histories());
     }
   }
 }

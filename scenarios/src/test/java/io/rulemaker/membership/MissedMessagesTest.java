@@ -88,7 +88,7 @@ class MissedMessagesTest {
     drop(cluster, leader, other);
     leader.step(new MemberInput.LocalEvent(new Event.HistoryCleared("db", "c", false)));
     cluster.run(20);
-    assertFalse(leader.state().settled(), "a probe is under way");
+    assertFalse(leader.state().settled(), "a probe is in progress");
     cluster.run(4 * ScriptedCluster.LEASE_MS);
     assertTrue(leader.state().settled(), cluster.describe());
     assertTrue(other.state().settled(), cluster.describe());

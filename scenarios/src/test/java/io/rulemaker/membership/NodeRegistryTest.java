@@ -60,7 +60,7 @@ class NodeRegistryTest {
     assertTrue(cluster.machine("b").state().quorate(), cluster.describe());
     assertEquals(Set.of("c"), cluster.placesOf("db"), "c runs it still");
     assertTrue(
-        cluster.fenced.stream().anyMatch(order -> order.request().target().equals("c")),
+        cluster.fenced.stream().anyMatch(action -> action.request().target().equals("c")),
         cluster.fenced.toString());
     cluster.fencingWorks(true);
     cluster.machine("b").answer(new Command.FenceNow("c", "off"));
@@ -80,7 +80,7 @@ class NodeRegistryTest {
     cluster.machine("c").diskWorks(false);
     cluster.run(5_000);
     assertTrue(
-        cluster.performed.stream().noneMatch(order -> order.node().equals("c")),
+        cluster.performed.stream().noneMatch(action -> action.node().equals("c")),
         "it has promised nothing either");
     cluster.machine("c").diskWorks(true);
     cluster.until(() -> "a".equals(cluster.machine("c").state().leader()));
@@ -150,8 +150,8 @@ class NodeRegistryTest {
         .set("value", Boolean.toString(value));
   }
 
-  private static boolean isOfC(Effect.FenceNode order) {
-    return order.request().target().equals("c");
+  private static boolean isOfC(Effect.FenceNode action) {
+    return action.request().target().equals("c");
   }
 
   @Test
@@ -162,7 +162,7 @@ class NodeRegistryTest {
       machine.answer(new Command.Happen(new Event.ShutdownRequested(leaver)));
       cluster.until(() -> machine.left != null);
       assertTrue(machine.left.startsWith("clean"), machine.left);
-      assertFalse(named(cluster, "b").contains(leaver), "before it ended");
+      assertFalse(named(cluster, "b").contains(leaver), "before it terminated");
       cluster.settle();
     }
     assertEquals(List.of(), cluster.fenced);
@@ -185,7 +185,7 @@ class NodeRegistryTest {
     cluster.part(List.of("a"), List.of("b"));
     cluster.run(3_000);
     assertTrue(
-        cluster.fenced.stream().anyMatch(order -> order.request().target().equals("b")),
+        cluster.fenced.stream().anyMatch(action -> action.request().target().equals("b")),
         "b may take the lead alone, and not know that it counts for gone");
     assertEquals(Set.of("a", "b"), named(cluster, "a"));
   }

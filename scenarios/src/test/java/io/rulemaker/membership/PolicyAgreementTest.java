@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.PolicyRecord;
 import io.rulemaker.rules.PolicySource;
-import io.rulemaker.scenarios.virtual.SimulatedPolicies.Fate;
+import io.rulemaker.scenarios.virtual.SimulatedPolicies.DecisionOutcome;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import java.util.List;
 import java.util.Map;
@@ -147,9 +147,9 @@ class PolicyAgreementTest {
     assertEquals(Map.of("c", UNKNOWN), unusable("b"));
     cluster.machine("a").kill();
     cluster.settle();
-    assertEquals(Map.of("c", UNKNOWN), unusable("b"), "the next leader says so too");
+    assertEquals(Map.of("c", UNKNOWN), unusable("b"), "the next leader reports it too");
     cluster.virtual.simulatedPolicies().markUnusableOn("c", null);
-    cluster.install("site", Fate.DECIDES);
+    cluster.install("site", DecisionOutcome.DECIDES);
     cluster.settle();
     assertEquals(Map.of(), unusable("c"));
   }
@@ -157,7 +157,7 @@ class PolicyAgreementTest {
   @Test
   void prefersLeaderThatCanUsePolicies() {
     cluster.virtual.simulatedPolicies().markUnusableOn("b", UNKNOWN);
-    cluster.install("site", Fate.DECIDES);
+    cluster.install("site", DecisionOutcome.DECIDES);
     cluster.machine("a").kill();
     cluster.settle();
     assertEquals("c", cluster.machine("b").state().leader());

@@ -31,7 +31,7 @@ class RepeatedFencingTest {
   @Test
   void stopsRepeatedFencingAndNotifiesOperator() {
     for (String task : List.of("start", "stop")) {
-      cluster.virtual.world().arm(new AgentFault("db", null, task, 1, false, "", -1));
+      cluster.virtual.actualState().arm(new AgentFault("db", null, task, 1, false, "", -1));
     }
     cluster.machine(cluster.placesOf("db").iterator().next()).powerOff();
     live(20);
@@ -39,7 +39,7 @@ class RepeatedFencingTest {
     assertTrue(rounds.values().stream().allMatch(each -> each <= 4), rounds.toString());
     cluster.fenced.clear();
     live(5);
-    assertEquals(Map.of(), fencings(), "what did not help is not repeated");
+    assertEquals(Map.of(), fencings(), "an ineffective action is not repeated");
     assertTrue(cluster.machines.values().stream().allMatch(ScriptedCluster.Machine::up));
     assertTrue(
         cluster.machine("a").state().notes().toString().contains("recurred after repeated fencing"),
@@ -48,6 +48,6 @@ class RepeatedFencingTest {
     assertInstanceOf(
         Reply.Done.class, cluster.machine("a").answer(new Command.FenceNow("b", "reboot")));
     live(1);
-    assertTrue(fencings().containsKey("b"), "an operator is obeyed");
+    assertTrue(fencings().containsKey("b"), "an operator command is executed");
   }
 }

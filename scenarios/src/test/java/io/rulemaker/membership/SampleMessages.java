@@ -88,9 +88,9 @@ final class SampleMessages {
             .toArray();
     Class<?>[] types = Arrays.stream(parts).map(RecordComponent::getType).toArray(Class<?>[]::new);
     try {
-      Constructor<?> maker = type.getDeclaredConstructor(types);
-      maker.setAccessible(true);
-      return Optional.of(maker.newInstance(values));
+      Constructor<?> constructor = type.getDeclaredConstructor(types);
+      constructor.setAccessible(true);
+      return Optional.of(constructor.newInstance(values));
     } catch (InvocationTargetException e) {
       return Optional.empty(); // the record's constructor rejects this subtype
     } catch (ReflectiveOperationException e) {

@@ -10,7 +10,7 @@ import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scenarios.virtual.RandomChoices;
 import io.rulemaker.scenarios.virtual.SimulatedMachine;
-import io.rulemaker.scenarios.virtual.SimulatedPolicies.Fate;
+import io.rulemaker.scenarios.virtual.SimulatedPolicies.DecisionOutcome;
 import io.rulemaker.scenarios.virtual.Timing;
 import io.rulemaker.scenarios.virtual.VirtualCluster;
 import io.rulemaker.scenarios.virtual.Watcher;
@@ -66,7 +66,7 @@ final class ScriptedCluster implements Watcher {
   final List<Map.Entry<String, MemberMessage.FullStatus>> statuses = new ArrayList<>();
 
   /** The decision inputs to be saved, in decision order. */
-  final List<MemberOutput.SaveInput> kept = new ArrayList<>();
+  final List<MemberOutput.SaveInput> savedInputs = new ArrayList<>();
 
   /** The node and policy set of each decision. */
   final List<String> decidedWith = new ArrayList<>();
@@ -138,7 +138,7 @@ final class ScriptedCluster implements Watcher {
     }
 
     Set<String> running() {
-      return virtual.world().servicesOn(name);
+      return virtual.actualState().servicesOn(name);
     }
 
     boolean up() {
@@ -294,8 +294,8 @@ final class ScriptedCluster implements Watcher {
   }
 
   /** Installs policies on all machines. */
-  void install(String name, Fate fate) {
-    virtual.simulatedPolicies().install(name, fate);
+  void install(String name, DecisionOutcome outcome) {
+    virtual.simulatedPolicies().install(name, outcome);
     virtual.notifyPoliciesChanged();
   }
 
@@ -319,8 +319,8 @@ final class ScriptedCluster implements Watcher {
   }
 
   /** Disconnects the given machines from the message brokers, or reconnects all machines. */
-  void cutOff(boolean away, String... names) {
-    virtual.network().cutOff(away ? Set.of(names) : Set.of());
+  void cutOff(boolean disconnected, String... names) {
+    virtual.network().cutOff(disconnected ? Set.of(names) : Set.of());
   }
 
   /** Advances virtual time. */
@@ -382,7 +382,7 @@ final class ScriptedCluster implements Watcher {
 
   /** Returns the nodes on which a resource is actually running. */
   Set<String> placesOf(String resource) {
-    return new TreeSet<>(virtual.world().nodesOf(resource));
+    return new TreeSet<>(virtual.actualState().nodesOf(resource));
   }
 
   static String text(Element element) {
@@ -391,8 +391,8 @@ final class ScriptedCluster implements Watcher {
 
   @Override
   public void stepped(String node, MemberInput input) {
-    if (input instanceof MemberInput.MessageReceived heard
-        && heard.message() instanceof MemberMessage.FullStatus full) {
+    if (input instanceof MemberInput.MessageReceived received
+        && received.message() instanceof MemberMessage.FullStatus full) {
       statuses.add(Map.entry(node, full));
     }
   }
@@ -402,9 +402,9 @@ final class ScriptedCluster implements Watcher {
     if (output instanceof MemberOutput.Alert alert) {
       machine(node).alerts.add(alert.event());
     } else if (output instanceof MemberOutput.SaveInput input) {
-      kept.add(input);
-    } else if (output instanceof MemberOutput.Decide wish) {
-      decidedWith.add(node + " with " + wish.policies());
+      savedInputs.add(input);
+    } else if (output instanceof MemberOutput.Decide outputRequest) {
+      decidedWith.add(node + " with " + outputRequest.policies());
     } else if (output instanceof MemberOutput.Perform perform) {
       performed.add(perform.action());
     } else if (output instanceof MemberOutput.Fence fence) {

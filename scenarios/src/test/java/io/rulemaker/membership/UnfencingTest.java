@@ -78,7 +78,7 @@ class UnfencingTest {
     cluster.settle();
     assertEquals(List.of("on done", "reboot done", "on done"), history("c"));
 
-    cluster.virtual.world().arm(new AgentFault("db", "c", "stop", 1, false, "", 1));
+    cluster.virtual.actualState().arm(new AgentFault("db", "c", "stop", 1, false, "", 1));
     cluster
         .machine("a")
         .answer(new Command.Happen(new Event.AttributeChanged("c", "standby", "on")));

@@ -88,6 +88,6 @@ class UnsureLeaderTest {
     cluster.settle();
     assertTrue(leader.state().epoch() > epoch);
     assertEquals(1, cluster.placesOf("db").size());
-    assertFalse(cluster.placesOf("db").contains("a"), "what it had to wait with is done");
+    assertFalse(cluster.placesOf("db").contains("a"), "the deferred work is complete");
   }
 }

@@ -57,7 +57,7 @@ class WatchdogFencingTest {
     cluster.run(60_000);
 
     assertTrue(c.isOn());
-    assertEquals(List.of(), cluster.virtual.world().drainViolations());
+    assertEquals(List.of(), cluster.virtual.actualState().drainViolations());
   }
 
   @Test
@@ -84,7 +84,7 @@ class WatchdogFencingTest {
   }
 
   private void assertFailedOverSafely() {
-    assertEquals(List.of(), cluster.virtual.world().drainViolations());
+    assertEquals(List.of(), cluster.virtual.actualState().drainViolations());
     assertFalse(c.isOn());
     assertEquals(Set.of("db"), Set.copyOf(cluster.machine("a").running()));
   }

@@ -73,7 +73,7 @@ class WitnessTest {
           cluster.performed.stream()
               .skip(before)
               .noneMatch(order -> order.request().task().equals("stop")),
-          "nothing was in the way");
+          "nothing blocked it");
     }
   }
 

@@ -22,17 +22,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ScenarioReaderTest {
   private static final String HEAD = "cluster: <cib/>\n";
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private Scenario read(String text) throws ScenarioException, IOException {
-    return ScenarioReader.read(Files.writeString(folder.resolve("s.yaml"), text));
+    return ScenarioReader.read(Files.writeString(directory.resolve("s.yaml"), text));
   }
 
   /** Returns the error message with the directory removed. */
   private String refused(String text) {
     String message = assertThrows(ScenarioException.class, () -> read(text)).getMessage();
     assertEquals(1, message.lines().count(), message);
-    return message.replace(folder + "/", "");
+    return message.replace(directory + "/", "");
   }
 
   @Test
@@ -137,7 +137,7 @@ class ScenarioReaderTest {
 
   @Test
   void reportsMissingScenarioFile() {
-    Path none = folder.resolve("none.yaml");
+    Path none = directory.resolve("none.yaml");
     assertEquals(
         none + ": no such file; check the path",
         assertThrows(ScenarioException.class, () -> ScenarioReader.read(none)).getMessage());

@@ -49,15 +49,15 @@ class ScenariosTest {
 
   @Test
   void includesUserClusterAndPatternScenarios() throws IOException {
-    List<String> folders =
+    List<String> directories =
         files().stream()
             .map(file -> HERE.relativize(file).getName(0).toString())
             .distinct()
             .toList();
     assertTrue(
-        folders.containsAll(
+        directories.containsAll(
             List.of(
                 "apache-vip", "web-samba", "tomcat", "mariadb-drbd", "webip-nginx", "patterns")),
-        folders.toString());
+        directories.toString());
   }
 }

@@ -78,11 +78,11 @@ final class BenchCommand implements Callable<Integer> {
   @Override
   public Integer call() throws CommandFailure, CibException, IOException, InterruptedException {
     List<Size> sizes = sizes();
-    Path folder = Files.createTempDirectory("rulemaker-bench");
+    Path directory = Files.createTempDirectory("rulemaker-bench");
     SchedulerBench bench =
         new SchedulerBench(
             List.of(launcher(), "simulate"),
-            folder,
+            directory,
             console.out(),
             runs,
             Duration.ofSeconds(limitSeconds));

@@ -82,7 +82,7 @@ final class LabApplicationsCommand implements Callable<Integer> {
     List<LifecycleResult> ours = live(catalogue, applications, new RulemakerStack(), launcher);
     List<LifecycleResult> theirs =
         peer ? live(catalogue, applications, new PacemakerStack(), launcher) : List.of();
-    say(LifecycleResult.table(ours, theirs));
+    printLine(LifecycleResult.table(ours, theirs));
     return ours.size() == applications.size()
             && ours.stream().allMatch(LifecycleResult::hasPassedAllSteps)
         ? ExitCodes.OK
@@ -94,7 +94,7 @@ final class LabApplicationsCommand implements Callable<Integer> {
     for (Application application : applications) {
       application
           .whyNot()
-          .ifPresentOrElse(why -> say("skipped: " + why), () -> possible.add(application));
+          .ifPresentOrElse(why -> printLine("skipped: " + why), () -> possible.add(application));
     }
     return possible;
   }
@@ -109,10 +109,10 @@ final class LabApplicationsCommand implements Callable<Integer> {
     String name = (stack instanceof PacemakerStack ? "peer" : "life") + process;
     LabPlan plan = new LabPlan(name, LabPlan.numbered(2), 1024, List.of(launcher), process);
     return catalogue.live(
-        applications, plan, stack, line -> say(stack.name() + ": " + line), evidence);
+        applications, plan, stack, line -> printLine(stack.name() + ": " + line), evidence);
   }
 
-  private void say(String line) {
+  private void printLine(String line) {
     console.line(line);
     console.flush();
   }

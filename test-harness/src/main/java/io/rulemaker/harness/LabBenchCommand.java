@@ -69,7 +69,7 @@ final class LabBenchCommand implements Callable<Integer> {
   @Parameters(
       arity = "1..*",
       paramLabel = "TRIAL",
-      converter = TrialName.class,
+      converter = BenchmarkConverter.class,
       description = {
         "outage: measure downtime when the active node loses power, without fencing (a"
             + " client polls every 10 ms).",
@@ -123,7 +123,7 @@ final class LabBenchCommand implements Callable<Integer> {
   @Option(
       names = "--disaster",
       split = ",",
-      converter = DisasterName.class,
+      converter = FaultConverter.class,
       paramLabel = "NAME",
       description = "Inject only these faults, such as kill-leader,partition.")
   private List<SafetyFault> disasters = List.of(SafetyFault.values());
@@ -144,7 +144,7 @@ final class LabBenchCommand implements Callable<Integer> {
   private Path evidence = Path.of(System.getProperty("java.io.tmpdir"), "rulemaker-evidence");
 
   /** Parses a benchmark name such as {@code fenced-outage}. */
-  static final class TrialName implements ITypeConverter<BenchmarkKind> {
+  static final class BenchmarkConverter implements ITypeConverter<BenchmarkKind> {
     @Override
     public BenchmarkKind convert(String word) {
       return constant(BenchmarkKind.class, word);
@@ -160,7 +160,7 @@ final class LabBenchCommand implements Callable<Integer> {
   }
 
   /** Parses a fault name such as {@code kill-leader}. */
-  static final class DisasterName implements ITypeConverter<SafetyFault> {
+  static final class FaultConverter implements ITypeConverter<SafetyFault> {
     @Override
     public SafetyFault convert(String word) {
       return constant(SafetyFault.class, word);
@@ -193,27 +193,28 @@ final class LabBenchCommand implements Callable<Integer> {
   @Override
   public Integer call() throws CommandFailure {
     LabCommand.demand(stackName == Stack.PACEMAKER);
-    Random chance = new Random(seed == 0 ? System.nanoTime() : seed);
+    Random random = new Random(seed == 0 ? System.nanoTime() : seed);
     Lab.removeAbandoned();
     boolean inOrder = true;
-    for (BenchmarkKind trial : trials) {
-      inOrder &= run(trial, chance);
+    for (BenchmarkKind benchmark : trials) {
+      inOrder &= run(benchmark, random);
     }
     return inOrder ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
   }
 
-  private boolean run(BenchmarkKind trial, Random chance) throws CommandFailure {
-    if (trial == BenchmarkKind.SAFETY) {
+  private boolean run(BenchmarkKind benchmark, Random random) throws CommandFailure {
+    if (benchmark == BenchmarkKind.SAFETY) {
       int hosts = stackName == Stack.RULEMAKER_WITNESS ? 2 : 3;
-      return safety(WebCluster.hosts(hosts), false, chance)
-          & safety(WebCluster.hosts(3, 2), true, chance);
+      return safety(WebCluster.hosts(hosts), false, random)
+          & safety(WebCluster.hosts(3, 2), true, random);
     }
-    try (WebCluster cluster = start(WebCluster.hosts(trial == BenchmarkKind.LOAD ? 3 : 2), trial)) {
-      OutageBenchmark outages = new OutageBenchmark(cluster, this::say, chance);
-      return switch (trial) {
-        case OUTAGE -> tell("outage", outages.powerOff(runs, false));
-        case FENCED_OUTAGE -> tell("outage", outages.powerOff(runs, true));
-        case MOVE -> tell("outage", outages.measurePlannedMove(runs));
+    try (WebCluster cluster =
+        start(WebCluster.hosts(benchmark == BenchmarkKind.LOAD ? 3 : 2), benchmark)) {
+      OutageBenchmark outages = new OutageBenchmark(cluster, this::printLine, random);
+      return switch (benchmark) {
+        case OUTAGE -> printResult("outage", outages.powerOff(runs, false));
+        case FENCED_OUTAGE -> printResult("outage", outages.powerOff(runs, true));
+        case MOVE -> printResult("outage", outages.measurePlannedMove(runs));
         case LOAD -> load(cluster);
         case SAFETY ->
             throw new IllegalStateException("the safety benchmark creates its own clusters");
@@ -221,14 +222,14 @@ final class LabBenchCommand implements Callable<Integer> {
     }
   }
 
-  private WebCluster start(List<LabHost> hosts, BenchmarkKind trial) throws CommandFailure {
+  private WebCluster start(List<LabHost> hosts, BenchmarkKind benchmark) throws CommandFailure {
     long process = ProcessHandle.current().pid();
     List<String> program = List.of(LabCommand.launcher());
     LabPlan plan = new LabPlan("bench" + process, hosts, 256, program, process);
     WebCluster cluster = WebCluster.start(plan, stack(), 26);
     int executors = plan.executors().size();
-    say(
-        toOptionValue(trial)
+    printLine(
+        toOptionValue(benchmark)
             + ", "
             + cluster.stack().name()
             + ", "
@@ -238,14 +239,14 @@ final class LabBenchCommand implements Callable<Integer> {
     return cluster;
   }
 
-  private boolean tell(String what, DurationStatistics figures) {
-    say(what + ": " + figures);
+  private boolean printResult(String what, DurationStatistics figures) {
+    printLine(what + ": " + figures);
     return true;
   }
 
   private boolean load(WebCluster cluster) throws LabException {
-    int failovers = new CpuLoadTestRun(cluster, this::say).run(seconds, busy);
-    say("failovers and fencings in " + seconds + " s of full load: " + failovers);
+    int failovers = new CpuLoadTestRun(cluster, this::printLine).run(seconds, busy);
+    printLine("failovers and fencings in " + seconds + " s of full load: " + failovers);
     return failovers == 0;
   }
 
@@ -253,26 +254,26 @@ final class LabBenchCommand implements Callable<Integer> {
    * Injects either the faults that need executors or those that do not, and returns whether all
    * runs were safe.
    */
-  private boolean safety(List<LabHost> hosts, boolean onExecutors, Random chance)
+  private boolean safety(List<LabHost> hosts, boolean onExecutors, Random random)
       throws CommandFailure {
     ClusterStack stack = stack();
     List<SafetyFault> suitable =
         disasters.stream()
-            .filter(disaster -> disaster.needsExecutors() == onExecutors)
-            .filter(disaster -> disaster.isSupportedBy(stack))
+            .filter(fault -> fault.needsExecutors() == onExecutors)
+            .filter(fault -> fault.isSupportedBy(stack))
             .toList();
     if (suitable.isEmpty()) {
       return true;
     }
     try (WebCluster cluster = start(hosts, BenchmarkKind.SAFETY)) {
-      Evidence kept = new Evidence(cluster, evidence);
-      SafetyTestRun trial = new SafetyTestRun(cluster, this::say, chance, kept);
-      trial.prepare();
+      Evidence collector = new Evidence(cluster, evidence);
+      SafetyTestRun testRun = new SafetyTestRun(cluster, this::printLine, random, collector);
+      testRun.prepare();
       List<SafetyTestRun.Result> results = new ArrayList<>();
-      for (SafetyFault disaster : suitable) {
-        results.add(trial.run(disaster, runs));
+      for (SafetyFault fault : suitable) {
+        results.add(testRun.run(fault, runs));
       }
-      results.forEach(result -> say(result.toString()));
+      results.forEach(result -> printLine(result.toString()));
       return results.stream().allMatch(SafetyTestRun.Result::isSafe);
     }
   }
@@ -287,7 +288,7 @@ final class LabBenchCommand implements Callable<Integer> {
     };
   }
 
-  private void say(String line) {
+  private void printLine(String line) {
     console.line(line);
     console.flush();
   }

@@ -232,16 +232,17 @@ final class TryCommand {
           int late) {
     long failed = 0;
     for (int size : sizes) {
-      for (InterleavingExplorer.ExplorationCase world :
+      for (InterleavingExplorer.ExplorationCase explorationCase :
           InterleavingExplorer.ExplorationCase.of(size)) {
         long beginNs = System.nanoTime();
-        InterleavingExplorer.Result result = InterleavingExplorer.run(world, late, console::line);
+        InterleavingExplorer.Result result =
+            InterleavingExplorer.run(explorationCase, late, console::line);
         failed += result.failed();
         console.line(
             String.format(
                 Locale.ROOT,
                 "%s: %d orderings, %d distinct, %d failed, %.1f s",
-                world,
+                explorationCase,
                 result.orders(),
                 result.different(),
                 result.failed(),
@@ -253,16 +254,16 @@ final class TryCommand {
   }
 
   /** Runs the simulation for one seed. The trace consumer may be null. */
-  private interface Life {
+  private interface SeededSimulation {
     SimulationVerdict run(long seed, Consumer<String> trace);
   }
 
-  private int live(long seed, long count, boolean trace, boolean all, Life life) {
+  private int live(long seed, long count, boolean trace, boolean all, SeededSimulation simulation) {
     if (trace) {
       List<SimulationVerdict> verdicts =
           LongStream.range(seed, seed + count)
-              .mapToObj(number -> life.run(number, console::line))
-              .peek(this::tell)
+              .mapToObj(number -> simulation.run(number, console::line))
+              .peek(this::printResult)
               .toList();
       return verdicts.stream().allMatch(SimulationVerdict::clean)
           ? ExitCodes.OK
@@ -272,7 +273,7 @@ final class TryCommand {
         ParallelSimulationRunner.run(
             seed,
             count,
-            number -> life.run(number, null),
+            number -> simulation.run(number, null),
             verdict -> {
               if (all || count == 1 || !verdict.clean()) {
                 console.line(verdict.line());
@@ -344,7 +345,7 @@ final class TryCommand {
     }
   }
 
-  private void tell(SimulationVerdict verdict) {
+  private void printResult(SimulationVerdict verdict) {
     if (verdict.defect() != null) {
       StringWriter stack = new StringWriter();
       verdict.defect().printStackTrace(new PrintWriter(stack));

@@ -28,7 +28,7 @@ class InProcessLinkTest {
    * A member that records received views and messages as text, and the threads that delivered them.
    */
   private final class Member implements ClusterLink.Listener {
-    private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
+    private final BlockingQueue<String> received = new LinkedBlockingQueue<>();
     private final Set<Thread> threads = new HashSet<>();
     private final ClusterLink link;
 
@@ -41,18 +41,18 @@ class InProcessLinkTest {
     @Override
     public void viewed(ClusterView view) {
       threads.add(Thread.currentThread());
-      heard.add("view " + view.members());
+      received.add("view " + view.members());
     }
 
     @Override
     public void received(String sender, Message message) {
       threads.add(Thread.currentThread());
-      heard.add(sender + " " + ((Effect.Note) message).text());
+      received.add(sender + " " + ((Effect.Note) message).text());
     }
 
-    void hears(String... expected) throws InterruptedException {
+    void assertReceives(String... expected) throws InterruptedException {
       for (String next : expected) {
-        String got = heard.poll(10, TimeUnit.SECONDS);
+        String got = received.poll(10, TimeUnit.SECONDS);
         assertNotNull(got, () -> "nothing came instead of " + next);
         assertEquals(next, got);
       }
@@ -73,7 +73,7 @@ class InProcessLinkTest {
     Member a = new Member("a");
     a.link.send("a", note("to me"));
     a.link.broadcast(note("to all"));
-    a.hears("view [a]", "a to me", "a to all");
+    a.assertReceives("view [a]", "a to me", "a to all");
   }
 
   @Test
@@ -84,10 +84,10 @@ class InProcessLinkTest {
     b.link.broadcast(note("two"));
     b.link.send("nobody", note("lost"));
     b.link.send("a", note("three"));
-    a.hears("view [a]", "view [a, b]", "b one", "b two", "b three");
-    b.hears("view [a, b]", "b two");
+    a.assertReceives("view [a]", "view [a, b]", "b one", "b two", "b three");
+    b.assertReceives("view [a, b]", "b two");
     a.link.close();
-    b.hears("view [b]");
+    b.assertReceives("view [b]");
   }
 
   @Test
@@ -98,9 +98,9 @@ class InProcessLinkTest {
       b.link.broadcast(note("b" + i));
       a.link.broadcast(note("a" + i));
     }
-    b.hears("view [a, b]");
+    b.assertReceives("view [a, b]");
     for (int i = 0; i < 1_000; i++) {
-      b.hears("b b" + i, "a a" + i);
+      b.assertReceives("b b" + i, "a a" + i);
     }
     assertEquals(1, b.threads.size());
   }

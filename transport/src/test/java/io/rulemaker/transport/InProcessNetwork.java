@@ -27,16 +27,16 @@ public final class InProcessNetwork {
       throw new LinkException(
           "there is a member [" + node + "] already; choose another name", null);
     }
-    tellView();
+    reportView();
   }
 
   private synchronized void leave(String node) {
     if (members.remove(node) != null) {
-      tellView();
+      reportView();
     }
   }
 
-  private void tellView() {
+  private void reportView() {
     views++;
     ClusterView view = new ClusterView(views, List.copyOf(members.keySet()));
     members.values().forEach(member -> member.accept(new MemberChannel.Arrival.View(view)));

@@ -59,7 +59,7 @@ class JGroupsLinkSecurityTest {
     int marked = peers.get(0).mark();
     PeerScheduler c = group.startWith(PeerGroup.newKey(), "c");
     c.awaitView(0, "c");
-    c.tell("burst 100");
+    c.sendCommand("burst 100");
     c.await(0, line -> line.equals("GOT c burst 99"), "its own messages");
     Thread.sleep(3_000); // Long enough for several merge attempts.
     assertTrue(
@@ -127,12 +127,12 @@ class JGroupsLinkSecurityTest {
   void toleratesGarbageInputAndIdleConnections() throws Exception {
     List<PeerScheduler> peers = group.start("a", "b");
     int marked = peers.get(1).mark();
-    Random chance = new Random(7);
+    Random random = new Random(7);
     List<Socket> silent = new ArrayList<>();
     for (int i = 0; i < 30; i++) {
       silent.add(plain("a"));
       try (Socket socket = plain("a")) {
-        socket.getOutputStream().write(randomBytes(chance, 1 + chance.nextInt(2_000)));
+        socket.getOutputStream().write(randomBytes(random, 1 + random.nextInt(2_000)));
       } catch (IOException e) {
         assertFalse(
             e.getMessage().isEmpty()); // The server closed the connection, which is acceptable.
@@ -141,14 +141,14 @@ class JGroupsLinkSecurityTest {
     SSLContext insider = ClusterKey.read(KEY).tls();
     for (int i = 0; i < 30; i++) {
       try (SSLSocket socket = encrypted(insider, "a")) {
-        sendRubbishAsMember(socket, chance);
+        sendGarbageAsMember(socket, random);
       } catch (IOException e) {
         assertFalse(e.getMessage().isEmpty());
       }
     }
     // All members still work, and another can join despite the idle connections.
     group.start("c").get(0).awaitView(0, "a", "b", "c");
-    peers.get(0).tell("send b hello");
+    peers.get(0).sendCommand("send b hello");
     peers.get(1).await(marked, line -> line.equals("GOT a hello"), "a message");
     assertTrue(peers.get(1).since(marked).stream().noneMatch(line -> line.text().equals("VIEW b")));
     for (Socket socket : silent) {
@@ -175,9 +175,9 @@ class JGroupsLinkSecurityTest {
       int marked = peers.get(0).mark();
       peers.get(1).close();
       peers.get(0).awaitView(marked, "a");
-      long begunMs = System.currentTimeMillis();
+      long startMs = System.currentTimeMillis();
       group.start("b").get(0).awaitView(0, "a", "b");
-      long tookMs = System.currentTimeMillis() - begunMs;
+      long tookMs = System.currentTimeMillis() - startMs;
       assertTrue(tookMs < 20_000, "it came back after " + tookMs + " ms");
     } finally {
       attack.set(false);
@@ -219,9 +219,9 @@ class JGroupsLinkSecurityTest {
         refusal(new LinkSettings("a", "test", "127.0.1.1:5405", members, KEY, 1_000)));
   }
 
-  private static byte[] randomBytes(Random chance, int count) {
+  private static byte[] randomBytes(Random random, int count) {
     byte[] bytes = new byte[count];
-    chance.nextBytes(bytes);
+    random.nextBytes(bytes);
     return bytes;
   }
 
@@ -229,17 +229,17 @@ class JGroupsLinkSecurityTest {
    * Sends a valid transport preamble, followed by frames with random content, the last with a wrong
    * length.
    */
-  private static void sendRubbishAsMember(SSLSocket socket, Random chance) throws IOException {
+  private static void sendGarbageAsMember(SSLSocket socket, Random random) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     DataOutputStream out = new DataOutputStream(bytes);
-    IpAddress address = new IpAddress(InetAddress.getLoopbackAddress(), 1 + chance.nextInt(60_000));
+    IpAddress address = new IpAddress(InetAddress.getLoopbackAddress(), 1 + random.nextInt(60_000));
     out.write(new byte[] {'b', 'e', 'l', 'a'});
     out.writeShort(Version.version);
     out.writeShort(address.serializedSize());
     address.writeTo(out);
     for (int frame = 0; frame < 5; frame++) {
-      byte[] body = randomBytes(chance, 1 + chance.nextInt(500));
-      out.writeInt(frame == 4 ? chance.nextInt() : body.length);
+      byte[] body = randomBytes(random, 1 + random.nextInt(500));
+      out.writeInt(frame == 4 ? random.nextInt() : body.length);
       if (frame % 2 == 0) {
         out.writeShort(Version.version);
       }
@@ -253,7 +253,7 @@ class JGroupsLinkSecurityTest {
   // Returns the error message that an operator gets for invalid settings.
 
   private static String refusal(LinkSettings settings) {
-    ClusterLink.Listener nobody =
+    ClusterLink.Listener noOpListener =
         new ClusterLink.Listener() {
           @Override
           public void viewed(ClusterView view) {}
@@ -262,7 +262,7 @@ class JGroupsLinkSecurityTest {
           public void received(String sender, Message message) {}
         };
     try (ClusterLink link = new CamelClusterLink("a", new JGroupsChannel(settings))) {
-      return assertThrows(LinkException.class, () -> link.open(nobody)).getMessage();
+      return assertThrows(LinkException.class, () -> link.open(noOpListener)).getMessage();
     }
   }
 
@@ -347,11 +347,11 @@ class JGroupsLinkSecurityTest {
     assertEquals(
         "cluster key [" + missing + "] cannot be read: no such file; copy it from another member",
         refusal(settings("127.0.0.1:5405", missing)));
-    Path rubbish = Files.writeString(dir.resolve("rubbish"), "secret");
-    Files.setPosixFilePermissions(rubbish, PosixFilePermissions.fromString("rw-------"));
+    Path garbage = Files.writeString(dir.resolve("rubbish"), "secret");
+    Files.setPosixFilePermissions(garbage, PosixFilePermissions.fromString("rw-------"));
     assertTrue(
-        refusal(settings("127.0.0.1:5405", rubbish))
-            .startsWith("cluster key [" + rubbish + "] cannot be read: "));
+        refusal(settings("127.0.0.1:5405", garbage))
+            .startsWith("cluster key [" + garbage + "] cannot be read: "));
   }
 
   @Test

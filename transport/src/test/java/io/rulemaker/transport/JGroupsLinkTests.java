@@ -81,7 +81,7 @@ abstract class JGroupsLinkTests {
   @Test
   void detectsGracefulLeave() throws Exception {
     int mark = peer("b").mark();
-    peer("a").tell("close");
+    peer("a").sendCommand("close");
     peer("b").awaitView(mark, "b", "c");
     peer("a").await(0, line -> line.equals("CLOSED"), "its own end");
     restart("a");
@@ -118,7 +118,7 @@ abstract class JGroupsLinkTests {
   private void setFailureTimeout(int ms) throws Exception {
     for (PeerScheduler peer : peers.values()) {
       int mark = peer.mark();
-      peer.tell("timeout " + ms);
+      peer.sendCommand("timeout " + ms);
       peer.await(mark, ("TIMEOUT " + ms)::equals, "the new timeout");
     }
   }
@@ -131,9 +131,9 @@ abstract class JGroupsLinkTests {
     int markB = b.mark();
     peer("c").signal("STOP");
     for (int i = 0; i < 20; i++) {
-      a.tell("big c 2000000"); // more than the buffers between them hold
+      a.sendCommand("big c 2000000"); // more than the buffers between them hold
     }
-    a.tell("send b meanwhile");
+    a.sendCommand("send b meanwhile");
     b.await(markB, line -> line.equals("GOT a meanwhile"), "the message after the big ones");
     a.awaitView(markA, "a", "b");
     b.awaitView(markB, "a", "b");
@@ -146,7 +146,7 @@ abstract class JGroupsLinkTests {
     int count = 2_000;
     Map<String, Integer> marks = new HashMap<>();
     peers.forEach((name, peer) -> marks.put(name, peer.mark()));
-    peer("b").tell("burst " + count);
+    peer("b").sendCommand("burst " + count);
     List<String> expected = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       expected.add("GOT b burst " + i);
@@ -166,7 +166,7 @@ abstract class JGroupsLinkTests {
   @Test
   void deliversLargeMessages() throws Exception {
     int mark = peer("c").mark();
-    peer("a").tell("big c 2000000");
+    peer("a").sendCommand("big c 2000000");
     peer("c").await(mark, line -> line.equals("GOT a 2000000 characters"), "a big message");
   }
 }

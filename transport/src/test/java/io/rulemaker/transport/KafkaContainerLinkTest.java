@@ -17,7 +17,7 @@ class KafkaContainerLinkTest extends KafkaLinkTests {
   }
 
   @Override
-  void takeAway() {
+  void disconnectBroker() {
     DockerClientFactory.lazyClient().pauseContainerCmd(BROKER.getContainerId()).exec();
   }
 

@@ -10,7 +10,7 @@ class KafkaLinkTest extends KafkaLinkTests {
   }
 
   @Override
-  void takeAway() throws Exception {
+  void disconnectBroker() throws Exception {
     SharedBroker.get().close();
   }
 

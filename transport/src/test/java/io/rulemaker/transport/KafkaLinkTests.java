@@ -41,7 +41,7 @@ abstract class KafkaLinkTests {
   abstract String address() throws Exception;
 
   /** Makes the broker unreachable for all members. */
-  abstract void takeAway() throws Exception;
+  abstract void disconnectBroker() throws Exception;
 
   /** Makes the broker reachable again, with its data. */
   abstract void restartStoppedNodes() throws Exception;
@@ -86,7 +86,7 @@ abstract class KafkaLinkTests {
     }
   }
 
-  private static List<String> said(PeerScheduler peer, int mark, String start) {
+  private static List<String> outputLines(PeerScheduler peer, int mark, String start) {
     return peer.since(mark).stream()
         .map(PeerScheduler.Line::text)
         .filter(line -> line.startsWith(start))
@@ -98,9 +98,9 @@ abstract class KafkaLinkTests {
   void preservesMessageOrderForLeaderAndFollower() throws Exception {
     Map<String, Integer> marks = marks();
     int count = 1_000;
-    peer("a").tell("lead true");
+    peer("a").sendCommand("lead true");
     for (String sender : List.of("a", "b")) {
-      peer(sender).tell("burst " + count);
+      peer(sender).sendCommand("burst " + count);
       List<String> expected = new ArrayList<>();
       for (int i = 0; i < count; i++) {
         expected.add("GOT " + sender + " burst " + i);
@@ -108,7 +108,7 @@ abstract class KafkaLinkTests {
       for (PeerScheduler peer : peers.values()) {
         int mark = marks.get(peer.name);
         peer.await(mark, expected.get(count - 1)::equals, "the end of the burst");
-        assertEquals(expected, said(peer, mark, "GOT " + sender));
+        assertEquals(expected, outputLines(peer, mark, "GOT " + sender));
       }
     }
   }
@@ -117,7 +117,7 @@ abstract class KafkaLinkTests {
   @Order(2)
   void deliversLargeMessages() throws Exception {
     int mark = peer("c").mark();
-    peer("b").tell("big c 3000000");
+    peer("b").sendCommand("big c 3000000");
     peer("c").await(mark, "GOT b 3000000 characters"::equals, "a big message");
   }
 
@@ -125,20 +125,20 @@ abstract class KafkaLinkTests {
   @Order(3)
   void supersededLeaderCannotSendOrConfirmActions() throws Exception {
     Map<String, Integer> marks = marks();
-    peer("a").tell("confirm first");
+    peer("a").sendCommand("confirm first");
     peer("a").await(marks.get("a"), "DID first"::equals, "what it may do while it leads");
-    peer("b").tell("lead true");
-    peer("b").tell("send c mine");
+    peer("b").sendCommand("lead true");
+    peer("b").sendCommand("send c mine");
     peer("c").await(marks.get("c"), "GOT b mine"::equals, "a message of the new leader");
-    peer("a").tell("send c stale");
-    peer("a").tell("confirm second");
+    peer("a").sendCommand("send c stale");
+    peer("a").sendCommand("confirm second");
     peer("a").await(marks.get("a"), line -> line.startsWith("OUTRANKED"), "its end");
-    peer("a").tell("lead false");
-    peer("a").tell("send c ordinary");
+    peer("a").sendCommand("lead false");
+    peer("a").sendCommand("send c ordinary");
     peer("c").await(marks.get("c"), "GOT a ordinary"::equals, "a message of a former leader");
-    assertEquals(List.of("GOT a ordinary"), said(peer("c"), marks.get("c"), "GOT a"));
-    assertEquals(List.of("DID first"), said(peer("a"), marks.get("a"), "DID"));
-    peer("b").tell("lead false");
+    assertEquals(List.of("GOT a ordinary"), outputLines(peer("c"), marks.get("c"), "GOT a"));
+    assertEquals(List.of("DID first"), outputLines(peer("a"), marks.get("a"), "DID"));
+    peer("b").sendCommand("lead false");
   }
 
   @Test
@@ -147,9 +147,9 @@ abstract class KafkaLinkTests {
     List<String> before = List.of(lastView("b").split(","));
     String frozen = before.get(0);
     List<String> others = before.subList(1, 3);
-    peer(frozen).tell("lead true");
+    peer(frozen).sendCommand("lead true");
     int mark = peer(frozen).mark();
-    peer(frozen).tell("confirm now");
+    peer(frozen).sendCommand("confirm now");
     peer(frozen).await(mark, "DID now"::equals, "that it leads");
     Map<String, Integer> marks = marks();
     peer(frozen).signal("STOP");
@@ -158,26 +158,27 @@ abstract class KafkaLinkTests {
     }
     Map<String, Integer> after = marks();
     String next = others.get(0);
-    peer(next).tell("lead true");
-    peer(next).tell("confirm next");
+    peer(next).sendCommand("lead true");
+    peer(next).sendCommand("confirm next");
     peer(next).await(after.get(next), "DID next"::equals, "that the next one leads");
     // The paused leader still considers itself the leader when it resumes.
-    peer(frozen).tell("confirm late");
-    peer(frozen).tell("send " + others.get(1) + " stale");
+    peer(frozen).sendCommand("confirm late");
+    peer(frozen).sendCommand("send " + others.get(1) + " stale");
     peer(frozen).signal("CONT");
     String view = "VIEW " + String.join(",", others) + "," + frozen;
     for (PeerScheduler peer : peers.values()) {
       peer.await(after.get(peer.name), view::equals, view);
     }
     peer(frozen).await(after.get(frozen), line -> line.startsWith("OUTRANKED"), "its end");
-    assertEquals(List.of(), said(peer(frozen), after.get(frozen), "DID"));
-    assertEquals(List.of(), said(peer(others.get(1)), after.get(others.get(1)), "GOT " + frozen));
-    peer(frozen).tell("lead false");
-    peer(next).tell("lead false");
+    assertEquals(List.of(), outputLines(peer(frozen), after.get(frozen), "DID"));
+    assertEquals(
+        List.of(), outputLines(peer(others.get(1)), after.get(others.get(1)), "GOT " + frozen));
+    peer(frozen).sendCommand("lead false");
+    peer(next).sendCommand("lead false");
   }
 
   private String lastView(String name) {
-    List<String> views = said(peer(name), 0, "VIEW ");
+    List<String> views = outputLines(peer(name), 0, "VIEW ");
     return views.get(views.size() - 1).substring("VIEW ".length());
   }
 
@@ -191,7 +192,7 @@ abstract class KafkaLinkTests {
     peer("a").awaitView(marks.get("a"), "a", "b");
     together(marks);
     int mark = peer("a").mark();
-    peer("c").tell("close");
+    peer("c").sendCommand("close");
     peer("a").awaitView(mark, "a", "b");
     marks = marks();
     peers.put("c", peer("c", key));
@@ -203,7 +204,7 @@ abstract class KafkaLinkTests {
   @Order(6)
   void reportsIsolationButNoMemberFailureWhileBrokerIsDown() throws Exception {
     Map<String, Integer> marks = marks();
-    takeAway();
+    disconnectBroker();
     for (PeerScheduler peer : peers.values()) {
       peer.await(marks.get(peer.name), ("CUT OFF " + peer.name)::equals, "that it is cut off");
     }
@@ -211,9 +212,10 @@ abstract class KafkaLinkTests {
     restartStoppedNodes();
     together(marks);
     for (PeerScheduler peer : peers.values()) {
-      assertEquals(1, said(peer, marks.get(peer.name), "VIEW").size(), "views after the return");
+      assertEquals(
+          1, outputLines(peer, marks.get(peer.name), "VIEW").size(), "views after the return");
     }
-    peer("a").tell("send c again");
+    peer("a").sendCommand("send c again");
     peer("c").await(marks.get("c"), "GOT a again"::equals, "a message");
   }
 
@@ -221,13 +223,13 @@ abstract class KafkaLinkTests {
   @Order(7)
   void ignoresPeerWithDifferentKey() throws Exception {
     Map<String, Integer> marks = marks();
-    try (PeerScheduler stranger = peer("d", PeerGroup.newKey())) {
-      stranger.awaitView(0, "d"); // Its view contains only itself.
-      stranger.tell("send a obey");
-      peer("a").tell("send b heard");
+    try (PeerScheduler outsider = peer("d", PeerGroup.newKey())) {
+      outsider.awaitView(0, "d"); // Its view contains only itself.
+      outsider.sendCommand("send a obey");
+      peer("a").sendCommand("send b heard");
       peer("b").await(marks.get("b"), "GOT a heard"::equals, "a message of a member");
-      assertTrue(said(peer("a"), marks.get("a"), "VIEW").isEmpty());
-      assertFalse(said(stranger, 0, "VIEW").contains("VIEW a"));
+      assertTrue(outputLines(peer("a"), marks.get("a"), "VIEW").isEmpty());
+      assertFalse(outputLines(outsider, 0, "VIEW").contains("VIEW a"));
     }
   }
 
@@ -253,13 +255,13 @@ abstract class KafkaLinkTests {
           List.of("x", "y"),
           List.of(lastView("a").split(",")).subList(3, 5),
           "executors come after all members");
-      x.tell("send a report");
+      x.sendCommand("send a report");
       peer("a").await(marks.get("a"), "GOT x report"::equals, "a message of an executor");
-      peer("a").tell("send x order");
+      peer("a").sendCommand("send x order");
       x.await(0, "GOT a order"::equals, "a message to an executor");
 
       marks = marks();
-      takeAway();
+      disconnectBroker();
       x.await(0, "CUT OFF x"::equals, "that it is cut off");
       marks = marks();
       int mark = x.mark();
@@ -268,26 +270,26 @@ abstract class KafkaLinkTests {
       for (Map.Entry<String, Integer> each : marks.entrySet()) {
         PeerScheduler peer = peer(each.getKey());
         peer.awaitView(each.getValue(), "a", "b", "c", "x", "y");
-        List<String> views = said(peer, each.getValue(), "VIEW");
+        List<String> views = outputLines(peer, each.getValue(), "VIEW");
         assertEquals(1, views.size(), "views after the return: " + views);
       }
-      x.tell("send a back");
+      x.sendCommand("send a back");
       peer("a").await(marks.get("a"), "GOT x back"::equals, "a message after the return");
-      peer("a").tell("lead true");
-      peer("a").tell("send x on");
+      peer("a").sendCommand("lead true");
+      peer("a").sendCommand("send x on");
       x.await(0, "GOT a on"::equals, "an order after the return");
-      peer("a").tell("lead false");
+      peer("a").sendCommand("lead false");
 
       marks = marks();
       x.signal("STOP");
       peer("a").awaitView(marks.get("a"), "a", "b", "c", "y");
       x.signal("CONT");
       peer("a").awaitView(marks.get("a"), "a", "b", "c", "x", "y");
-      peer("a").tell("send x later");
+      peer("a").sendCommand("send x later");
       x.await(0, "GOT a later"::equals, "a message after the return");
 
       marks = marks();
-      x.tell("close");
+      x.sendCommand("close");
       y.close(); // Kill the process, as a power loss would.
       for (Map.Entry<String, Integer> each : marks.entrySet()) {
         peer(each.getKey()).awaitView(each.getValue(), "a", "b", "c");
@@ -316,12 +318,12 @@ abstract class KafkaLinkTests {
       }
       lost.flush();
       Map<String, Integer> marks = marks();
-      peer("a").tell("send b vote");
+      peer("a").sendCommand("send b vote");
       peer("b").await(marks.get("b"), "GOT a vote"::equals, "a message of a follower");
-      peer("b").tell("lead true");
-      peer("b").tell("send c order");
+      peer("b").sendCommand("lead true");
+      peer("b").sendCommand("send c order");
       peer("c").await(marks.get("c"), "GOT b order"::equals, "an order of the next leader");
-      peer("b").tell("lead false");
+      peer("b").sendCommand("lead false");
       lost.close(Duration.ZERO);
     }
   }

@@ -24,7 +24,7 @@ final class PeerScheduler implements AutoCloseable {
   private static final int SHOWN = 50;
 
   /** Matches a line of a member's output: timestamp and text. */
-  private static final Pattern TOLD = Pattern.compile("(\\d+) (.*)");
+  private static final Pattern OUTPUT_LINE = Pattern.compile("(\\d+) (.*)");
 
   /**
    * A line of a member's output.
@@ -68,13 +68,13 @@ final class PeerScheduler implements AutoCloseable {
         new BufferedReader(
             new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8))) {
       for (String line = out.readLine(); line != null; line = out.readLine()) {
-        Matcher told = TOLD.matcher(line);
-        if (!told.matches()) {
+        Matcher matcher = OUTPUT_LINE.matcher(line);
+        if (!matcher.matches()) {
           System.err.println(name + ": " + line); // output of a library
           continue;
         }
         synchronized (lines) {
-          lines.add(new Line(Long.parseLong(told.group(1)), told.group(2)));
+          lines.add(new Line(Long.parseLong(matcher.group(1)), matcher.group(2)));
           lines.notifyAll();
         }
       }
@@ -139,7 +139,7 @@ final class PeerScheduler implements AutoCloseable {
   }
 
   /** Writes a command to the member's standard input. */
-  void tell(String line) throws IOException {
+  void sendCommand(String line) throws IOException {
     in.write(line + "\n");
     in.flush();
   }

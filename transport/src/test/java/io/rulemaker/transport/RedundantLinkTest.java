@@ -12,8 +12,8 @@ class RedundantLinkTest extends JGroupsLinkTests {
   void reportsStateOfEveryLink() throws Exception {
     for (String other : new String[] {"b", "c"}) {
       for (int link = 0; link < 2; link++) {
-        String told = "LINK " + other + " " + link + " up";
-        peer("a").await(0, line -> line.equals(told), told);
+        String reported = "LINK " + other + " " + link + " up";
+        peer("a").await(0, line -> line.equals(reported), reported);
       }
     }
   }

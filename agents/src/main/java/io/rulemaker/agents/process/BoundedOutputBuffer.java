@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
  */
 final class BoundedOutputBuffer {
   private final int limitBytes;
-  private final ByteArrayOutputStream kept = new ByteArrayOutputStream();
+  private final ByteArrayOutputStream retained = new ByteArrayOutputStream();
   private final byte[] buffer = new byte[8192];
   private boolean truncated;
 
@@ -36,14 +36,14 @@ final class BoundedOutputBuffer {
   }
 
   private void keep(int count) {
-    int room = limitBytes - kept.size();
-    kept.write(buffer, 0, Math.min(room, count));
+    int room = limitBytes - retained.size();
+    retained.write(buffer, 0, Math.min(room, count));
     truncated |= count > room;
   }
 
   /** Returns the text collected so far, with a note if it was truncated. */
   synchronized String text() {
-    String text = kept.toString(StandardCharsets.UTF_8);
+    String text = retained.toString(StandardCharsets.UTF_8);
     return truncated ? text + "\n[output truncated after " + limitBytes + " bytes]" : text;
   }
 }

@@ -43,7 +43,7 @@ final class ReplayTimeline implements ReplayListener {
   }
 
   @Override
-  public void heard(long timeMs, Message message) {
+  public void onMessage(long timeMs, Message message) {
     builder.take(timeMs, message);
   }
 

@@ -294,14 +294,14 @@ class ChangedRulesTest {
         .formatted(resource, node, score);
   }
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private String explain(Change change, String... more) throws IOException {
     return run(List.of("explain"), change, more);
   }
 
   private String run(List<String> command, Change change, String... more) throws IOException {
-    Path cluster = folder.resolve("cluster.xml");
+    Path cluster = directory.resolve("cluster.xml");
     Files.writeString(cluster, change.cluster().cib());
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
@@ -322,7 +322,7 @@ class ChangedRulesTest {
   void overriddenRuleChangesDecisionAndAppearsInExplanation(Change change) throws IOException {
     String text = BuiltInTexts.all().get(change.file());
     assertTrue(text.contains(change.from()), change.from());
-    Path mine = folder.resolve("mine.drl");
+    Path mine = directory.resolve("mine.drl");
     Files.writeString(
         mine, text.replace(change.from(), change.to()).replace("@ProtectsData", "@EndangersData"));
     String before = explain(change);
@@ -356,7 +356,7 @@ class ChangedRulesTest {
   @MethodSource("copiesBeside")
   void renamedRuleCopyTakesEffectAlongsideBuiltInRule(Change change, String packageName)
       throws IOException {
-    Path mine = folder.resolve("mine.drl");
+    Path mine = directory.resolve("mine.drl");
     Files.writeString(
         mine,
         BuiltInTexts.all()
@@ -379,7 +379,7 @@ class ChangedRulesTest {
             "place/location.drl\n  a location constraint with no role, Started or Unpromoted"
                 + " applies to all roles\n    LocationScore[resource=web, scores={n2=100}"),
         built);
-    Path mine = folder.resolve("mine.drl");
+    Path mine = directory.resolve("mine.drl");
     String text = BuiltInTexts.all().get(location.file());
     Files.writeString(mine, text.replace(location.from(), location.to()));
     String changed = run(List.of("policy", "trace"), location, "--policy", mine.toString());
@@ -396,7 +396,7 @@ class ChangedRulesTest {
   void overriddenRuleCanBeTestedAndTimed() throws IOException {
     String text = BuiltInTexts.all().get("place/stickiness.drl");
     Files.writeString(
-        folder.resolve("mine.drl"), text.replace("$node, $score", "$node, 2 * $score"));
+        directory.resolve("mine.drl"), text.replace("$node, $score", "$node, 2 * $score"));
     String test =
         """
 - name: it counts twice
@@ -405,15 +405,15 @@ class ChangedRulesTest {
     - Running: {resource: db, node: n1, role: STARTED}
   expect: [{Stickiness: {resource: db, node: n1, score: %d}}]
 """;
-    Files.writeString(folder.resolve("tests.yaml"), test.formatted(14));
+    Files.writeString(directory.resolve("tests.yaml"), test.formatted(14));
     StringWriter out = new StringWriter();
-    assertEquals(0, policy(out, "policy", "test", folder.toString()), out::toString);
+    assertEquals(0, policy(out, "policy", "test", directory.toString()), out::toString);
     assertEquals("1 passed, 0 failed\n", out.toString());
-    Files.writeString(folder.resolve("tests.yaml"), test.formatted(7));
-    assertEquals(1, policy(new StringWriter(), "policy", "test", folder.toString()));
+    Files.writeString(directory.resolve("tests.yaml"), test.formatted(7));
+    assertEquals(1, policy(new StringWriter(), "policy", "test", directory.toString()));
 
     Change any = changes().findFirst().orElseThrow();
-    String mine = folder.resolve("mine.drl").toString();
+    String mine = directory.resolve("mine.drl").toString();
     String times = run(List.of("policy", "trace", "--time"), any, "--policy", mine);
     assertTrue(times.matches("(?s) +ms  .*\\d\\.\\d\\d  total scheduling time\n"), times);
   }

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the {@code cluster} command, which sets up a host as a cluster member. */
 class ClusterCommandTest {
-  @TempDir Path folder;
+  @TempDir Path directory;
   private StringWriter err;
   private StringWriter out;
 
@@ -51,11 +51,11 @@ class ClusterCommandTest {
   }
 
   private Path config(String host) {
-    return folder.resolve(host).resolve("etc").resolve("node.yaml");
+    return directory.resolve(host).resolve("etc").resolve("node.yaml");
   }
 
   private Path data() {
-    return folder.resolve("data");
+    return directory.resolve("data");
   }
 
   @BeforeEach
@@ -109,7 +109,7 @@ class ClusterCommandTest {
         "[{\"name\":\"ann\",\"role\":\"viewer\"}]", json("user", "list", "--json").toString());
     assertTrue(json("certificate", "make", "--json").get("names").toString().contains("s1"));
     assertTrue(json("certificate", "show", "--json").get("pem").asText().startsWith("-----BEGIN"));
-    String archive = folder.resolve("backup.tar.gz").toString();
+    String archive = directory.resolve("backup.tar.gz").toString();
     assertEquals(archive, json("backup", archive, "--json").get("file").asText());
     assertEquals(ExitCodes.USAGE, run("s1", "destroy", "--yes", "--output-as=xml"));
     assertEquals(4, json("destroy", "--yes", "--json").get("removed").size());
@@ -135,7 +135,7 @@ class ClusterCommandTest {
 
   @Test
   void restoresMemberFromBackupAlone() throws Exception {
-    String archive = folder.resolve("backup.tar.gz").toString();
+    String archive = directory.resolve("backup.tar.gz").toString();
     assertEquals(ExitCodes.OK, run("s1", "backup", archive), () -> err.toString());
     NodeConfig first = NodeConfigReader.read(config("s1"));
     byte[] key = Files.readAllBytes(first.key());
@@ -166,7 +166,7 @@ class ClusterCommandTest {
       "--node",
       "s1",
       "--data",
-      folder.resolve("other").toString()
+      directory.resolve("other").toString()
     };
     assertEquals(ExitCodes.OK, run("l1", "init", words), () -> err.toString());
     NodeConfig first = NodeConfigReader.read(config("l1"));
@@ -194,7 +194,7 @@ class ClusterCommandTest {
     List<String> words =
         List.of("demo s1 s2 s3 --node s1 --bootstrap k1:9092 --replication 1".split(" "));
     List<String> all = new ArrayList<>(words);
-    all.addAll(List.of("--data", folder.resolve("other").toString()));
+    all.addAll(List.of("--data", directory.resolve("other").toString()));
     all.addAll(List.of("--bus-property", "security.protocol=SASL_SSL"));
     all.addAll(List.of("--bus-property", "sasl.jaas.config=a.b required user='it''s \"me\"';"));
     assertEquals(ExitCodes.OK, run("k1", "init", all.toArray(new String[0])), () -> err.toString());
@@ -211,19 +211,19 @@ class ClusterCommandTest {
 
   @Test
   void joinsWithSingleUseInvitationCode() throws Exception {
-    StringWriter said = new StringWriter();
-    Console there = new Console(new PrintWriter(said), new PrintWriter(said));
+    StringWriter output = new StringWriter();
+    Console there = new Console(new PrintWriter(output), new PrintWriter(output));
     String file = config("s1").toString();
     String[] invite = {
       "cluster", "invite", "s2", "x1", "--listen", "127.0.0.1:0", "--for", "60s", "--config", file
     };
     CompletableFuture<Integer> invited =
         CompletableFuture.supplyAsync(() -> Main.run(invite, there));
-    while (!said.toString().contains("Waiting for the hosts to join") && !invited.isDone()) {
+    while (!output.toString().contains("Waiting for the hosts to join") && !invited.isDone()) {
       Thread.sleep(20);
     }
-    List<String> joins = said.toString().lines().filter(line -> line.startsWith("On ")).toList();
-    assertEquals(2, joins.size(), said.toString());
+    List<String> joins = output.toString().lines().filter(line -> line.startsWith("On ")).toList();
+    assertEquals(2, joins.size(), output.toString());
     String[] member = joins.get(0).replaceFirst(".* join ", "").split(" ");
     String[] executor = joins.get(1).replaceFirst(".* join ", "").split(" ");
     char last = member[1].charAt(member[1].length() - 1);
@@ -233,7 +233,7 @@ class ClusterCommandTest {
     assertEquals(ExitCodes.BAD_INPUT, run("s2", "join", member[0], otherHost));
     assertTrue(err.toString().contains("is not the host that issued this code"), err.toString());
     assertEquals(ExitCodes.USAGE, run("s2", "join", member[0], "abc"));
-    assertFalse(Files.exists(config("s2")), "who is refused leaves nothing behind");
+    assertFalse(Files.exists(config("s2")), "a rejected node leaves no state behind");
 
     assertEquals(ExitCodes.OK, run("s2", "join", member), () -> err.toString());
     NodeConfig second = NodeConfigReader.read(config("s2"));
@@ -248,7 +248,7 @@ class ClusterCommandTest {
     NodeConfig third = NodeConfigReader.read(config("x1"));
     assertTrue(third.role().isExecutor());
     assertEquals(List.of("127.0.0.1:7800"), third.addresses());
-    assertEquals(ExitCodes.OK, invited.get(10, TimeUnit.SECONDS), said::toString);
+    assertEquals(ExitCodes.OK, invited.get(10, TimeUnit.SECONDS), output::toString);
   }
 
   @Test
@@ -327,7 +327,8 @@ class ClusterCommandTest {
   @Test
   void leaveReportsThatServiceIsNotRunning() throws Exception {
     Files.writeString(
-        config("s1"), Files.readString(config("s1")) + "socket: " + folder.resolve("none") + "\n");
+        config("s1"),
+        Files.readString(config("s1")) + "socket: " + directory.resolve("none") + "\n");
     assertEquals(ExitCodes.NOT_CONNECTED, run("s1", "leave"));
     assertEquals(1, err.toString().lines().count());
   }

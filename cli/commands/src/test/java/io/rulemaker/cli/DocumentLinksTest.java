@@ -61,8 +61,8 @@ class DocumentLinksTest {
                     found.group(2)));
   }
 
-  private static List<Link> linksBelow(Path folder) throws IOException {
-    try (Stream<Path> files = Files.walk(folder)) {
+  private static List<Link> linksBelow(Path directory) throws IOException {
+    try (Stream<Path> files = Files.walk(directory)) {
       return files
           .filter(file -> file.toString().endsWith(".md"))
           .filter(file -> !PROJECT.relativize(file).toString().contains("target/"))

@@ -31,14 +31,14 @@ import org.junit.jupiter.api.io.TempDir;
  * </pre>
  */
 class PublishedCasesTest {
-  private static final Path FOLDER = Path.of("src/test/resources/published");
+  private static final Path DIRECTORY = Path.of("src/test/resources/published");
 
   @TempDir Path scratch;
 
   @TestFactory
   Stream<DynamicTest> producesExpectedOutputForPublishedCases() throws IOException {
     List<DynamicTest> tests = new ArrayList<>();
-    try (Stream<Path> files = Files.list(FOLDER)) {
+    try (Stream<Path> files = Files.list(DIRECTORY)) {
       for (Path file : files.filter(f -> f.toString().endsWith(".txt")).sorted().toList()) {
         for (String text : ("\n" + Files.readString(file)).split("\n=== ")) {
           if (!text.isBlank()) {
@@ -85,7 +85,7 @@ class PublishedCasesTest {
         String text = cluster.toString().strip();
         file =
             text.matches("\\S+\\.(xml|yaml)")
-                ? FOLDER.resolve(text)
+                ? DIRECTORY.resolve(text)
                 : Files.writeString(Files.createTempFile(scratch, "cluster", ".crm"), text);
       }
       List<String> words = new ArrayList<>(List.of(command.strip().split(" +")));

@@ -21,25 +21,25 @@ class PublishedClustersTest {
   /** Two nodes with fencing disabled, as in most published examples. */
   static final String TWO_NODES = "node 1: n1\nnode 2: n2\nproperty stonith-enabled=false\n";
 
-  @TempDir Path folder;
+  @TempDir Path directory;
   private String output;
 
   @Test
   void fileCommandsAcceptCrmshSyntax() throws IOException {
     String text = TWO_NODES + "group g a b\nprimitive a Dummy\nprimitive b Dummy\n";
     assertEquals(0, run(text, "simulate", "-R"));
-    assertSays("* Online: [ n1 n2 ]", "* Start      b ");
+    assertMentions("* Online: [ n1 n2 ]", "* Start      b ");
     assertEquals(0, run(text, "verify"));
     assertEquals(0, run(text, "explain", "a"));
-    assertSays("will be started on n1");
+    assertMentions("will be started on n1");
   }
 
   @Test
   void reportsCrmshErrorsWithLineNumber() throws IOException {
     assertEquals(65, run("primitive a Dummy\nprimitive a lsb:a\n", "verify"));
-    assertSays("cluster.txt: line 2: [a] is already defined on line 1");
+    assertMentions("cluster.txt: line 2: [a] is already defined on line 1");
     assertEquals(65, run("Dear reader,\nit's only a letter\n", "verify"));
-    assertSays("unrecognized format: expected a CIB in XML, or a crmsh");
+    assertMentions("unrecognized format: expected a CIB in XML, or a crmsh");
   }
 
   @Test
@@ -47,7 +47,7 @@ class PublishedClustersTest {
     String text = "\uFEFF" + TWO_NODES + "primitive a Dummy\n";
     assertEquals(0, run(text.replace("\n", "\r\n"), "verify"));
     assertEquals(65, run("", "verify"));
-    assertSays("the file is empty");
+    assertMentions("the file is empty");
   }
 
   @Test
@@ -68,8 +68,9 @@ class PublishedClustersTest {
   @Test
   void convertsLegacyPropertiesToResourceDefaults() throws IOException {
     String text = TWO_NODES + "primitive a Dummy\nlocation l a 50: n1\nproperty ";
-    run(text + "default-resource-stickiness=100", "simulate", "-S", "-O", folder + "/x.xml");
-    assertTrue(Files.readString(folder.resolve("x.xml")).contains("name=\"resource-stickiness\""));
+    run(text + "default-resource-stickiness=100", "simulate", "-S", "-O", directory + "/x.xml");
+    assertTrue(
+        Files.readString(directory.resolve("x.xml")).contains("name=\"resource-stickiness\""));
     run(text + "is-managed-default=false", "simulate", "-R");
     assertFalse(output.contains("Start "), output);
   }
@@ -86,7 +87,7 @@ class PublishedClustersTest {
   private int run(String cluster, String... arguments) throws IOException {
     List<String> all = new ArrayList<>(List.of(arguments));
     all.addAll(
-        1, List.of("-x", Files.writeString(folder.resolve("cluster.txt"), cluster).toString()));
+        1, List.of("-x", Files.writeString(directory.resolve("cluster.txt"), cluster).toString()));
     StringWriter out = new StringWriter();
     PrintWriter writer = new PrintWriter(out);
     int code = Main.run(all.toArray(String[]::new), new Console(writer, writer));
@@ -95,7 +96,7 @@ class PublishedClustersTest {
     return code;
   }
 
-  private void assertSays(String... parts) {
+  private void assertMentions(String... parts) {
     for (String part : parts) {
       assertTrue(output.contains(part), part + "\n" + output);
     }

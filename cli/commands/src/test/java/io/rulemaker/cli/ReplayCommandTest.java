@@ -31,12 +31,12 @@ class ReplayCommandTest {
             running: {db: NODE}
       """;
 
-  @TempDir Path folder;
+  @TempDir Path directory;
   private final StringWriter out = new StringWriter();
   private final StringWriter err = new StringWriter();
 
   private int run(String node, String... options) throws IOException {
-    Path file = Files.writeString(folder.resolve("s.yaml"), SCENARIO.replace("NODE", node));
+    Path file = Files.writeString(directory.resolve("s.yaml"), SCENARIO.replace("NODE", node));
     String[] args = new String[options.length + 2];
     args[0] = "replay";
     System.arraycopy(options, 0, args, 1, options.length);
@@ -72,8 +72,8 @@ class ReplayCommandTest {
 
   @Test
   void reportsInvalidScenarioInOneLine() throws IOException {
-    Files.writeString(folder.resolve("bad.yaml"), "cluster: <cib/>\nsteps: maybe\n");
-    String[] args = {"replay", folder.resolve("bad.yaml").toString()};
+    Files.writeString(directory.resolve("bad.yaml"), "cluster: <cib/>\nsteps: maybe\n");
+    String[] args = {"replay", directory.resolve("bad.yaml").toString()};
     int exitCode = Main.run(args, new Console(new PrintWriter(out), new PrintWriter(err)));
     assertEquals(ExitCodes.BAD_INPUT, exitCode);
     assertEquals(1, err.toString().lines().count(), err.toString());

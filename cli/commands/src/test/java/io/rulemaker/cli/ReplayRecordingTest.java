@@ -51,7 +51,7 @@ class ReplayRecordingTest {
       end
       """;
 
-  @TempDir Path folder;
+  @TempDir Path directory;
   private final StringWriter out = new StringWriter();
   private final StringWriter err = new StringWriter();
   private Path recording;
@@ -74,7 +74,7 @@ class ReplayRecordingTest {
             decided.causes(),
             decided.summary(),
             GraphXml.write(controller.decision().graph()));
-    recording = folder.resolve("r.jsonl.gz");
+    recording = directory.resolve("r.jsonl.gz");
     RecordingHeader header =
         new RecordingHeader(RecordingHeader.FORMAT, 1, "demo", "2026-01-01T00:00:00Z", "a test");
     try (RecordingWriter writer = RecordingWriter.create(recording, header)) {
@@ -100,7 +100,7 @@ class ReplayRecordingTest {
 
   @Test
   void showsDifferencesCausedByOtherPolicies() throws Exception {
-    Path policy = Files.writeString(folder.resolve("p.drl"), POLICY);
+    Path policy = Files.writeString(directory.resolve("p.drl"), POLICY);
     assertEquals(ExitCodes.PROBLEM_FOUND, replay("--policies", policy.toString()));
     String text = out.toString().replaceAll(" +", " ");
     assertTrue(text.contains("recorded: Start db ( n1 )"), text);
@@ -109,7 +109,7 @@ class ReplayRecordingTest {
 
   @Test
   void printsDifferencesAsJson() throws Exception {
-    Path policy = Files.writeString(folder.resolve("p.drl"), POLICY);
+    Path policy = Files.writeString(directory.resolve("p.drl"), POLICY);
     assertEquals(ExitCodes.PROBLEM_FOUND, replay("--json", "--policies", policy.toString()));
     JsonNode replay = new ObjectMapper().readTree(out.toString()).get(0);
     assertEquals(1, replay.path("differences").asInt());

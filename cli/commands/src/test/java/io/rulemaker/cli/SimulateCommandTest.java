@@ -42,14 +42,14 @@ class SimulateCommandTest {
 </cib>
 """;
 
-  @TempDir Path folder;
+  @TempDir Path directory;
   private String cib;
   private String output;
   private String errors;
 
   @BeforeEach
   void writeCluster() throws IOException {
-    cib = Files.writeString(folder.resolve("cib.xml"), CLUSTER).toString();
+    cib = Files.writeString(directory.resolve("cib.xml"), CLUSTER).toString();
   }
 
   @Test
@@ -143,7 +143,7 @@ Revised Cluster Status:
 
   @Test
   void countsAndRecordsInjectedFailure() throws IOException {
-    String changed = folder.resolve("changed.xml").toString();
+    String changed = directory.resolve("changed.xml").toString();
     assertEquals(0, simulate("-x", cib, "-i", "db_monitor_10000@n1=1", "-I", changed));
     assertTrue(
         output.contains(
@@ -190,8 +190,8 @@ Revised Cluster Status:
 
   @Test
   void writesGraphAndDotFiles() throws IOException {
-    Path graph = folder.resolve("graph.xml");
-    Path dot = folder.resolve("graph.dot");
+    Path graph = directory.resolve("graph.xml");
+    Path dot = directory.resolve("graph.dot");
     assertEquals(0, simulate("-x", cib, "-G", graph.toString(), "-D", dot.toString()));
     assertTrue(Files.readString(graph).startsWith("<transition_graph "));
     assertTrue(Files.readString(dot).startsWith(" digraph \"g\" {"));
@@ -212,19 +212,20 @@ Revised Cluster Status:
 
   @Test
   void reportsInvalidInputInOneLineWithExitCode() throws IOException {
-    String text = Files.writeString(folder.resolve("text"), "no XML").toString();
+    String text = Files.writeString(directory.resolve("text"), "no XML").toString();
     String strange =
-        Files.writeString(folder.resolve("strange.xml"), CLUSTER.replace("maker-3.9", "maker-99"))
+        Files.writeString(
+                directory.resolve("strange.xml"), CLUSTER.replace("maker-3.9", "maker-99"))
             .toString();
     List<Object[]> mistakes = new ArrayList<>();
     mistakes.add(new Object[] {64, "-x", cib, "--nonsense"});
     mistakes.add(new Object[] {64, "-x"});
-    mistakes.add(new Object[] {65, "-x", folder.resolve("missing").toString()});
+    mistakes.add(new Object[] {65, "-x", directory.resolve("missing").toString()});
     mistakes.add(new Object[] {65, "-x", text});
-    mistakes.add(new Object[] {65, "-x", folder.toString()});
-    mistakes.add(new Object[] {74, "-x", cib, "-G", folder.resolve("no/graph").toString()});
+    mistakes.add(new Object[] {65, "-x", directory.toString()});
+    mistakes.add(new Object[] {74, "-x", cib, "-G", directory.resolve("no/graph").toString()});
     mistakes.add(new Object[] {78, "-x", strange});
-    mistakes.add(new Object[] {105, "-P", folder.resolve("missing").toString()});
+    mistakes.add(new Object[] {105, "-P", directory.resolve("missing").toString()});
     for (Object[] mistake : mistakes) {
       String[] arguments = List.of(mistake).subList(1, mistake.length).toArray(String[]::new);
       assertEquals(mistake[0], simulate(arguments), errors);
@@ -235,7 +236,7 @@ Revised Cluster Status:
 
   @Test
   void profileListsEveryFile() {
-    assertEquals(0, simulate("-P", folder.toString(), "-N", "2"));
+    assertEquals(0, simulate("-P", directory.toString(), "-N", "2"));
     assertTrue(
         output.matches("(?s)Timings:\n  \\* Testing \\S+cib.xml \\.\\.\\. \\d+\\.\\d\\d secs\n"),
         output);

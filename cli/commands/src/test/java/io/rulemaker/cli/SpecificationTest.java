@@ -23,9 +23,9 @@ class SpecificationTest {
   private static final String NUMBER = "(?:AC|BR|CF|CL|F|H|K|L|M|N|OG|PL|Q|R|SO|ST|T)-\\d+";
   private static final Path PROJECT = Path.of("../..");
 
-  private static Set<String> found(Path folder, String ending, String pattern) throws IOException {
+  private static Set<String> found(Path dir, String ending, String pattern) throws IOException {
     Pattern wanted = Pattern.compile(pattern);
-    try (Stream<Path> files = Files.walk(folder)) {
+    try (Stream<Path> files = Files.walk(dir)) {
       Set<String> found = new TreeSet<>();
       for (Path file : files.filter(each -> each.toString().endsWith(ending)).toList()) {
         found.addAll(

@@ -62,7 +62,7 @@ class AdminTest {
       ChangeResult result = operator.apply(change, DRY_RUN);
       assertTrue(result.changed() && result.dryRun(), result.toString());
       assertNull(result.undo());
-      assertEquals(List.of(), cluster.heard);
+      assertEquals(List.of(), cluster.receivedCommands);
     }
   }
 
@@ -80,7 +80,7 @@ class AdminTest {
       assertEquals(DENIED, failure(() -> viewer.apply(change, FORCED)));
       assertEquals(DENIED, failure(() -> viewer.apply(change, DRY_RUN)));
     }
-    assertEquals(List.of(), cluster.heard);
+    assertEquals(List.of(), cluster.receivedCommands);
   }
 
   @Test
@@ -99,7 +99,8 @@ class AdminTest {
   void recordsCallerAndDescriptionWithoutParameterValues() {
     operator.apply(
         ValueSet.PARAMETERS.set("vip", Map.of("password", "s3cret")), ChangeOptions.DEFAULT);
-    Command.ChangeConfiguration sent = (Command.ChangeConfiguration) cluster.heard.get(0);
+    Command.ChangeConfiguration sent =
+        (Command.ChangeConfiguration) cluster.receivedCommands.get(0);
     assertEquals("rulemaker on n1 by alice", sent.origin());
     assertEquals("Updated the parameters of vip: password", sent.what());
   }

@@ -47,7 +47,7 @@ import java.util.function.Consumer;
 /** A fake member that holds a CIB and accepts version-checked configuration changes. */
 public final class FakeCluster implements LiveConnection {
   public Element cib = read(DOCUMENT);
-  public final List<Command> heard = new ArrayList<>();
+  public final List<Command> receivedCommands = new ArrayList<>();
   public final List<Reply.Fencing> fencings = new ArrayList<>();
   public final List<PeerLink> links = new ArrayList<>();
   public Voting voting = Voting.NONE;
@@ -214,9 +214,9 @@ public final class FakeCluster implements LiveConnection {
     playLosses(new RuntimeFacts(1, 2_000, 5_000));
   }
 
-  public void playLosses(RuntimeFacts surroundings) throws CibException {
+  public void playLosses(RuntimeFacts runtimeFacts) throws CibException {
     FailureReport report =
-        new FailureReport(cib, 1_795_000_100L, PolicySet.builtIn(), surroundings);
+        new FailureReport(cib, 1_795_000_100L, PolicySet.builtIn(), runtimeFacts);
     String version = CibVersion.of(cib).configuration();
     findings = new Reply.Findings(findings.shadow(), report.summary(version));
   }
@@ -237,7 +237,7 @@ public final class FakeCluster implements LiveConnection {
   @Override
   public Reply ask(Command command) {
     if (!(command instanceof Command.Query)) {
-      heard.add(command);
+      receivedCommands.add(command);
     }
     if (command instanceof Command.Query) {
       return new Reply.State(
@@ -255,17 +255,17 @@ public final class FakeCluster implements LiveConnection {
           findings,
           voting);
     }
-    if (command instanceof Command.GetIncidents wish) {
-      heard.remove(command);
-      return wish.incident() == null || wish.incident().equals(account.incidents().get(0).id())
+    if (command instanceof Command.GetIncidents cmd) {
+      receivedCommands.remove(command);
+      return cmd.incident() == null || cmd.incident().equals(account.incidents().get(0).id())
           ? account
           : new Reply.Refused(Reply.Kind.INVALID, "there is no such incident");
     }
-    if (command instanceof Command.GetVersions wish) {
-      heard.remove(command);
+    if (command instanceof Command.GetVersions cmd) {
+      receivedCommands.remove(command);
       return new Reply.Versions(
           past.stream()
-              .filter(each -> wish.version() == null || wish.version().equals(each.version()))
+              .filter(each -> cmd.version() == null || cmd.version().equals(each.version()))
               .toList());
     }
     meanwhile.run();
@@ -287,7 +287,7 @@ public final class FakeCluster implements LiveConnection {
     version.afterConfigurationChange().writeTo(cib);
     past.add(0, version(change.what(), cib));
     if (carriesOut) {
-      carryOut();
+      execute();
     }
     return new Reply.Done("", warnings);
   }
@@ -313,7 +313,7 @@ public final class FakeCluster implements LiveConnection {
 
   /** Simulates a node's power failure and the resulting actions. */
   public void losePower(String node) {
-    carryOut(request -> request.injections().nodesFailed().add(node));
+    execute(request -> request.injections().nodesFailed().add(node));
   }
 
   /**
@@ -326,7 +326,7 @@ public final class FakeCluster implements LiveConnection {
     } catch (CibException e) {
       throw new AssertionError(e);
     }
-    carryOut(
+    execute(
         request -> {
           request.injections().nodesUp().addAll(nodes);
           cib.walk(
@@ -338,15 +338,15 @@ public final class FakeCluster implements LiveConnection {
         });
   }
 
-  private void carryOut() {
-    carryOut(request -> {});
+  private void execute() {
+    execute(request -> {});
   }
 
   /**
    * Simulates several transitions so that the cluster converges, because a failed resource may be
    * retried elsewhere.
    */
-  private void carryOut(Consumer<SimulationRequest> beginning) {
+  private void execute(Consumer<SimulationRequest> beginning) {
     SimulationRequest first = new SimulationRequest(SimulationRequest.Stage.SIMULATE, null);
     beginning.accept(first);
     try {

@@ -147,11 +147,11 @@ class CibReaderTest {
   }
 
   @Test
-  void rejectsMissingFileAndDirectory(@TempDir Path folder) {
+  void rejectsMissingFileAndDirectory(@TempDir Path dir) {
     CibException none =
-        assertThrows(CibException.class, () -> CibReader.read(folder.resolve("none.xml")));
+        assertThrows(CibException.class, () -> CibReader.read(dir.resolve("none.xml")));
     assertTrue(none.getMessage().contains("no such file"), none.getMessage());
-    CibException directory = assertThrows(CibException.class, () -> CibReader.read(folder));
+    CibException directory = assertThrows(CibException.class, () -> CibReader.read(dir));
     assertTrue(directory.getMessage().contains("it is a directory"), directory.getMessage());
   }
 

@@ -98,8 +98,8 @@ class CleanUpTest extends ControllerSteps {
         new Event.OperationFinished(
             start.key(), start.node(), start.request(), OperationResult.done(0));
     Event refreshed = new Event.HistoryCleared(null, null, false);
-    List<PerformOperation> orders = controller.step(List.of(started, refreshed), nowMs).actions();
-    assertEquals("stop", orders.get(0).request().task());
+    List<PerformOperation> actions = controller.step(List.of(started, refreshed), nowMs).actions();
+    assertEquals("stop", actions.get(0).request().task());
   }
 
   /**
@@ -116,10 +116,10 @@ class CleanUpTest extends ControllerSteps {
         List.of(
             new Event.HistoryCleared(null, null, false),
             new Event.ConfigurationChanged(configuration, "db was deleted", "test"));
-    List<PerformOperation> orders = controller.step(events, nowMs).actions();
+    List<PerformOperation> actions = controller.step(events, nowMs).actions();
     assertEquals(
         List.of("stop db on n1", "stop db on n2"),
-        orders.stream()
+        actions.stream()
             .map(
                 each ->
                     each.request().task() + " " + each.request().resource() + " on " + each.node())
@@ -138,7 +138,7 @@ class CleanUpTest extends ControllerSteps {
     delete("db");
     answer(open("stop", "db"), OperationResult.done(1));
     run();
-    assertTrue(controller.idle(), "a failed stop is not tried again by itself");
+    assertTrue(controller.idle(), "a failed stop is not retried automatically");
     step(new Event.HistoryCleared(null, null, true));
     answer(open("stop", "db"), OperationResult.done(0));
     run();
@@ -158,7 +158,7 @@ class CleanUpTest extends ControllerSteps {
     Effects own =
         step(new Event.OperationFinished(stop.key(), stop.node(), stop.request(), refused()));
     assertEquals(List.of(), own.fencings());
-    assertEquals(List.of(), own.actions(), "it would refuse again, without end");
+    assertEquals(List.of(), own.actions(), "a retry would be rejected indefinitely");
     TransitionKey older = new TransitionKey(1, 1, 0, "a leader before");
     Effects foreign =
         step(new Event.OperationFinished(older, stop.node(), stop.request(), refused()));

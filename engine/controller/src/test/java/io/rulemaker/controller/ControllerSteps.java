@@ -76,13 +76,13 @@ abstract class ControllerSteps {
     return effects;
   }
 
-  Effects answer(PerformOperation order, OperationResult result) {
-    open.remove(order);
-    return step(new Event.OperationFinished(order.key(), order.node(), order.request(), result));
+  Effects answer(PerformOperation action, OperationResult result) {
+    open.remove(action);
+    return step(new Event.OperationFinished(action.key(), action.node(), action.request(), result));
   }
 
-  static OperationResult expected(PerformOperation order) {
-    return OperationResult.done(order.key().targetRc());
+  static OperationResult expected(PerformOperation action) {
+    return OperationResult.done(action.key().targetRc());
   }
 
   /** Completes every action with its expected result until none is outstanding. */
@@ -94,8 +94,8 @@ abstract class ControllerSteps {
 
   PerformOperation open(String task, String resource) {
     return open.stream()
-        .filter(order -> order.request().task().equals(task))
-        .filter(order -> order.request().resource().equals(resource))
+        .filter(action -> action.request().task().equals(task))
+        .filter(action -> action.request().resource().equals(resource))
         .findFirst()
         .orElseThrow();
   }

@@ -36,8 +36,8 @@ class ControllerTest extends ControllerSteps {
   void probesStartsMonitorsAndBecomesIdle() {
     cluster(false);
     assertEquals(2, open.size());
-    assertTrue(open.stream().allMatch(order -> order.request().task().equals("monitor")));
-    assertTrue(open.stream().allMatch(order -> order.term() == 7));
+    assertTrue(open.stream().allMatch(action -> action.request().task().equals("monitor")));
+    assertTrue(open.stream().allMatch(action -> action.term() == 7));
     run();
     assertTrue(controller.idle());
     assertTrue(status().contains("id=\"db_last_0\" operation_key=\"db_start_0\""), status());
@@ -79,13 +79,14 @@ class ControllerTest extends ControllerSteps {
   void replansWhenProbeFindsRunningResource() {
     cluster(false);
     PerformOperation probe =
-        open.stream().filter(order -> order.node().equals("n2")).findFirst().orElseThrow();
+        open.stream().filter(action -> action.node().equals("n2")).findFirst().orElseThrow();
     answer(probe, OperationResult.done(0));
     Effects effects = answer(open.get(0), expected(open.get(0)));
     assertEquals(List.of("db: probe on n2 returned 'OK'"), effects.decisions().get(0).causes());
     run();
     assertFalse(status().contains("db_start_0"), "it runs already");
-    assertFalse(status().contains("fail-count"), "a probe that finds the truth did not fail");
+    assertFalse(
+        status().contains("fail-count"), "a probe that reports the actual state is not a failure");
   }
 
   @Test
@@ -147,10 +148,10 @@ class ControllerTest extends ControllerSteps {
     answer(series, OperationResult.done(7)); // the probe is still pending
     nowMs += 61_000;
     answer(probe, expected(probe));
-    PerformOperation anew = open("monitor", "db");
-    assertEquals(node, anew.node());
-    assertTrue(anew.request().recurring());
-    answer(anew, OperationResult.done(7));
+    PerformOperation reissued = open("monitor", "db");
+    assertEquals(node, reissued.node());
+    assertTrue(reissued.request().recurring());
+    answer(reissued, OperationResult.done(7));
     assertEquals("stop", open.get(0).request().task());
     run();
     assertTrue(controller.idle());
@@ -223,7 +224,7 @@ class ControllerTest extends ControllerSteps {
     cluster(false);
     assertFalse(controller.idle());
     step(lost("n2"));
-    open.removeIf(order -> order.node().equals("n2"));
+    open.removeIf(action -> action.node().equals("n2"));
     run();
     assertTrue(controller.idle());
     assertEquals(List.of("n1"), nodesWithMonitor());
@@ -257,7 +258,7 @@ class ControllerTest extends ControllerSteps {
     Effects effects = step(new Event.ConfigurationChanged(configuration, "something new", "root"));
     assertEquals(1, effects.writes().size());
     assertTrue(effects.writes().get(0).version().compareTo(before) > 0);
-    assertEquals(List.of(), effects.decisions(), "what is under way is awaited");
+    assertEquals(List.of(), effects.decisions(), "in-flight actions are awaited");
     answer(open.get(0), expected(open.get(0)));
     Effects last = answer(open.get(0), expected(open.get(0)));
     assertEquals(Outcome.ABORTED, last.endings().get(0).outcome());
@@ -278,7 +279,7 @@ class ControllerTest extends ControllerSteps {
     assertEquals(node, leaves.get(0).node());
     assertFalse(
         step(new Event.AttributeChanged(node, "x", "1")).decisions().size() > 0,
-        "what a leaving node says changes nothing");
+        "reports from a leaving node are ignored");
   }
 
   @Test
@@ -357,9 +358,9 @@ class ControllerTest extends ControllerSteps {
     AgentParameterTraits traits = new AgentParameterTraits(List.of("state"), List.of("passwd"));
     List<String> done = new ArrayList<>();
     while (!open.isEmpty()) {
-      PerformOperation order = open.get(0);
-      done.add(order.request().task());
-      answer(order, expected(order).withTraits(traits));
+      PerformOperation action = open.get(0);
+      done.add(action.request().task());
+      answer(action, expected(action).withTraits(traits));
     }
     return done;
   }
@@ -429,7 +430,7 @@ class ControllerTest extends ControllerSteps {
         .insert(0, new Element("instance_attributes").set("id", "ia"))
         .add(new Element("nvpair").set("id", "ia1").set("name", "state").set("value", "/run/x"));
     step(new Event.ConfigurationChanged(changed, "state was set", "the test"));
-    while (open.stream().noneMatch(order -> order.request().task().equals("demote"))) {
+    while (open.stream().noneMatch(action -> action.request().task().equals("demote"))) {
       answer(open.get(0), expected(open.get(0)));
     }
     PerformOperation demote = open("demote", "db");

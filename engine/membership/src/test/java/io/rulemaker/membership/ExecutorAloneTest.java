@@ -41,7 +41,7 @@ class ExecutorAloneTest {
     LoneExecutor x = new LoneExecutor("stop");
     PerformOperation stop = x.ordered("stop", "db");
     x.ended(stop, ExitCode.OK);
-    x.hears(stop);
+    x.receive(stop);
     x.releasedExecutors();
     assertNotNull(x.left);
   }
@@ -97,7 +97,7 @@ class ExecutorAloneTest {
     x.ended(start, ExitCode.OK);
     assertEquals(List.of("stop ip"), x.wanted());
     assertNotEquals("x#1", x.instance(), "what it changed alone is found out");
-    assertTrue(x.looksForStarted, "also what is not configured any more");
+    assertTrue(x.startedProbeRequested, "also what is not configured any more");
   }
 
   @Test
@@ -134,7 +134,7 @@ class ExecutorAloneTest {
   @Test
   void ignoresProbeConfirmationForAnotherInstance() {
     LoneExecutor x = new LoneExecutor("ignore");
-    x.hears(new MemberMessage.ExecutorProbed(LoneExecutor.EPOCH, "x#0"));
+    x.receive(new MemberMessage.ExecutorProbed(LoneExecutor.EPOCH, "x#0"));
     x.alone();
     x.askedToLeave();
     assertFalse(x.left.clean(), x.left.reason());
@@ -200,16 +200,16 @@ class ExecutorAloneTest {
     x.ended(x.next(), ExitCode.OK);
     assertNull(x.left, "the leader decides now");
     x.sent.clear();
-    x.hears(
+    x.receive(
         new MemberMessage.RegisterExecutorResponse(
             LoneExecutor.EPOCH + 64, x.instance(), 0, "ignore", false, false));
-    Command wish = new Command.Happen(new Event.ShutdownRequested("x"));
+    Command command = new Command.Happen(new Event.ShutdownRequested("x"));
     assertNotNull(
         x.sent.stream()
             .filter(
                 each ->
                     each instanceof MemberMessage.ForwardRequest message
-                        && message.command().equals(wish))
+                        && message.command().equals(command))
             .findAny()
             .orElse(null));
   }
@@ -222,10 +222,10 @@ class ExecutorAloneTest {
   void probesStartedResourcesWhenMembersLostItsReports() {
     LoneExecutor x = new LoneExecutor("ignore").runs("db").probed();
     x.acceptsLeaderEpoch(LoneExecutor.EPOCH + 64);
-    assertFalse(x.looksForStarted);
-    x.hears(
+    assertFalse(x.startedProbeRequested);
+    x.receive(
         new MemberMessage.RegisterExecutorResponse(
             LoneExecutor.EPOCH + 64, x.instance(), 1, "ignore", true, false));
-    assertTrue(x.looksForStarted);
+    assertTrue(x.startedProbeRequested);
   }
 }

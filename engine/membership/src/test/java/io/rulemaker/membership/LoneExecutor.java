@@ -28,7 +28,7 @@ final class LoneExecutor {
   /**
    * The actions that the executor has requested and the test has not consumed yet, oldest first.
    */
-  final List<PerformOperation> orders = new ArrayList<>();
+  final List<PerformOperation> dispatchedActions = new ArrayList<>();
 
   /** The messages that the executor has sent, oldest first. */
   final List<Message> sent = new ArrayList<>();
@@ -48,7 +48,7 @@ final class LoneExecutor {
           null);
 
   /** Whether the executor requested a probe of the resources started on its node. */
-  boolean looksForStarted;
+  boolean startedProbeRequested;
 
   private long nowMs = 1_000_000;
   private long views;
@@ -61,7 +61,7 @@ final class LoneExecutor {
    */
   LoneExecutor(String noQuorumPolicy) {
     acceptsLeaderEpoch(EPOCH);
-    hears(
+    receive(
         new MemberMessage.RegisterExecutorResponse(
             EPOCH, node.instance(), 1, noQuorumPolicy, false, false));
   }
@@ -81,8 +81,8 @@ final class LoneExecutor {
             List.of(),
             1_000,
             false);
-    hears(beat);
-    hears(beat);
+    receive(beat);
+    receive(beat);
   }
 
   String instance() {
@@ -91,11 +91,11 @@ final class LoneExecutor {
 
   /** Delivers the leader's confirmation that all resources have been probed. */
   LoneExecutor probed() {
-    hears(new MemberMessage.ExecutorProbed(EPOCH, node.instance()));
+    receive(new MemberMessage.ExecutorProbed(EPOCH, node.instance()));
     return this;
   }
 
-  void hears(Message message) {
+  void receive(Message message) {
     step(new MemberInput.MessageReceived("a", message));
   }
 
@@ -112,23 +112,23 @@ final class LoneExecutor {
             Map.of(),
             20_000,
             0);
-    hears(new PerformOperation(new TransitionKey(++actions, 1, 0, "a"), EPOCH, "x", request));
+    receive(new PerformOperation(new TransitionKey(++actions, 1, 0, "a"), EPOCH, "x", request));
     return next();
   }
 
   /** Removes and returns the next requested action. */
   PerformOperation next() {
-    return orders.remove(0);
+    return dispatchedActions.remove(0);
   }
 
-  void ended(PerformOperation order, int exitCode) {
-    ended(order, OperationResult.done(exitCode));
+  void ended(PerformOperation action, int exitCode) {
+    ended(action, OperationResult.done(exitCode));
   }
 
-  void ended(PerformOperation order, OperationResult result) {
+  void ended(PerformOperation action, OperationResult result) {
     step(
         new MemberInput.LocalEvent(
-            new Event.OperationFinished(order.key(), order.node(), order.request(), result)));
+            new Event.OperationFinished(action.key(), action.node(), action.request(), result)));
   }
 
   /** Starts a resource successfully. */
@@ -150,12 +150,12 @@ final class LoneExecutor {
   }
 
   void releasedExecutors() {
-    hears(new Effect.LetLeave(new TransitionKey(0, 0, 0, ""), EPOCH, "x"));
+    receive(new Effect.LetLeave(new TransitionKey(0, 0, 0, ""), EPOCH, "x"));
   }
 
   /** Returns the requested actions, each as {@code TASK RESOURCE}. */
   List<String> wanted() {
-    return orders.stream()
+    return dispatchedActions.stream()
         .map(PerformOperation::request)
         .map(each -> each.task() + " " + each.resource())
         .toList();
@@ -165,9 +165,9 @@ final class LoneExecutor {
     nowMs++;
     for (MemberOutput output : node.step(input, nowMs)) {
       if (output instanceof MemberOutput.Perform perform) {
-        orders.add(perform.action());
+        dispatchedActions.add(perform.action());
       } else if (output instanceof MemberOutput.ProbeStarted) {
-        looksForStarted = true;
+        startedProbeRequested = true;
       } else if (output instanceof MemberOutput.Send send) {
         sent.add(send.message());
       } else if (output instanceof MemberOutput.Leave leave) {

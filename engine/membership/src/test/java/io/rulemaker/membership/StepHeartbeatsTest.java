@@ -28,14 +28,14 @@ class StepHeartbeatsTest {
   @Test
   void sendsHeartbeatsDuringLongStep() {
     stepHeartbeats.saw(new MemberOutput.Broadcast(beat(64)));
-    assertNull(stepHeartbeats.due(1_100), "it speaks for itself between steps");
+    assertNull(stepHeartbeats.due(1_100), "it sends its own heartbeats between steps");
     stepHeartbeats.recordStepStart(1_200);
-    MemberMessage.Heartbeat said =
+    MemberMessage.Heartbeat heartbeat =
         assertInstanceOf(MemberMessage.Heartbeat.class, stepHeartbeats.due(1_700));
-    assertEquals(64, said.term());
-    assertEquals(1_700, said.sentMs(), "an answer to it shows how things are now");
-    assertEquals(List.of("a", "b"), said.followers());
-    assertEquals(List.of("d"), said.fencingTargets());
+    assertEquals(64, heartbeat.term());
+    assertEquals(1_700, heartbeat.sentMs(), "the response reflects the current state");
+    assertEquals(List.of("a", "b"), heartbeat.followers());
+    assertEquals(List.of("d"), heartbeat.fencingTargets());
     stepHeartbeats.ended();
     assertNull(stepHeartbeats.due(1_800));
   }

@@ -72,8 +72,8 @@ class PendingPromotionTest {
             new Scheduler(PolicySet.builtIn()).schedule(snapshot).graph(),
             new ConcurrencyLimits(0, 10, 10));
     List<String> operations = new ArrayList<>();
-    for (List<GraphAction> begun = run.begin(); !begun.isEmpty(); begun = run.begin()) {
-      for (GraphAction action : begun) {
+    for (List<GraphAction> started = run.begin(); !started.isEmpty(); started = run.begin()) {
+      for (GraphAction action : started) {
         if (!action.isPseudo()) {
           operations.add(action.primitive().id() + " " + action.task());
         }

@@ -61,9 +61,9 @@ class BudgetsTest {
   @ParameterizedTest
   @MethodSource("policies")
   void abortsExpensivePolicyPromptlyWithReason(String policy) {
-    String said = assertTimeoutPreemptively(Duration.ofSeconds(60), () -> answer(policy));
-    assertTrue(said.matches("x\\.drl:\\d+: [^\\n]*; [^\\n]+"), said);
-    assertTrue(said.length() < 1000, said);
+    String output = assertTimeoutPreemptively(Duration.ofSeconds(60), () -> answer(policy));
+    assertTrue(output.matches("x\\.drl:\\d+: [^\\n]*; [^\\n]+"), output);
+    assertTrue(output.length() < 1000, output);
   }
 
   /** Expands {@code {{$b# : $b@|3}}} to three copies, with 1, 2, 3 for # and 0, 1, 2 for @. */

@@ -87,9 +87,9 @@ class HostilePoliciesTest {
     refused(text, proofs);
   }
 
-  private static String proof(Path folder) {
+  private static String proof(Path directory) {
     return "java.nio.file.Files.writeString( java.nio.file.Path.of( '"
-        + folder.resolve("proof")
+        + directory.resolve("proof")
         + "' ), 'x' )";
   }
 

@@ -27,19 +27,19 @@ class MistakesTest {
 
   @Test
   void reportsExpectedDiagnosticsForEachMistake() throws IOException {
-    List<String> said = new ArrayList<>();
+    List<String> output = new ArrayList<>();
     for (String line : Files.readAllLines(FILE)) {
       if (!line.startsWith("  ")) {
-        said.add(line);
+        output.add(line);
         if (!line.isBlank()) {
-          said.addAll(answers(line));
+          output.addAll(answers(line));
         }
       }
     }
     if (Boolean.getBoolean("rulemaker.docs.rewrite")) {
-      Files.write(FILE, said);
+      Files.write(FILE, output);
     }
-    assertEquals(String.join("\n", said), String.join("\n", Files.readAllLines(FILE)));
+    assertEquals(String.join("\n", output), String.join("\n", Files.readAllLines(FILE)));
   }
 
   private static List<String> answers(String rule) {

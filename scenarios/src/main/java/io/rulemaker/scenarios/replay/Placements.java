@@ -52,11 +52,11 @@ record Placements(Element cib, ActualState world, View view) {
   }
 
   private String remark(String primitive, Set<String> running) {
-    Set<String> believed = view.nodesOf(primitive);
-    if (!believed.equals(running)) {
-      return believed.isEmpty()
+    Set<String> reportedNodes = view.nodesOf(primitive);
+    if (!reportedNodes.equals(running)) {
+      return reportedNodes.isEmpty()
           ? "the cluster reports it as stopped"
-          : "the cluster reports it on " + String.join(", ", believed);
+          : "the cluster reports it on " + String.join(", ", reportedNodes);
     }
     if (view.hasStatusFlag(primitive, "blocked")) {
       return "blocked";

@@ -19,8 +19,8 @@ final class RecordedMonitors {
    * Returns the actions that restart a node's recorded recurring operations, for the services
    * running there.
    */
-  static List<PerformOperation> of(Element cib, String node, ActualState world) {
-    List<PerformOperation> orders = new ArrayList<>();
+  static List<PerformOperation> of(Element cib, String node, ActualState actualState) {
+    List<PerformOperation> actions = new ArrayList<>();
     for (Element state : cib.getOrCreateChild("status").children("node_state")) {
       Element lrm = state.child("lrm");
       Element resources = lrm == null ? null : lrm.child("lrm_resources");
@@ -28,16 +28,16 @@ final class RecordedMonitors {
         continue;
       }
       for (Element resource : resources.children("lrm_resource")) {
-        if (world.service(node, resource.id()) != null) {
-          resource.children("lrm_rsc_op").forEach(entry -> add(orders, node, resource, entry));
+        if (actualState.service(node, resource.id()) != null) {
+          resource.children("lrm_rsc_op").forEach(entry -> add(actions, node, resource, entry));
         }
       }
     }
-    return orders;
+    return actions;
   }
 
   private static void add(
-      List<PerformOperation> orders, String node, Element resource, Element entry) {
+      List<PerformOperation> actions, String node, Element resource, Element entry) {
     long intervalMs = number(entry.get("interval"));
     long exitCode = number(entry.get("rc-code"));
     if (intervalMs == 0 || !"0".equals(entry.get("op-status"))) {
@@ -54,7 +54,7 @@ final class RecordedMonitors {
             Map.of(),
             OperationRequest.DEFAULT_TIMEOUT_MS,
             0);
-    orders.add(
+    actions.add(
         new PerformOperation(
             new TransitionKey(0, 0, (int) exitCode, SimulatedService.RECORDED), 0, node, request));
   }

@@ -116,7 +116,7 @@ public final class Replay implements Watcher {
     } else if (input instanceof MemberInput.ViewChanged viewed) {
       viewed(node, viewed.view().members());
     } else if (input instanceof MemberInput.LocalEvent happened) {
-      listener.heard(timeMs(), happened.event());
+      listener.onMessage(timeMs(), happened.event());
       if (happened.event() instanceof Event.OperationFinished end
           && end.result().status() != ExecutionStatus.CANCELLED) {
         acted(log.add(end));
@@ -137,19 +137,20 @@ public final class Replay implements Watcher {
             .toList();
     if (!lost.isEmpty()) {
       connected.removeAll(lost);
-      listener.heard(timeMs(), new Event.MembershipChanged(node, List.of(), lost, List.of(), true));
+      listener.onMessage(
+          timeMs(), new Event.MembershipChanged(node, List.of(), lost, List.of(), true));
     }
     connected.addAll(members);
   }
 
   @Override
-  public void fencing(SimulatedService service, Effect.FenceNode order) {
-    listener.heard(timeMs(), order);
+  public void fencing(SimulatedService service, Effect.FenceNode request) {
+    listener.onMessage(timeMs(), request);
   }
 
   @Override
-  public void told(SimulatedService service, Effect effect) {
-    listener.heard(timeMs(), effect);
+  public void onEffect(SimulatedService service, Effect effect) {
+    listener.onMessage(timeMs(), effect);
     if (effect instanceof Effect.Decided decided) {
       decisions++;
       Effect.Decided shown =
@@ -176,13 +177,14 @@ public final class Replay implements Watcher {
   @Override
   public void left(String node, MemberOutput.Leave leave) {
     connected.remove(node);
-    for (String service : world().servicesOn(node)) {
-      world().violated(node + " left the cluster while " + service + " was still running on it");
+    for (String service : actualState().servicesOn(node)) {
+      actualState()
+          .violated(node + " left the cluster while " + service + " was still running on it");
     }
   }
 
-  private ActualState world() {
-    return cluster.virtual().world();
+  private ActualState actualState() {
+    return cluster.virtual().actualState();
   }
 
   private SimulatedFenceDevices fencer() {
@@ -236,7 +238,7 @@ public final class Replay implements Watcher {
     if (!nodes.isEmpty()) {
       listener.happened(
           0, "resuming from the recorded status with " + String.join(", ", nodes) + " online");
-      recorded.transferTo(world());
+      recorded.transferTo(actualState());
       listener.resumes(recorded.services());
       cluster.resume(nodes, cib);
     } else {
@@ -262,14 +264,19 @@ public final class Replay implements Watcher {
   private void checkStep(Step step, int number) {
     View view = view();
     listener.converged(timeMs(), placements(view));
-    for (String violation : world().drainViolations()) {
+    for (String violation : actualState().drainViolations()) {
       if (!isExpected(violation, step)) {
         fail(step.line(), number, "no safety violation", violation);
       }
     }
     ExpectationChecker check =
         new ExpectationChecker(
-            world(), view, cluster.cib(), log, fencer().drainFencedNodes(), cluster.quorate());
+            actualState(),
+            view,
+            cluster.cib(),
+            log,
+            fencer().drainFencedNodes(),
+            cluster.quorate());
     for (Expectation expectation : step.expected()) {
       Outcome outcome = check.check(expectation);
       checks++;
@@ -297,7 +304,7 @@ public final class Replay implements Watcher {
   }
 
   private List<ResourceLocation> placements(View view) {
-    return new Placements(cluster.cib(), world(), view).all();
+    return new Placements(cluster.cib(), actualState(), view).all();
   }
 
   private void fail(int line, int number, String expected, String actual) {

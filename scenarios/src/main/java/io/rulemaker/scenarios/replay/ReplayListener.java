@@ -26,7 +26,7 @@ public interface ReplayListener {
   default void happened(long timeMs, String what) {}
 
   /** Called when the controller receives or sends a message. */
-  default void heard(long timeMs, Message message) {}
+  default void onMessage(long timeMs, Message message) {}
 
   /**
    * Called when the cluster resumes from a recorded state, with the nodes on which each service

@@ -194,7 +194,7 @@ final class ReplayedCluster {
   /** Resumes nodes that were up when the cluster was recorded. */
   void resume(List<String> nodes, Element cib) {
     for (String node : nodes) {
-      cluster.machine(node).resume(cib, RecordedMonitors.of(cib, node, cluster.world()));
+      cluster.machine(node).resume(cib, RecordedMonitors.of(cib, node, cluster.actualState()));
     }
   }
 
@@ -212,7 +212,7 @@ final class ReplayedCluster {
   }
 
   /** Passes an event to the leader. */
-  void happen(Event event) {
+  void injectEvent(Event event) {
     ask(new Command.Happen(event));
   }
 

@@ -94,7 +94,7 @@ record StepRunner(
         happened.accept("time passes: " + a.ms() / 1000 + " s");
         return a.ms();
       }
-      if (!recovery(action) && !machine(action) && !node(action) && !world(action)) {
+      if (!recovery(action) && !machine(action) && !node(action) && !applyToActualState(action)) {
         configuration(action);
       }
       return 0;
@@ -253,10 +253,10 @@ record StepRunner(
     }
   }
 
-  private boolean world(StepAction action) throws InapplicableStepException {
+  private boolean applyToActualState(StepAction action) throws InapplicableStepException {
     if (action instanceof Repair a) {
       happened.accept((a.resource() == null ? "everything" : a.resource()) + " is repaired");
-      cluster.virtual().world().repair(a.resource(), a.node());
+      cluster.virtual().actualState().repair(a.resource(), a.node());
     } else if (action instanceof BreakFencing a) {
       happened.accept(
           "fencing of "
@@ -266,17 +266,17 @@ record StepRunner(
     } else if (action instanceof SetTransientAttribute a) {
       requireUp(a.node());
       happened.accept(a.name() + "=" + a.value() + " on " + a.node());
-      cluster.happen(
+      cluster.injectEvent(
           new Event.AttributeChanged(a.node(), a.name(), a.value().isEmpty() ? null : a.value()));
     } else if (action instanceof ChangeTickets a) {
       for (String ticket : a.tickets()) {
-        cluster.happen(new Event.TicketChanged(ticket, a.granted(), a.standby()));
+        cluster.injectEvent(new Event.TicketChanged(ticket, a.granted(), a.standby()));
       }
     } else if (action instanceof CleanUp a) {
       if (a.resource() != null) {
         requireConfigured(a.resource());
       }
-      cluster.happen(new Event.HistoryCleared(a.resource(), a.node(), a.failuresOnly()));
+      cluster.injectEvent(new Event.HistoryCleared(a.resource(), a.node(), a.failuresOnly()));
     } else {
       return false;
     }
@@ -288,7 +288,7 @@ record StepRunner(
     long waitMs = 0;
     boolean anywhere = false;
     for (String primitive : View.primitives(cluster.cib(), action.resource())) {
-      for (String node : cluster.virtual().world().nodesOf(primitive)) {
+      for (String node : cluster.virtual().actualState().nodesOf(primitive)) {
         if (action.node() == null || action.node().equals(node)) {
           waitMs = Math.max(waitMs, detectionDelayMs(primitive, node));
         }
@@ -296,7 +296,7 @@ record StepRunner(
       Set<String> broken =
           cluster
               .virtual()
-              .world()
+              .actualState()
               .injectServiceFailure(primitive, action.node(), action.exitCode());
       anywhere |= !broken.isEmpty();
       if (!broken.isEmpty()) {
@@ -337,7 +337,7 @@ record StepRunner(
     for (String primitive : View.primitives(cluster.cib(), action.resource())) {
       cluster
           .virtual()
-          .world()
+          .actualState()
           .arm(
               new AgentFault(
                   primitive,
@@ -348,7 +348,7 @@ record StepRunner(
                   action.reason(),
                   times));
       if (action.task().equals("monitor")) {
-        for (String node : cluster.virtual().world().nodesOf(primitive)) {
+        for (String node : cluster.virtual().actualState().nodesOf(primitive)) {
           if (action.node() == null || action.node().equals(node)) {
             waitMs = Math.max(waitMs, detectionDelayMs(primitive, node));
           }
@@ -359,7 +359,7 @@ record StepRunner(
   }
 
   private long detectionDelayMs(String primitive, String node) {
-    long everyMs = cluster.virtual().world().longestMonitorIntervalMs(primitive, node);
+    long everyMs = cluster.virtual().actualState().longestMonitorIntervalMs(primitive, node);
     if (everyMs == 0) {
       notes.accept(
           primitive
@@ -443,7 +443,7 @@ record StepRunner(
   private String banFromCurrent(ConfigurationEdit edit, String resource)
       throws EditException, InapplicableStepException {
     List<String> primitives = View.primitives(cluster.cib(), resource);
-    Set<String> nodes = cluster.virtual().world().nodesOf(primitives.get(0));
+    Set<String> nodes = cluster.virtual().actualState().nodesOf(primitives.get(0));
     if (nodes.isEmpty()) {
       throw new InapplicableStepException(
           "resource '" + resource + "' is not running; specify the target node with 'to'");

@@ -178,13 +178,14 @@ final class View {
   }
 
   /** Initializes the simulated actual state from the cluster status. */
-  void transferTo(ActualState world) {
+  void transferTo(ActualState actualState) {
     for (Resource top : cluster.resources) {
       for (Primitive instance : top.primitives()) {
         for (Node node : instance.seen.activeOn) {
           boolean promoted = instance.role() == Role.PROMOTED;
           if (node.online()) {
-            world.place(node.name, instance.historyId(), new ActualState.Service(promoted, 0));
+            actualState.place(
+                node.name, instance.historyId(), new ActualState.Service(promoted, 0));
           }
         }
       }

@@ -82,8 +82,10 @@ public final class ActualState {
    * that started it.
    */
   private boolean isMeant(OperationRequest request) {
-    OperationRequest begun = starts.get(key(request.node(), request.resource()));
-    return begun == null || request.task().startsWith("reload") || begun.isFor(request);
+    OperationRequest startRequest = starts.get(key(request.node(), request.resource()));
+    return startRequest == null
+        || request.task().startsWith("reload")
+        || startRequest.isFor(request);
   }
 
   /**

@@ -42,9 +42,9 @@ final class CompositeSimulationListener implements Watcher {
   }
 
   @Override
-  public void told(SimulatedService service, Effect effect) {
+  public void onEffect(SimulatedService service, Effect effect) {
     for (Watcher each : all) {
-      each.told(service, effect);
+      each.onEffect(service, effect);
     }
   }
 
@@ -56,16 +56,16 @@ final class CompositeSimulationListener implements Watcher {
   }
 
   @Override
-  public void ordered(String instance, Effect.PerformOperation order) {
+  public void ordered(String instance, Effect.PerformOperation action) {
     for (Watcher each : all) {
-      each.ordered(instance, order);
+      each.ordered(instance, action);
     }
   }
 
   @Override
-  public void fencing(SimulatedService service, Effect.FenceNode order) {
+  public void fencing(SimulatedService service, Effect.FenceNode action) {
     for (Watcher each : all) {
-      each.fencing(service, order);
+      each.fencing(service, action);
     }
   }
 

@@ -19,10 +19,10 @@ import java.util.function.Consumer;
  * strictest interpretation, so it exposes members that assume a shorter window.
  */
 public final class SimulatedAgents implements Executor {
-  private final ActualState world;
+  private final ActualState actualState;
   private final TaskTimer power;
-  private final RandomChoices chance;
-  private final Trouble trouble;
+  private final RandomChoices random;
+  private final FaultRates faultRates;
   private final Watcher watcher;
   private final PromotionScoreAttribute scores;
   private final String machine;
@@ -32,7 +32,7 @@ public final class SimulatedAgents implements Executor {
   private final Map<String, List<Runnable>> waiting = new HashMap<>();
 
   /** The current rates of agent failures and hangs, per 1000 calls. */
-  public static final class Trouble {
+  public static final class FaultRates {
     public int failures;
     public int hangs;
   }
@@ -44,17 +44,17 @@ public final class SimulatedAgents implements Executor {
    */
   SimulatedAgents(
       String machine,
-      ActualState world,
+      ActualState actualState,
       TaskTimer power,
-      RandomChoices chance,
-      Trouble trouble,
+      RandomChoices random,
+      FaultRates faultRates,
       Watcher watcher,
       PromotionScoreAttribute scores) {
     this.machine = machine;
-    this.world = world;
+    this.actualState = actualState;
     this.power = power;
-    this.chance = chance;
-    this.trouble = trouble;
+    this.random = random;
+    this.faultRates = faultRates;
     this.watcher = watcher;
     this.scores = scores;
   }
@@ -83,18 +83,19 @@ public final class SimulatedAgents implements Executor {
             throw violation;
           });
     }
-    boolean hangs = chance.permille(trouble.hangs);
-    boolean fails = !hangs && chance.permille(trouble.failures);
+    boolean hangs = random.permille(faultRates.hangs);
+    boolean fails = !hangs && random.permille(faultRates.failures);
     // even a failed operation may have taken effect
-    boolean works = !hangs && !fails || chance.percent(50);
-    boolean first = entersState(request) || looks(request) && chance.percent(50);
-    OperationResult fault = works ? world.fault(request) : null;
-    OperationResult early = fault != null ? fault : works && first ? world.perform(request) : null;
+    boolean works = !hangs && !fails || random.percent(50);
+    boolean first = entersState(request) || isMonitor(request) && random.percent(50);
+    OperationResult fault = works ? actualState.fault(request) : null;
+    OperationResult early =
+        fault != null ? fault : works && first ? actualState.perform(request) : null;
     hangs |= early != null && early.status() == ExecutionStatus.TIMEOUT;
     long durationMs =
         hangs
             ? request.timeoutMs()
-            : Math.min(chance.operationMs(request.task()), request.timeoutMs());
+            : Math.min(random.operationMs(request.task()), request.timeoutMs());
     int work = request.recurring() ? 0 : 1;
     underWay += work;
     boolean hung = hangs;
@@ -102,7 +103,7 @@ public final class SimulatedAgents implements Executor {
         durationMs,
         () -> {
           underWay -= work;
-          OperationResult done = works && early == null ? world.perform(request) : early;
+          OperationResult done = works && early == null ? actualState.perform(request) : early;
           OperationResult result = result(request, done, hung, fails).after(durationMs);
           scores.after(request, result.exitCode());
           watcher.ended(machine, request, result);
@@ -123,7 +124,7 @@ public final class SimulatedAgents implements Executor {
     };
   }
 
-  private static boolean looks(OperationRequest request) {
+  private static boolean isMonitor(OperationRequest request) {
     return request.is(Task.MONITOR);
   }
 

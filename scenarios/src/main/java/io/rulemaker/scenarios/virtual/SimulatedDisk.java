@@ -20,7 +20,7 @@ import java.util.function.Consumer;
  */
 public final class SimulatedDisk {
   private final TaskTimer time;
-  private final RandomChoices chance;
+  private final RandomChoices random;
   private final Deque<Write> pending = new ArrayDeque<>();
   private final Map<String, byte[]> files = new TreeMap<>();
   private ConfigurationStore store;
@@ -37,9 +37,9 @@ public final class SimulatedDisk {
    *
    * @param document its initial content; null for an empty disk
    */
-  public SimulatedDisk(TaskTimer time, RandomChoices chance, MemberDocument document) {
+  public SimulatedDisk(TaskTimer time, RandomChoices random, MemberDocument document) {
     this.time = time;
-    this.chance = chance;
+    this.random = random;
     replace(document);
   }
 
@@ -112,7 +112,7 @@ public final class SimulatedDisk {
     busy = true;
     Write write = pending.peek();
     time.after(
-        chance.skewedLow(1, 30) + extraLatencyMs,
+        random.skewedLow(1, 30) + extraLatencyMs,
         () -> {
           if (pending.peek() != write) {
             return; // the writer has crashed in the meantime
@@ -137,7 +137,7 @@ public final class SimulatedDisk {
 
   /** Aborts the writes in progress: some have become durable in time, the others are lost. */
   public void crash() {
-    for (int completed = chance.between(0, pending.size()); completed > 0; completed--) {
+    for (int completed = random.between(0, pending.size()); completed > 0; completed--) {
       write(pending.poll().document());
     }
     pending.clear();

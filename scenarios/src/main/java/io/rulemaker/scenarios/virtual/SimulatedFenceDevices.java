@@ -32,16 +32,16 @@ public final class SimulatedFenceDevices {
   private static final int STATUS_OFF = 2;
 
   private final VirtualCluster cluster;
-  private final RandomChoices chance;
+  private final RandomChoices random;
   private final Set<String> broken = new HashSet<>();
   private final Set<String> fenced = new HashSet<>();
   private long extraLatencyMs;
   private long confirmDelayMs;
   private boolean cutsPower = true;
 
-  SimulatedFenceDevices(VirtualCluster cluster, RandomChoices chance) {
+  SimulatedFenceDevices(VirtualCluster cluster, RandomChoices random) {
     this.cluster = cluster;
-    this.chance = chance;
+    this.random = random;
   }
 
   /**
@@ -113,7 +113,7 @@ public final class SimulatedFenceDevices {
    */
   private void switchPower(
       String action, String target, long timeoutMs, Consumer<ProcessOutcome> whenDone) {
-    long switchMs = chance.fencingMs() + extraLatencyMs;
+    long switchMs = random.fencingMs() + extraLatencyMs;
     long replyMs = confirmDelayMs;
     boolean timesOut = switchMs + replyMs > timeoutMs;
     if (timesOut) {

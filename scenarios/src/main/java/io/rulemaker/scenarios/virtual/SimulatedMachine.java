@@ -35,7 +35,7 @@ public final class SimulatedMachine {
 
   private final VirtualCluster cluster;
   private final String name;
-  private final RandomChoices chance;
+  private final RandomChoices random;
   private final SimulatedDisk disk;
   private final SimulatedWatchdog watchdog;
   private final long clockErrorMs;
@@ -61,8 +61,8 @@ public final class SimulatedMachine {
 
   /** Creates a member machine with the given CIB on its disk. */
   public SimulatedMachine(
-      VirtualCluster cluster, String name, MemberDocument document, RandomChoices chance) {
-    this(cluster, name, cluster.quorum(), document, chance);
+      VirtualCluster cluster, String name, MemberDocument document, RandomChoices random) {
+    this(cluster, name, cluster.quorum(), document, random);
   }
 
   /** Creates a member machine with its own member list in its node file. */
@@ -71,8 +71,8 @@ public final class SimulatedMachine {
       String name,
       QuorumCounter.Settings quorum,
       MemberDocument document,
-      RandomChoices chance) {
-    this(cluster, name, true, quorum, document, chance);
+      RandomChoices random) {
+    this(cluster, name, true, quorum, document, random);
   }
 
   private SimulatedMachine(
@@ -81,23 +81,23 @@ public final class SimulatedMachine {
       boolean votes,
       QuorumCounter.Settings quorum,
       MemberDocument document,
-      RandomChoices chance) {
+      RandomChoices random) {
     this.quorum = quorum;
     this.cluster = cluster;
     this.name = name;
     this.votes = votes;
-    this.chance = chance;
-    this.disk = new SimulatedDisk(cluster.time(), chance.split(), document);
-    this.watchdog = new SimulatedWatchdog(this, chance.split());
-    this.clockErrorMs = chance.percent(50) ? 0 : chance.between(-3_000, 3_000);
-    this.driftPpm = clockErrorMs == 0 ? 0 : chance.between(-MAX_DRIFT_PPM, MAX_DRIFT_PPM);
+    this.random = random;
+    this.disk = new SimulatedDisk(cluster.time(), random.split(), document);
+    this.watchdog = new SimulatedWatchdog(this, random.split());
+    this.clockErrorMs = random.percent(50) ? 0 : random.between(-3_000, 3_000);
+    this.driftPpm = clockErrorMs == 0 ? 0 : random.between(-MAX_DRIFT_PPM, MAX_DRIFT_PPM);
   }
 
   /** Creates an executor machine. */
   public static SimulatedMachine executor(
-      VirtualCluster cluster, String name, RandomChoices chance) {
+      VirtualCluster cluster, String name, RandomChoices random) {
     MemberDocument empty = new MemberDocument(0, 0, new Element("cib"));
-    return new SimulatedMachine(cluster, name, false, cluster.quorum(), empty, chance);
+    return new SimulatedMachine(cluster, name, false, cluster.quorum(), empty, random);
   }
 
   public VirtualCluster cluster() {
@@ -142,8 +142,8 @@ public final class SimulatedMachine {
     return peers.stream().noneMatch(peer -> quorum.members().contains(peer.name()));
   }
 
-  RandomChoices chance() {
-    return chance;
+  RandomChoices random() {
+    return random;
   }
 
   /**
@@ -294,14 +294,14 @@ public final class SimulatedMachine {
     }
     on = true;
     bootCount++;
-    cluster.trace().tell(name, () -> "is switched on");
+    cluster.trace().log(name, () -> "is switched on");
     agents =
         new SimulatedAgents(
             name,
-            cluster.world(),
+            cluster.actualState(),
             power(),
-            chance.split(),
-            cluster.trouble(),
+            random.split(),
+            cluster.faultRates(),
             cluster.watcher(),
             (node, attribute, score) -> {
               if (serves()) {
@@ -315,14 +315,14 @@ public final class SimulatedMachine {
     if (!on) {
       return;
     }
-    cluster.trace().tell(name, () -> "loses its power: " + why);
+    cluster.trace().log(name, () -> "loses its power: " + why);
     on = false;
     frozen = false;
     held.clear();
     watchdog.losePower();
     disk.crash();
     started.clear();
-    cluster.world().powerOff(name);
+    cluster.actualState().powerOff(name);
     cluster.watcher().poweredOff(name);
     if (serves()) {
       service.kill();
@@ -347,7 +347,7 @@ public final class SimulatedMachine {
         settings ->
             votes
                 ? new Member(settings, cluster.policies(), disk.load())
-                : new ExecutorNode(settings, cluster.patienceMs(), disk.load()));
+                : new ExecutorNode(settings, cluster.isolationTimeoutMs(), disk.load()));
   }
 
   private void start(Function<MemberSettings, Participant> program) {
@@ -355,7 +355,7 @@ public final class SimulatedMachine {
       return;
     }
     String instance = name + "-" + cluster.nextIncarnation(name);
-    cluster.trace().tell(name, () -> "the service starts as " + instance);
+    cluster.trace().log(name, () -> "the service starts as " + instance);
     MemberSettings settings =
         new MemberSettings(name, VirtualCluster.NAME, quorum, localFailureTimeoutMs, instance);
     service = new SimulatedService(this, instance, program.apply(settings));
@@ -374,7 +374,7 @@ public final class SimulatedMachine {
   /** Kills the service. Its resources keep running. */
   public void kill() {
     if (serves()) {
-      cluster.trace().tell(name, () -> "the service is killed");
+      cluster.trace().log(name, () -> "the service is killed");
       service.kill();
     }
   }
@@ -383,8 +383,7 @@ public final class SimulatedMachine {
   public void left(MemberOutput.Leave leave) {
     cluster
         .trace()
-        .tell(
-            name, () -> "leaves " + (leave.clean() ? "clean" : "at once") + ": " + leave.reason());
+        .log(name, () -> "leaves " + (leave.clean() ? "clean" : "at once") + ": " + leave.reason());
     cluster.watcher().left(name, leave);
   }
 }

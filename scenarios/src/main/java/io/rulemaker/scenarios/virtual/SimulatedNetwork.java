@@ -25,7 +25,7 @@ public final class SimulatedNetwork {
   private static final int REMEMBERED = 300;
 
   private final VirtualTime time;
-  private final RandomChoices chance;
+  private final RandomChoices random;
   private final Trace trace;
   private final List<End> ends = new ArrayList<>();
   private final Set<Line> cut = new HashSet<>();
@@ -42,7 +42,7 @@ public final class SimulatedNetwork {
   private boolean brokers;
   private End transactionOwner;
   private int duplicatesPermille;
-  private boolean hearsStrangers = true;
+  private boolean acceptsUnknownSenders = true;
   private int dropPermille;
   private long slowestMs = 3;
   private long numbers;
@@ -135,12 +135,12 @@ public final class SimulatedNetwork {
       ends.remove(this);
       held.keySet().removeIf(way -> way.from == this || way.to == this);
       for (End other : ends) {
-        other.notice(this, orderly ? chance.between(1, 20) : chance.exitDetectionMs());
+        other.notice(this, orderly ? random.between(1, 20) : random.exitDetectionMs());
       }
     }
 
     /** Returns whether messages from the other endpoint reach this one. */
-    private boolean hears(End other) {
+    private boolean receivesFrom(End other) {
       return other == this
           || (other.attached && other.receiver.responds() && !isCut(other.machine, machine));
     }
@@ -149,19 +149,19 @@ public final class SimulatedNetwork {
      * Schedules this endpoint to detect a change in another endpoint's reachability after a delay.
      */
     private void notice(End other, long delayMs) {
-      boolean heard = hears(other);
+      boolean reachable = receivesFrom(other);
       if (unaware.contains(machine)
           || isDisconnectedFromBrokers()
-          || heard == expected.getOrDefault(other, sees.contains(other))) {
+          || reachable == expected.getOrDefault(other, sees.contains(other))) {
         return;
       }
-      expected.put(other, heard);
+      expected.put(other, reachable);
       time.after(
           delayMs,
           () -> {
-            if (attached && expected.getOrDefault(other, !heard) == heard) {
+            if (attached && expected.getOrDefault(other, !reachable) == reachable) {
               expected.remove(other);
-              apply(other, heard);
+              apply(other, reachable);
             }
           });
     }
@@ -182,15 +182,15 @@ public final class SimulatedNetwork {
         expected.clear();
         sees.clear();
         ends.stream()
-            .filter(e -> hears(e) && (e == this || e.sees.contains(e)))
+            .filter(e -> receivesFrom(e) && (e == this || e.sees.contains(e)))
             .toList()
             .forEach(sees::add);
         scheduleViewUpdate();
       }
     }
 
-    private void apply(End other, boolean heard) {
-      if (heard) {
+    private void apply(End other, boolean reachable) {
+      if (reachable) {
         // A new incarnation of a service replaces the previous one within a single view.
         sees.removeIf(e -> e != this && e.machine.equals(other.machine) && e.born < other.born);
         sees.add(other);
@@ -208,7 +208,7 @@ public final class SimulatedNetwork {
       if (!viewUpdatePending) {
         viewUpdatePending = true;
         time.after(
-            chance.between(0, 20),
+            random.between(0, 20),
             () -> {
               viewUpdatePending = false;
               if (attached) {
@@ -221,9 +221,9 @@ public final class SimulatedNetwork {
     }
   }
 
-  public SimulatedNetwork(VirtualTime time, RandomChoices chance, Trace trace) {
+  public SimulatedNetwork(VirtualTime time, RandomChoices random, Trace trace) {
     this.time = time;
-    this.chance = chance;
+    this.random = random;
     this.trace = trace;
   }
 
@@ -232,7 +232,7 @@ public final class SimulatedNetwork {
     End end = new End(machine, receiver);
     ends.add(end);
     time.after(
-        chance.between(50, 600),
+        random.between(50, 600),
         () -> {
           if (end.attached) {
             end.sees.add(end);
@@ -260,8 +260,8 @@ public final class SimulatedNetwork {
    * Sets whether a service receives messages from senders that are not yet in its view. The default
    * is true.
    */
-  public void setAcceptsUnknownSenders(boolean hears) {
-    hearsStrangers = hears;
+  public void setAcceptsUnknownSenders(boolean accepts) {
+    acceptsUnknownSenders = accepts;
   }
 
   /** Sets how many of 1000 messages are lost even though both endpoints are connected. */
@@ -317,7 +317,7 @@ public final class SimulatedNetwork {
       deliverHeld(new Line(machine, end.machine));
       deliverHeld(new Line(end.machine, machine));
       if (brokers && end.machine.equals(machine)) {
-        time.after(chance.between(50, 900), end::checkBrokers);
+        time.after(random.between(50, 900), end::checkBrokers);
       }
     }
     scheduleReachabilityChecks();
@@ -370,8 +370,10 @@ public final class SimulatedNetwork {
     cutOff = Set.copyOf(machines);
     for (End end : ends) {
       if (!unaware.contains(end.machine)) {
-        List.copyOf(end.sees).stream().filter(e -> !end.hears(e)).forEach(e -> end.apply(e, false));
-        ends.stream().filter(end::hears).forEach(e -> end.apply(e, true));
+        List.copyOf(end.sees).stream()
+            .filter(e -> !end.receivesFrom(e))
+            .forEach(e -> end.apply(e, false));
+        ends.stream().filter(end::receivesFrom).forEach(e -> end.apply(e, true));
       }
     }
   }
@@ -426,7 +428,7 @@ public final class SimulatedNetwork {
         }
         end.notice(
             other,
-            known ? chance.lossMs(end.receiver.failureTimeoutMs()) : chance.between(50, 900));
+            known ? random.lossMs(end.receiver.failureTimeoutMs()) : random.between(50, 900));
       }
     }
   }
@@ -446,13 +448,13 @@ public final class SimulatedNetwork {
    * Returns the most recent retained message of a random type. The type is chosen first because
    * some types are far more frequent than others.
    */
-  public Optional<Message> randomRetainedMessage(RandomChoices luck) {
+  public Optional<Message> randomRetainedMessage(RandomChoices rng) {
     List<Class<?>> kinds =
         new ArrayList<>(new LinkedHashSet<Class<?>>(sent.stream().map(Object::getClass).toList()));
     if (kinds.isEmpty()) {
       return Optional.empty();
     }
-    Class<?> kind = luck.pick(kinds);
+    Class<?> kind = rng.pick(kinds);
     return sent.stream().filter(kind::isInstance).reduce((one, later) -> later);
   }
 
@@ -465,21 +467,21 @@ public final class SimulatedNetwork {
     scheduleDelivery(
         way,
         () -> {
-          boolean heard = hearsStrangers || to.sees.contains(from);
-          boolean lost = dropPermille > 0 && from != to && chance.permille(dropPermille);
-          if (to.attached && heard && !lost) {
+          boolean reachable = acceptsUnknownSenders || to.sees.contains(from);
+          boolean lost = dropPermille > 0 && from != to && random.permille(dropPermille);
+          if (to.attached && reachable && !lost) {
             to.receiver.received(from.machine, message);
             duplicate(from, to, message);
           } else {
-            trace.tell(to.machine, () -> "a message from " + from.machine + " was lost");
+            trace.log(to.machine, () -> "a message from " + from.machine + " was lost");
           }
         });
   }
 
   private void duplicate(End from, End to, Message message) {
-    if (duplicatesPermille > 0 && from != to && chance.permille(duplicatesPermille)) {
+    if (duplicatesPermille > 0 && from != to && random.permille(duplicatesPermille)) {
       time.after(
-          chance.skewedLow(0, 2_000),
+          random.skewedLow(0, 2_000),
           () -> {
             if (to.attached && !isCut(from.machine, to.machine)) {
               to.receiver.received(from.machine, message);
@@ -492,7 +494,7 @@ public final class SimulatedNetwork {
     long delayMs =
         way.from == way.to
             ? 0
-            : chance.messageLatencyMs(slowestMs)
+            : random.messageLatencyMs(slowestMs)
                 + extraLatencyMs.getOrDefault(way.from.machine, 0L)
                 + extraLatencyMs.getOrDefault(way.to.machine, 0L);
     long arrivalMs = Math.max(time.nowMs() + delayMs, lastArrivalMs.getOrDefault(way, 0L));
@@ -505,7 +507,7 @@ public final class SimulatedNetwork {
       if (way.from.attached && (brokers || way.from.sees.contains(way.to))) {
         held.computeIfAbsent(way, w -> new ArrayDeque<>()).add(delivery);
       } else {
-        trace.tell(way.to.machine, () -> "a message from " + way.from.machine + " was lost");
+        trace.log(way.to.machine, () -> "a message from " + way.from.machine + " was lost");
       }
       return;
     }

@@ -13,14 +13,14 @@ import java.util.Set;
  * with the built-in policies can also be made to fail temporarily.
  */
 public final class SimulatedPolicies {
-  private static final int KEPT = 10;
+  private static final int MAX_RETAINED = 10;
 
   private final List<String> sets = new ArrayList<>();
   private final Map<String, PolicySet> written = new HashMap<>();
-  private final Map<String, Fate> decisionOutcomes = new HashMap<>();
+  private final Map<String, DecisionOutcome> decisionOutcomes = new HashMap<>();
   private final Map<String, String> problems = new HashMap<>();
   private final Set<String> failingNodes = new HashSet<>();
-  private Fate builtIn = Fate.DECIDES;
+  private DecisionOutcome builtIn = DecisionOutcome.DECIDES;
 
   /** The random source that selects failing decisions, or null if none fail at random. */
   private RandomChoices failureRandom;
@@ -29,7 +29,7 @@ public final class SimulatedPolicies {
   private int failedDecisionCount;
 
   /** The outcome of a decision. */
-  public enum Fate {
+  public enum DecisionOutcome {
     /** The decision succeeds. */
     DECIDES,
     /** A rule fails, or exceeds its limits. */
@@ -41,13 +41,13 @@ public final class SimulatedPolicies {
   }
 
   /** Installs a new policy set on all machines. Earlier sets are retained. */
-  public void install(Fate fate) {
-    install(fate + "-" + sets.size(), fate);
+  public void install(DecisionOutcome outcome) {
+    install(outcome + "-" + sets.size(), outcome);
   }
 
   /** Installs a named policy set. If the name already exists, only its outcome changes. */
-  public void install(String name, Fate fate) {
-    decisionOutcomes.put(name, fate);
+  public void install(String name, DecisionOutcome outcome) {
+    decisionOutcomes.put(name, outcome);
     if (!sets.contains(name)) {
       add(name);
     }
@@ -89,14 +89,14 @@ public final class SimulatedPolicies {
 
   private void add(String name) {
     sets.add(0, name);
-    if (sets.size() > KEPT) {
-      sets.remove(KEPT);
+    if (sets.size() > MAX_RETAINED) {
+      sets.remove(MAX_RETAINED);
     }
   }
 
   /** Sets the outcome of decisions that use only the built-in policies. */
-  public void builtIn(Fate fate) {
-    builtIn = fate;
+  public void builtIn(DecisionOutcome outcome) {
+    builtIn = outcome;
   }
 
   /**
@@ -104,14 +104,14 @@ public final class SimulatedPolicies {
    *
    * @param percent the percentage of decisions that fail
    */
-  public void injectRandomFailures(int percent, RandomChoices luck) {
+  public void injectRandomFailures(int percent, RandomChoices random) {
     failurePercent = percent;
-    failureRandom = luck;
+    failureRandom = random;
   }
 
   /** Makes decisions with the built-in policies succeed again and stops random failures. */
   public void recover() {
-    builtIn = Fate.DECIDES;
+    builtIn = DecisionOutcome.DECIDES;
     failureRandom = null;
   }
 
@@ -135,12 +135,15 @@ public final class SimulatedPolicies {
    *
    * @param set the policy set, or null for only the built-in policies
    */
-  public Fate next(String set) {
-    Fate fate = decisionOutcomes.getOrDefault(set, builtIn);
-    if (fate != Fate.DECIDES || failureRandom == null || !failureRandom.percent(failurePercent)) {
-      return fate;
+  public DecisionOutcome next(String set) {
+    DecisionOutcome outcome = decisionOutcomes.getOrDefault(set, builtIn);
+    if (outcome != DecisionOutcome.DECIDES
+        || failureRandom == null
+        || !failureRandom.percent(failurePercent)) {
+      return outcome;
     }
     failedDecisionCount++;
-    return failureRandom.pick(List.of(Fate.FAILS, Fate.HANGS, Fate.KILLS));
+    return failureRandom.pick(
+        List.of(DecisionOutcome.FAILS, DecisionOutcome.HANGS, DecisionOutcome.KILLS));
   }
 }

@@ -199,7 +199,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
   public void viewed(ClusterView view) {
     runWhenIdle(
         () -> {
-          tell(() -> "sees " + view.members());
+          log(() -> "sees " + view.members());
           if (feeder != null && seen.isEmpty()) {
             feeder.join();
             tickWatchdog();
@@ -235,7 +235,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
   /** Pauses or resumes the process. Inputs are queued while it is paused. */
   public void pause(boolean stopped) {
     if (alive && paused != stopped) {
-      tell(() -> stopped ? "is stopped (SIGSTOP)" : "goes on (SIGCONT)");
+      log(() -> stopped ? "is stopped (SIGSTOP)" : "goes on (SIGCONT)");
       paused = stopped;
       machine.cluster().network().scheduleReachabilityChecks();
       work();
@@ -297,15 +297,15 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
     Watcher watcher = machine.cluster().watcher();
     watcher.stepped(machine.name(), input);
     machine.cluster().stepped();
-    if (input instanceof MemberInput.MessageReceived heard) {
-      tell(() -> "hears from " + heard.sender() + ": " + TraceFormatter.of(heard.message()));
+    if (input instanceof MemberInput.MessageReceived received) {
+      log(() -> "hears from " + received.sender() + ": " + TraceFormatter.of(received.message()));
     } else {
-      tell(() -> "takes " + TraceFormatter.of(input));
+      log(() -> "takes " + TraceFormatter.of(input));
     }
     relays =
-        input instanceof MemberInput.MessageReceived heard
-            && !heard.sender().equals(machine.name());
-    carryOut(member.step(input, machine.nowMs()));
+        input instanceof MemberInput.MessageReceived received
+            && !received.sender().equals(machine.name());
+    execute(member.step(input, machine.nowMs()));
     end.lead(member.supersedesOtherLeaders());
   }
 
@@ -319,20 +319,22 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
    * Simulates computing a decision on a separate thread. The member keeps running but must not
    * modify the input.
    */
-  private void decide(MemberOutput.Decide wish) {
-    switch (machine.cluster().simulatedPolicies().next(wish.policies())) {
+  private void decide(MemberOutput.Decide outputRequest) {
+    switch (machine.cluster().simulatedPolicies().next(outputRequest.policies())) {
       case DECIDES ->
-          scheduleDecisionResult(machine.cluster().decisionMs(), wish, () -> decided(wish));
+          scheduleDecisionResult(
+              machine.cluster().decisionMs(), outputRequest, () -> decided(outputRequest));
       case FAILS ->
           scheduleDecisionResult(
               machine.cluster().decisionMs(),
-              wish,
-              () -> new MemberInput.DecisionFailed(wish.requestId(), "a rule failed"));
+              outputRequest,
+              () -> new MemberInput.DecisionFailed(outputRequest.requestId(), "a rule failed"));
       case HANGS ->
           scheduleDecisionResult(
               DECISION_TIMEOUT_MS,
-              wish,
-              () -> new MemberInput.DecisionFailed(wish.requestId(), "no decision in time"));
+              outputRequest,
+              () ->
+                  new MemberInput.DecisionFailed(outputRequest.requestId(), "no decision in time"));
       case KILLS ->
           machine
               .power()
@@ -340,7 +342,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
                   machine.cluster().crashDelayMs(),
                   () -> {
                     if (alive) {
-                      tell(() -> "does not survive the decision");
+                      log(() -> "does not survive the decision");
                       kill();
                       machine.power().after(RESTART_DELAY_MS, machine::start);
                     }
@@ -349,22 +351,22 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
   }
 
   /** Computes the decision, or returns a failure if the user rules fail on this input. */
-  private MemberInput decided(MemberOutput.Decide wish) {
-    PolicySet rules = machine.cluster().simulatedPolicies().written(wish.policies());
+  private MemberInput decided(MemberOutput.Decide outputRequest) {
+    PolicySet rules = machine.cluster().simulatedPolicies().written(outputRequest.policies());
     try {
       return new MemberInput.Decided(
-          wish.requestId(),
+          outputRequest.requestId(),
           rules == null
-              ? decider.decide(wish.snapshot())
-              : new Scheduler(rules).schedule(wish.snapshot()));
+              ? decider.decide(outputRequest.snapshot())
+              : new Scheduler(rules).schedule(outputRequest.snapshot()));
     } catch (PolicyFailure e) {
-      return new MemberInput.DecisionFailed(wish.requestId(), e.getMessage());
+      return new MemberInput.DecisionFailed(outputRequest.requestId(), e.getMessage());
     }
   }
 
   private void scheduleDecisionResult(
-      long ms, MemberOutput.Decide wish, Supplier<MemberInput> answer) {
-    int revision = wish.snapshot().cib().revision();
+      long ms, MemberOutput.Decide outputRequest, Supplier<MemberInput> answer) {
+    int revision = outputRequest.snapshot().cib().revision();
     machine
         .power()
         .after(
@@ -373,7 +375,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
               if (!alive) {
                 return;
               }
-              if (revision != wish.snapshot().cib().revision()) {
+              if (revision != outputRequest.snapshot().cib().revision()) {
                 throw new InvariantViolation(
                     instance + " changed the status while it was decided from");
               }
@@ -381,17 +383,17 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
             });
   }
 
-  private void carryOut(List<MemberOutput> outputs) {
+  private void execute(List<MemberOutput> outputs) {
     for (MemberOutput output : outputs) {
       if (!alive) {
         return;
       }
-      carryOut(output);
+      execute(output);
     }
   }
 
-  private void carryOut(MemberOutput output) {
-    tell(() -> "  wants " + TraceFormatter.of(output));
+  private void execute(MemberOutput output) {
+    log(() -> "  wants " + TraceFormatter.of(output));
     Watcher watcher = machine.cluster().watcher();
     watcher.wanted(machine.name(), output);
     if (output instanceof MemberOutput.Send send) {
@@ -411,8 +413,8 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
     } else if (output instanceof MemberOutput.Store store) {
       configuration = store.document().cib();
       machine.disk().store(store.document(), problem -> stored(store.writeId(), problem));
-    } else if (output instanceof MemberOutput.Decide wish) {
-      decide(wish);
+    } else if (output instanceof MemberOutput.Decide outputRequest) {
+      decide(outputRequest);
     } else if (output instanceof MemberOutput.AdvanceTerm promise) {
       executor.obey(promise.term());
     } else if (output instanceof MemberOutput.Perform perform) {
@@ -447,26 +449,26 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
       }
       end(true);
       machine.left(leave);
-    } else if (output instanceof MemberOutput.Publish tell) {
-      watcher.told(this, tell.effect());
-    } else if (output instanceof MemberOutput.ProbeStarted wish) {
-      executor.probeStartedResources(wish.instance());
-    } else if (output instanceof MemberOutput.UpdateMembers news) {
-      machine.know(news.members());
-    } else if (output instanceof MemberOutput.CheckPolicies wish) {
-      check(wish);
+    } else if (output instanceof MemberOutput.Publish publish) {
+      watcher.onEffect(this, publish.effect());
+    } else if (output instanceof MemberOutput.ProbeStarted outputRequest) {
+      executor.probeStartedResources(outputRequest.instance());
+    } else if (output instanceof MemberOutput.UpdateMembers update) {
+      machine.know(update.members());
+    } else if (output instanceof MemberOutput.CheckPolicies outputRequest) {
+      check(outputRequest);
     } else if (output instanceof MemberOutput.SaveInput input) {
       lastInput = new Input(input.cib(), Long.parseLong(input.cib().get("execution-date")));
     }
   }
 
-  private void check(MemberOutput.CheckPolicies wish) {
+  private void check(MemberOutput.CheckPolicies outputRequest) {
     SimulatedPolicies policies = machine.cluster().simulatedPolicies();
     if (policies.supportsPolicyCheck(machine.name())) {
       String problem =
-          ConfiguredPolicies.problem(wish.policies(), List.of())
+          ConfiguredPolicies.problem(outputRequest.policies(), List.of())
               .orElse(policies.problemOn(machine.name()));
-      take(new MemberInput.PoliciesChecked(wish.requestId(), problem));
+      take(new MemberInput.PoliciesChecked(outputRequest.requestId(), problem));
     }
   }
 
@@ -488,7 +490,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
         actions,
         new DeviceTargets(actions, machine::nowMs),
         later(),
-        machine.chance()::fraction);
+        machine.random()::fraction);
   }
 
   private void fence(MemberOutput.Fence fence) {
@@ -507,23 +509,23 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
     happened(report);
   }
 
-  private void setTimer(MemberOutput.SetTimer wish) {
-    cancel(wish.timer());
+  private void setTimer(MemberOutput.SetTimer outputRequest) {
+    cancel(outputRequest.timer());
     Timer[] self = new Timer[1];
     self[0] =
         machine
             .power()
             .after(
-                wish.delayMs(),
+                outputRequest.delayMs(),
                 () ->
                     runWhenIdle(
                         () -> {
                           // The timer may have been cancelled or rescheduled in the meantime.
-                          if (timers.remove(wish.timer(), self[0])) {
-                            step(new MemberInput.TimerFired(wish.timer()));
+                          if (timers.remove(outputRequest.timer(), self[0])) {
+                            step(new MemberInput.TimerFired(outputRequest.timer()));
                           }
                         }));
-    timers.put(wish.timer(), self[0]);
+    timers.put(outputRequest.timer(), self[0]);
   }
 
   private void cancel(String name) {
@@ -533,7 +535,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
     }
   }
 
-  private void tell(Supplier<String> what) {
-    machine.cluster().trace().tell(machine.name(), what);
+  private void log(Supplier<String> what) {
+    machine.cluster().trace().log(machine.name(), what);
   }
 }

@@ -26,10 +26,10 @@ public final class SimulatedWatchdog implements WatchdogDevice, WatchdogState.St
   private TaskTimer.Timer countdown;
   private WatchdogState state;
 
-  SimulatedWatchdog(SimulatedMachine machine, RandomChoices chance) {
+  SimulatedWatchdog(SimulatedMachine machine, RandomChoices random) {
     this.machine = machine;
-    long fixedMs = chance.between(3, 20) * 1_000L;
-    this.driver = chance.percent(70) ? requestedMs -> requestedMs : requestedMs -> fixedMs;
+    long fixedMs = random.between(3, 20) * 1_000L;
+    this.driver = random.percent(70) ? requestedMs -> requestedMs : requestedMs -> fixedMs;
   }
 
   /** Makes the device ignore the requested timeout and use this one, in ms. */
@@ -51,7 +51,7 @@ public final class SimulatedWatchdog implements WatchdogDevice, WatchdogState.St
         this,
         cluster.time()::nowMs,
         idle,
-        warning -> cluster.trace().tell(machine.name(), () -> warning));
+        warning -> cluster.trace().log(machine.name(), () -> warning));
   }
 
   @Override

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
  */
 public final class SimulatedWitness {
   private final VirtualTime time;
-  private final RandomChoices chance;
+  private final RandomChoices random;
   private final Trace trace;
   private final Set<String> inboundBlocked = new HashSet<>();
   private final Set<String> outboundBlocked = new HashSet<>();
@@ -33,9 +33,9 @@ public final class SimulatedWitness {
   private int diskGeneration;
   private long slowestMs = 20;
 
-  SimulatedWitness(VirtualTime time, RandomChoices chance, Trace trace) {
+  SimulatedWitness(VirtualTime time, RandomChoices random, Trace trace) {
     this.time = time;
-    this.chance = chance;
+    this.random = random;
     this.trace = trace;
     wipeDisk();
     start();
@@ -53,7 +53,7 @@ public final class SimulatedWitness {
           if (answer.refusal() == null) {
             holders.put(Voters.witness(answer.witness()), node);
           }
-          trace.tell(
+          trace.log(
               "witness",
               () ->
                   "is asked "
@@ -70,7 +70,7 @@ public final class SimulatedWitness {
   }
 
   private void after(Runnable arrival) {
-    time.after(chance.messageLatencyMs(slowestMs), arrival);
+    time.after(random.messageLatencyMs(slowestMs), arrival);
   }
 
   /**
@@ -84,14 +84,14 @@ public final class SimulatedWitness {
 
   /** Terminates the witness process. */
   public void stop() {
-    trace.tell("witness", () -> "is gone");
+    trace.log("witness", () -> "is gone");
     witness = null;
   }
 
   /** Starts the witness from its persisted state, unless it is already running. */
   public void start() {
     if (witness == null) {
-      trace.tell("witness", () -> "starts with " + disk);
+      trace.log("witness", () -> "starts with " + disk);
       witness = new Witness(disk, time.nowMs());
     }
   }
@@ -107,11 +107,11 @@ public final class SimulatedWitness {
   }
 
   /**
-   * Drops a member's requests unless {@code hears} is set, and the responses to it unless {@code
+   * Drops a member's requests unless {@code receives} is set, and the responses to it unless {@code
    * answers} is set.
    */
-  public void cut(String node, boolean hears, boolean answers) {
-    if (!hears) {
+  public void cut(String node, boolean receives, boolean answers) {
+    if (!receives) {
       inboundBlocked.add(node);
     }
     if (!answers) {

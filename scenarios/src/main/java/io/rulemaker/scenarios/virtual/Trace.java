@@ -28,7 +28,7 @@ public final class Trace {
    *
    * @param who the component in which the event occurred
    */
-  public void tell(String who, Supplier<String> what) {
+  public void log(String who, Supplier<String> what) {
     if (lines != null) {
       lines.accept(
           String.format(Locale.ROOT, "%9.3f  %-8s %s", sinceStartMs() / 1000.0, who, what.get()));

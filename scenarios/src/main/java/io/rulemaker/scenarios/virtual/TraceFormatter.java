@@ -13,13 +13,13 @@ import java.util.List;
  * of being printed.
  */
 public final class TraceFormatter {
-  private static final int LONGEST = 300;
+  private static final int MAX_LENGTH = 300;
 
   private TraceFormatter() {}
 
   public static String of(Object what) {
     String text = text(what);
-    return text.length() <= LONGEST ? text : text.substring(0, LONGEST) + "…";
+    return text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH) + "…";
   }
 
   private static String text(Object what) {

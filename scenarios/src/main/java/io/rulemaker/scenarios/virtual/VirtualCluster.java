@@ -36,16 +36,16 @@ public final class VirtualCluster {
   private final Scheduler scheduler;
   private final VirtualTime time;
   private final Trace trace;
-  private final ActualState world = new ActualState();
+  private final ActualState actualState = new ActualState();
   private final SimulatedPolicies simulatedPolicies = new SimulatedPolicies();
-  private final SimulatedAgents.Trouble trouble = new SimulatedAgents.Trouble();
+  private final SimulatedAgents.FaultRates faultRates = new SimulatedAgents.FaultRates();
   private final QuorumCounter.Settings quorum;
   private final SimulatedNetwork network;
   private final SimulatedFenceDevices fencer;
   private final boolean fences;
   private final boolean watchdogs;
   private final SimulatedWitness witness;
-  private final RandomChoices chance;
+  private final RandomChoices random;
   private final List<SimulatedMachine> machines = new ArrayList<>();
   private final List<SimulatedMachine> executors = new ArrayList<>();
   private final List<SimulatedMachine> retired = new ArrayList<>();
@@ -55,7 +55,7 @@ public final class VirtualCluster {
       () -> new SchedulerSession(scheduler())::decide;
 
   private long decisionMs;
-  private long patienceMs;
+  private long isolationTimeoutMs;
   private long lastPartitionedMs;
   private long lastStepMs;
   private int stepsAtInstant;
@@ -73,17 +73,17 @@ public final class VirtualCluster {
       PolicySet policies,
       Element cib,
       long startMs,
-      RandomChoices chance,
+      RandomChoices random,
       Consumer<String> lines) {
-    this.chance = chance;
+    this.random = random;
     this.policies = policies;
     this.scheduler = new Scheduler(policies);
     this.time = new VirtualTime(startMs);
     this.trace = new Trace(time, lines);
     this.lastPartitionedMs = startMs;
     this.quorum = quorum;
-    this.network = new SimulatedNetwork(time, chance.split(), trace);
-    this.fencer = new SimulatedFenceDevices(this, chance);
+    this.network = new SimulatedNetwork(time, random.split(), trace);
+    this.fencer = new SimulatedFenceDevices(this, random);
     this.fences = CibQueries.fencingEnabled(cib);
     this.watchdogs =
         (!quorum.twoNode() || CibQueries.property(cib, "witness") != null)
@@ -91,10 +91,10 @@ public final class VirtualCluster {
     this.witness =
         CibQueries.property(cib, "witness") == null
             ? null
-            : new SimulatedWitness(time, chance.split(), trace);
+            : new SimulatedWitness(time, random.split(), trace);
     for (String name : new TreeSet<>(quorum.members())) {
       MemberDocument document = new MemberDocument(0, 0, cib.copy());
-      machines.add(new SimulatedMachine(this, name, document, chance.split()));
+      machines.add(new SimulatedMachine(this, name, document, random.split()));
     }
   }
 
@@ -118,12 +118,12 @@ public final class VirtualCluster {
   /**
    * Adds executors, initially powered off.
    *
-   * @param patience how long they wait without a leader before applying no-quorum-policy, in ms
+   * @param timeoutMs how long they wait without a leader before applying no-quorum-policy, in ms
    */
-  public void addExecutors(List<String> names, long patience, RandomChoices luck) {
-    patienceMs = patience;
+  public void addExecutors(List<String> names, long timeoutMs, RandomChoices rng) {
+    isolationTimeoutMs = timeoutMs;
     for (String name : names) {
-      executors.add(SimulatedMachine.executor(this, name, luck.split()));
+      executors.add(SimulatedMachine.executor(this, name, rng.split()));
     }
   }
 
@@ -146,7 +146,7 @@ public final class VirtualCluster {
             null,
             quorum.lastManStandingMs(),
             quorum.allowDownscale());
-    SimulatedMachine machine = new SimulatedMachine(this, name, file, null, chance.split());
+    SimulatedMachine machine = new SimulatedMachine(this, name, file, null, random.split());
     machines.add(machine);
     return machine;
   }
@@ -178,8 +178,8 @@ public final class VirtualCluster {
     return trace;
   }
 
-  public ActualState world() {
-    return world;
+  public ActualState actualState() {
+    return actualState;
   }
 
   public SimulatedNetwork network() {
@@ -210,8 +210,8 @@ public final class VirtualCluster {
     reboot(machine);
   }
 
-  public SimulatedAgents.Trouble trouble() {
-    return trouble;
+  public SimulatedAgents.FaultRates faultRates() {
+    return faultRates;
   }
 
   public QuorumCounter.Settings quorum() {
@@ -242,8 +242,8 @@ public final class VirtualCluster {
   }
 
   /** Installs a new policy set on all machines and notifies them. */
-  public void install(SimulatedPolicies.Fate fate) {
-    simulatedPolicies.install(fate);
+  public void install(SimulatedPolicies.DecisionOutcome outcome) {
+    simulatedPolicies.install(outcome);
     notifyPoliciesChanged();
   }
 
@@ -256,7 +256,7 @@ public final class VirtualCluster {
 
   /** Returns the time after which a fatal decision crashes the service, in ms. */
   public long crashDelayMs() {
-    return chance.skewedLow(200, 8_000);
+    return random.skewedLow(200, 8_000);
   }
 
   /**
@@ -284,8 +284,8 @@ public final class VirtualCluster {
   }
 
   /** Returns how long an executor waits for a leader, in ms. */
-  public long patienceMs() {
-    return patienceMs;
+  public long isolationTimeoutMs() {
+    return isolationTimeoutMs;
   }
 
   /** Returns a machine whose member considers itself the leader, or null if there is none. */
@@ -332,7 +332,7 @@ public final class VirtualCluster {
   }
 
   private void reboot(SimulatedMachine machine) {
-    long afterMs = chance.rebootMs();
+    long afterMs = random.rebootMs();
     if (afterMs >= 0) {
       time.after(afterMs, () -> boot(machine));
     }
@@ -341,7 +341,7 @@ public final class VirtualCluster {
   /** Boots a machine and starts its service. */
   public void boot(SimulatedMachine machine) {
     machine.powerOn();
-    machine.power().after(chance.between(10, 1_500), machine::start);
+    machine.power().after(random.between(10, 1_500), machine::start);
   }
 
   /**

@@ -26,7 +26,7 @@ public interface Watcher {
   }
 
   /** Called when a leader emits an effect to be logged. */
-  default void told(SimulatedService service, Effect effect) {}
+  default void onEffect(SimulatedService service, Effect effect) {}
 
   /** Called when a member sends a message, possibly to its own executor or fencer. */
   default void sent(SimulatedService service, Message message) {}
@@ -36,10 +36,10 @@ public interface Watcher {
    *
    * @param instance the executor's current incarnation, or null for a member
    */
-  default void ordered(String instance, Effect.PerformOperation order) {}
+  default void ordered(String instance, Effect.PerformOperation action) {}
 
   /** Called when a fencing request arrives at a member's fencer. */
-  default void fencing(SimulatedService service, Effect.FenceNode order) {}
+  default void fencing(SimulatedService service, Effect.FenceNode action) {}
 
   /** Called when an agent is invoked. */
   default void called(String node, OperationRequest request) {}

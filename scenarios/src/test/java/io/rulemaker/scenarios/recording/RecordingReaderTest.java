@@ -26,11 +26,11 @@ class RecordingReaderTest {
   private static final Recording STEP =
       new StepTaken(5, List.of(new Event.ShutdownRequested("s1")), List.of());
 
-  @TempDir Path folder;
+  @TempDir Path directory;
   private final List<String> notices = new ArrayList<>();
 
   private Path write(String name, int steps) throws Exception {
-    Path file = folder.resolve(name);
+    Path file = directory.resolve(name);
     RecordingHeader header =
         new RecordingHeader(RecordingHeader.FORMAT, 1, "demo", "2026-01-01T00:00:00Z", "a test");
     try (RecordingWriter writer = RecordingWriter.create(file, header)) {
@@ -110,9 +110,9 @@ class RecordingReaderTest {
 
   @Test
   void rejectsFilesThatAreNotRecordings() throws Exception {
-    Path file = Files.writeString(folder.resolve("s.yaml"), "title: a scenario\n");
+    Path file = Files.writeString(directory.resolve("s.yaml"), "title: a scenario\n");
     assertFalse(RecordingReader.isRecording(file));
-    assertFalse(RecordingReader.isRecording(folder.resolve("missing")));
+    assertFalse(RecordingReader.isRecording(directory.resolve("missing")));
     assertThrows(RecordingException.class, () -> count(file));
   }
 }

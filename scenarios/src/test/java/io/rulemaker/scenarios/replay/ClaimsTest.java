@@ -156,10 +156,10 @@ class ClaimsTest {
     configured.walk(
         each -> {
           if (each.is("rsc_ticket")) {
-            cluster.happen(new Event.TicketChanged(each.get("ticket"), true, null));
+            cluster.injectEvent(new Event.TicketChanged(each.get("ticket"), true, null));
           } else if ("ping".equals(each.get("type"))) {
             nodes.forEach(
-                node -> cluster.happen(new Event.AttributeChanged(node, "pingd", REACHED)));
+                node -> cluster.injectEvent(new Event.AttributeChanged(node, "pingd", REACHED)));
           }
         });
     cluster.settle();
@@ -182,26 +182,26 @@ class ClaimsTest {
     actions.sort(Comparator.comparing(LoseNodes.class::isInstance));
     Played played = play(begin(forecast), actions.stream().distinct().toList());
     Set<String> stopped = new TreeSet<>();
-    Map<String, Long> awayMs = new TreeMap<>();
+    Map<String, Long> downtimeMs = new TreeMap<>();
     for (String service : played.before.keySet()) {
-      long ms = played.awayMs(service);
+      long ms = played.downtimeMs(service);
       if (ms < 0) {
         stopped.add(service);
       } else if (ms > 0) {
-        awayMs.put(service, ms);
+        downtimeMs.put(service, ms);
       }
     }
     stopped.removeAll(mayNotRun);
     expect(forecast, "stops", new TreeSet<>(forecast.stopped()), stopped);
     // otherwise the result depends on how far a transition got before the next failure
     if (mayNotRun.isEmpty()) {
-      expect(forecast, "is away", forecast.downtimeSeconds().keySet(), awayMs.keySet());
+      expect(forecast, "is away", forecast.downtimeSeconds().keySet(), downtimeMs.keySet());
     }
     forecast
         .downtimeSeconds()
         .forEach(
             (service, seconds) -> {
-              double really = awayMs.getOrDefault(service, seconds * 1000) / 1000.0;
+              double really = downtimeMs.getOrDefault(service, seconds * 1000) / 1000.0;
               if (seconds + 0.5 < really / 2 || seconds - 0.5 > really * 2) {
                 wrong.add(
                     forecast.failure() + ": " + service + " " + seconds + " s, really " + really);
@@ -215,9 +215,9 @@ class ClaimsTest {
     }
   }
 
-  private void expect(FailureForecast forecast, String what, Set<String> said, Set<String> is) {
-    if (!said.equals(is)) {
-      wrong.add(forecast.failure() + ": " + what + " " + said + ", really " + is);
+  private void expect(FailureForecast forecast, String what, Set<String> reported, Set<String> is) {
+    if (!reported.equals(is)) {
+      wrong.add(forecast.failure() + ": " + what + " " + reported + ", really " + is);
     }
   }
 
@@ -311,7 +311,7 @@ class ClaimsTest {
     }
 
     @Override
-    public void heard(long timeMs, Message message) {
+    public void onMessage(long timeMs, Message message) {
       builder.take(timeMs, message);
     }
 
@@ -321,22 +321,22 @@ class ClaimsTest {
     }
 
     /** Returns a service's downtime in ms, or -1 if it does not recover. */
-    long awayMs(String service) {
+    long downtimeMs(String service) {
       if (isGoneUnseen(service)) {
         return -1;
       }
       Timeline timeline = builder.build();
       long untilMs = 0;
-      long awayMs = 0;
+      long downtimeMs = 0;
       for (RunPeriod stay :
           timeline.runPeriods().stream()
               .filter(each -> each.service().equals(service))
               .sorted(Comparator.comparing(RunPeriod::fromMs))
               .toList()) {
-        awayMs += Math.max(0, stay.fromMs() - untilMs);
+        downtimeMs += Math.max(0, stay.fromMs() - untilMs);
         untilMs = Math.max(untilMs, powerOffMs(timeline, stay));
       }
-      return untilMs == Timeline.ONGOING ? awayMs : -1;
+      return untilMs == Timeline.ONGOING ? downtimeMs : -1;
     }
 
     /**

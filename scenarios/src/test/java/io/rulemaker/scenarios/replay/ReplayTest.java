@@ -38,11 +38,11 @@ class ReplayTest {
         </cib>
       """;
 
-  @TempDir Path folder;
+  @TempDir Path directory;
   private final List<String> lines = new ArrayList<>();
 
   private ReplayResult run(String status, String steps) throws ScenarioException, IOException {
-    Path file = folder.resolve("s.yaml");
+    Path file = directory.resolve("s.yaml");
     Files.writeString(file, CLUSTER.replace("STATUS", status) + "steps:\n" + steps);
     return Replay.run(ScenarioReader.read(file), new ReplayPrinter(lines::add));
   }
@@ -59,7 +59,7 @@ class ReplayTest {
     assertEquals("db runs on n1", failure.expected());
     assertEquals("db runs on n2", failure.actual());
     assertEquals(1, failure.step());
-    String cited = Files.readAllLines(folder.resolve("s.yaml")).get(failure.line() - 1);
+    String cited = Files.readAllLines(directory.resolve("s.yaml")).get(failure.line() - 1);
     assertEquals("      running: {db: n1}", cited);
     assertTrue(lines.get(lines.size() - 1).endsWith("actual [db runs on n2]"));
   }

@@ -22,7 +22,7 @@ class SimulatedNetworkTest {
   private record Text(int number) implements Message {}
 
   private final class Listener implements SimulatedNetwork.Receiver {
-    final List<Integer> heard = new ArrayList<>();
+    final List<Integer> received = new ArrayList<>();
     final SimulatedNetwork.End end;
     boolean responds = true;
     ClusterView view;
@@ -32,13 +32,13 @@ class SimulatedNetworkTest {
     }
 
     @Override
-    public void viewed(ClusterView news) {
-      view = news;
+    public void viewed(ClusterView newView) {
+      view = newView;
     }
 
     @Override
     public void received(String sender, Message message) {
-      heard.add(((Text) message).number());
+      received.add(((Text) message).number());
     }
 
     @Override
@@ -71,7 +71,7 @@ class SimulatedNetworkTest {
       a.end.send("b", new Text(i));
     }
     pass(5_000);
-    assertEquals(IntStream.range(0, 50).boxed().toList(), b.heard);
+    assertEquals(IntStream.range(0, 50).boxed().toList(), b.received);
   }
 
   @Test
@@ -79,10 +79,10 @@ class SimulatedNetworkTest {
     network.cut("a", "b");
     a.end.send("b", new Text(1));
     pass(100);
-    assertEquals(List.of(), b.heard);
+    assertEquals(List.of(), b.received);
     network.heal("a", "b");
     pass(1_000);
-    assertEquals(List.of(1), b.heard);
+    assertEquals(List.of(1), b.received);
 
     network.cut("a", "b");
     network.cut("b", "a");
@@ -90,7 +90,7 @@ class SimulatedNetworkTest {
     pass(10_000);
     network.heal();
     pass(10_000);
-    assertEquals(List.of(1), b.heard);
+    assertEquals(List.of(1), b.received);
     assertTrue(b.view.members().contains("a"));
   }
 
@@ -123,11 +123,11 @@ class SimulatedNetworkTest {
     Listener again = new Listener("b");
     pass(5_000);
     assertEquals(List.of("a", "c", "b"), a.view.members());
-    assertEquals(List.of(), again.heard);
+    assertEquals(List.of(), again.received);
     a.end.send("b", new Text(2));
     pass(1_000);
-    assertEquals(List.of(2), again.heard);
-    assertEquals(List.of(), b.heard);
+    assertEquals(List.of(2), again.received);
+    assertEquals(List.of(), b.received);
   }
 
   private void pass(long ms) {

@@ -279,7 +279,7 @@ final class BenchNetwork implements AutoCloseable {
       if (!gone) {
         List<MemberOutput> wanted = participant.step(input, System.currentTimeMillis());
         reportLeadership();
-        wanted.forEach(this::carryOut);
+        wanted.forEach(this::execute);
       }
     }
 
@@ -290,17 +290,19 @@ final class BenchNetwork implements AutoCloseable {
       }
     }
 
-    private void carryOut(MemberOutput output) {
+    private void execute(MemberOutput output) {
       if (output instanceof MemberOutput.Send send) {
         transmit(send.to(), wire.write(new Envelope(name, 0, send.message())));
       } else if (output instanceof MemberOutput.Broadcast cast) {
         transmit(null, wire.write(new Envelope(name, 0, cast.message())));
       } else if (output instanceof MemberOutput.Store store) {
         thread.execute(() -> step(new MemberInput.Stored(store.writeId())));
-      } else if (output instanceof MemberOutput.Decide wish) {
+      } else if (output instanceof MemberOutput.Decide outputRequest) {
         thread.execute(
             () ->
-                step(new MemberInput.Decided(wish.requestId(), scheduler.decide(wish.snapshot()))));
+                step(
+                    new MemberInput.Decided(
+                        outputRequest.requestId(), scheduler.decide(outputRequest.snapshot()))));
       } else if (output instanceof MemberOutput.AdvanceTerm promise) {
         executor.obey(promise.term());
       } else if (output instanceof MemberOutput.Perform perform) {
@@ -323,11 +325,11 @@ final class BenchNetwork implements AutoCloseable {
                 }));
       } else if (output instanceof MemberOutput.CancelTimer timer) {
         cancel(timer.timer());
-      } else if (output instanceof MemberOutput.Publish tell
-          && tell.effect() instanceof Effect.Decided) {
+      } else if (output instanceof MemberOutput.Publish publish
+          && publish.effect() instanceof Effect.Decided) {
         decisions.incrementAndGet();
-      } else if (output instanceof MemberOutput.Publish tell
-          && tell.effect() instanceof Effect.Note note) {
+      } else if (output instanceof MemberOutput.Publish publish
+          && publish.effect() instanceof Effect.Note note) {
         keep(name + ": " + note.text());
       }
     }

@@ -25,7 +25,7 @@ final class BrokerFleet implements ExecutorFleet {
 
   private final int count;
   private final int lost;
-  private final Path folder;
+  private final Path directory;
   private final LocalBroker broker;
   private final BenchNetwork network;
   private final Map<String, Process> hosts = new LinkedHashMap<>();
@@ -39,9 +39,9 @@ final class BrokerFleet implements ExecutorFleet {
       throws IOException, InterruptedException, LinkException {
     this.count = count;
     this.lost = lost;
-    this.folder = Files.createTempDirectory("rulemaker-bench-broker");
+    this.directory = Files.createTempDirectory("rulemaker-bench-broker");
     ClusterKey.generate(key());
-    this.broker = new LocalBroker(folder, classPath);
+    this.broker = new LocalBroker(directory, classPath);
     this.network = new BenchNetwork(name -> channel(name, broker.address(), key(), false));
   }
 
@@ -59,7 +59,7 @@ final class BrokerFleet implements ExecutorFleet {
   }
 
   private Path key() {
-    return folder.resolve("cluster.key");
+    return directory.resolve("cluster.key");
   }
 
   @Override
@@ -90,7 +90,7 @@ final class BrokerFleet implements ExecutorFleet {
     Process process =
         new ProcessBuilder(command)
             .redirectErrorStream(true)
-            .redirectOutput(folder.resolve("executors-" + from + ".log").toFile())
+            .redirectOutput(directory.resolve("executors-" + from + ".log").toFile())
             .start();
     hosts.put(what, process);
   }
@@ -119,9 +119,9 @@ final class BrokerFleet implements ExecutorFleet {
     network.close();
     broker.close();
     try {
-      PrivateFiles.delete(folder);
+      PrivateFiles.delete(directory);
     } catch (IOException e) {
-      System.err.println("cannot remove [" + folder + "]: " + e.getMessage());
+      System.err.println("cannot remove [" + directory + "]: " + e.getMessage());
     }
   }
 }

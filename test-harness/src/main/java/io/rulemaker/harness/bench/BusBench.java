@@ -34,7 +34,7 @@ public final class BusBench {
   private static final List<String> OTHERS = List.of("leader", "second");
   private static final String SELF = "third";
   private static final long TIMEOUT_SECONDS = 60;
-  private static final long LOOK_MS = 100;
+  private static final long POLL_INTERVAL_MS = 100;
 
   private final int events;
   private final int atOnce;
@@ -71,20 +71,20 @@ public final class BusBench {
 
   private void measure(String title, String brokerClassPath)
       throws IOException, InterruptedException, LinkException {
-    Path folder = Files.createTempDirectory("rulemaker-bench-bus");
-    Path key = folder.resolve("cluster.key");
+    Path directory = Files.createTempDirectory("rulemaker-bench-bus");
+    Path key = directory.resolve("cluster.key");
     ClusterKey.generate(key);
     List<AutoCloseable> running = new ArrayList<>();
     try {
       String bus = "jgroups";
       if (brokerClassPath != null) {
-        LocalBroker broker = new LocalBroker(folder, brokerClassPath);
+        LocalBroker broker = new LocalBroker(directory, brokerClassPath);
         running.add(broker);
         bus = broker.address();
       }
       Map<String, String> members = addresses();
       for (String name : OTHERS) {
-        running.add(begin(folder, bus, key, name, members));
+        running.add(begin(directory, bus, key, name, members));
         TimeUnit.SECONDS.sleep(3); // ensures that the first member is the most senior
       }
       BenchNetwork here = BusMember.open(bus, key, SELF, members);
@@ -97,7 +97,7 @@ public final class BusBench {
       for (int i = running.size() - 1; i >= 0; i--) {
         close(running.get(i));
       }
-      PrivateFiles.delete(folder);
+      PrivateFiles.delete(directory);
     }
   }
 
@@ -122,7 +122,7 @@ public final class BusBench {
   }
 
   private static AutoCloseable begin(
-      Path folder, String bus, Path key, String name, Map<String, String> members)
+      Path directory, String bus, Path key, String name, Map<String, String> members)
       throws IOException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -133,7 +133,7 @@ public final class BusBench {
     Process process =
         new ProcessBuilder(command)
             .redirectErrorStream(true)
-            .redirectOutput(folder.resolve(name + ".log").toFile())
+            .redirectOutput(directory.resolve(name + ".log").toFile())
             .start();
     return () -> {
       process.destroyForcibly();
@@ -143,7 +143,7 @@ public final class BusBench {
 
   private static void awaitConverged(BenchNetwork here) throws InterruptedException, IOException {
     String seen = "nothing";
-    for (int i = 0; i < TIMEOUT_SECONDS * 1000 / LOOK_MS; i++) {
+    for (int i = 0; i < TIMEOUT_SECONDS * 1000 / POLL_INTERVAL_MS; i++) {
       CompletableFuture<Reply> answer = new CompletableFuture<>();
       here.ask(SELF, new Command.Query(), answer::complete);
       try {
@@ -164,7 +164,7 @@ public final class BusBench {
       } catch (ExecutionException | TimeoutException e) {
         throw new IOException("a member did not respond", e);
       }
-      Thread.sleep(LOOK_MS);
+      Thread.sleep(POLL_INTERVAL_MS);
     }
     throw new IOException("the three members did not converge; last state: " + seen);
   }

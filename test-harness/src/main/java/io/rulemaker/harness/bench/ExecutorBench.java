@@ -32,13 +32,13 @@ import java.util.stream.Stream;
  */
 public final class ExecutorBench {
   private static final String LEADER = "v1";
-  private static final long LOOK_MS = 250;
+  private static final long POLL_INTERVAL_MS = 250;
 
   private final ExecutorCluster cluster;
   private final int lost;
   private final ExecutorFleet fleet;
   private final Consumer<String> out;
-  private final long patienceMs;
+  private final long isolationTimeoutMs;
   private final long idlePeriodMs;
 
   /**
@@ -48,11 +48,15 @@ public final class ExecutorBench {
   public record Size(int executors, int lost, int places) {}
 
   private ExecutorBench(
-      Size size, ExecutorFleet fleet, long patienceMs, long idlePeriodMs, Consumer<String> out) {
+      Size size,
+      ExecutorFleet fleet,
+      long isolationTimeoutMs,
+      long idlePeriodMs,
+      Consumer<String> out) {
     this.cluster = new ExecutorCluster(size.executors(), size.places());
     this.lost = size.lost();
     this.fleet = fleet;
-    this.patienceMs = patienceMs;
+    this.isolationTimeoutMs = isolationTimeoutMs;
     this.idlePeriodMs = idlePeriodMs;
     this.out = out;
   }
@@ -61,15 +65,15 @@ public final class ExecutorBench {
    * Creates a benchmark that runs entirely in this process. Messages are encoded but not sent over
    * a network.
    *
-   * @param patienceMs the timeout of each phase, in ms
+   * @param isolationTimeoutMs the timeout of each phase, in ms
    * @param idlePeriodMs how long to measure the idle cluster, in ms
    * @param out receives the result lines
    */
   public static ExecutorBench inProcess(
-      Size size, long patienceMs, long idlePeriodMs, Consumer<String> out) {
+      Size size, long isolationTimeoutMs, long idlePeriodMs, Consumer<String> out) {
     ExecutorFleet fleet =
         new ExecutorFleet.InProcess(new BenchNetwork(), size.executors(), size.lost());
-    return new ExecutorBench(size, fleet, patienceMs, idlePeriodMs, out);
+    return new ExecutorBench(size, fleet, isolationTimeoutMs, idlePeriodMs, out);
   }
 
   /**
@@ -79,10 +83,10 @@ public final class ExecutorBench {
    * @param classPath the class path of Kafka's server jars
    */
   public static ExecutorBench onBroker(
-      Size size, String classPath, long patienceMs, long idlePeriodMs, Consumer<String> out)
+      Size size, String classPath, long isolationTimeoutMs, long idlePeriodMs, Consumer<String> out)
       throws IOException, InterruptedException, LinkException {
     ExecutorFleet fleet = new BrokerFleet(size.executors(), size.lost(), classPath);
-    return new ExecutorBench(size, fleet, patienceMs, idlePeriodMs, out);
+    return new ExecutorBench(size, fleet, isolationTimeoutMs, idlePeriodMs, out);
   }
 
   /**
@@ -133,7 +137,7 @@ public final class ExecutorBench {
     CompletableFuture<Reply> answer = new CompletableFuture<>();
     fleet.network().ask(LEADER, new Command.Query(), answer::complete);
     try {
-      if (answer.get(patienceMs, TimeUnit.MILLISECONDS) instanceof Reply.State state
+      if (answer.get(isolationTimeoutMs, TimeUnit.MILLISECONDS) instanceof Reply.State state
           && state.settled()) {
         return ExecutorCluster.monitored(state.cib(), Set.copyOf(gone));
       }
@@ -148,12 +152,12 @@ public final class ExecutorBench {
   private boolean await(String what, ResourceUsage since, BooleanSupplier condition)
       throws InterruptedException {
     while (!condition.getAsBoolean()) {
-      if (since.elapsedMs() > patienceMs) {
+      if (since.elapsedMs() > isolationTimeoutMs) {
         since.report("TIMED OUT: " + what);
         fleet.network().notes().forEach(note -> out.accept("  noted by " + note));
         return false;
       }
-      Thread.sleep(LOOK_MS);
+      Thread.sleep(POLL_INTERVAL_MS);
     }
     return true;
   }

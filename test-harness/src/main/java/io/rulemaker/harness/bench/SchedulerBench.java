@@ -47,7 +47,7 @@ public final class SchedulerBench {
   private static final Path PEER = Path.of("/usr/sbin/crm_simulate");
 
   private final List<String> own;
-  private final Path folder;
+  private final Path directory;
   private final PrintWriter out;
   private final int runs;
   private final Duration limit;
@@ -56,13 +56,14 @@ public final class SchedulerBench {
    * Creates a benchmark.
    *
    * @param own the command that starts Rulemaker's {@code simulate}, without options
-   * @param folder the directory for the generated clusters
+   * @param directory the directory for the generated clusters
    * @param runs the number of measured runs of each command, whose median is printed
    * @param limit the time after which a process is killed
    */
-  public SchedulerBench(List<String> own, Path folder, PrintWriter out, int runs, Duration limit) {
+  public SchedulerBench(
+      List<String> own, Path directory, PrintWriter out, int runs, Duration limit) {
     this.own = List.copyOf(own);
-    this.folder = folder;
+    this.directory = directory;
     this.out = out;
     this.runs = runs;
     this.limit = limit;
@@ -116,7 +117,7 @@ public final class SchedulerBench {
   public void processes(List<Size> sizes) throws IOException, InterruptedException {
     out.printf("%-18s %-14s %9s %9s %9s%n", "cluster", "scheduler", "wall s", "cpu s", "peak MB");
     for (Size size : sizes) {
-      Path cib = folder.resolve(size.toString().replace(' ', '-') + ".xml");
+      Path cib = directory.resolve(size.toString().replace(' ', '-') + ".xml");
       if (size.elements() > CibReader.MAX_ELEMENTS) {
         out.printf("%-18s exceeds the file size limit: measured in memory only%n", size);
         continue;
@@ -125,7 +126,7 @@ public final class SchedulerBench {
         CibWriter.write(size.cluster(), file);
       }
       List<String> arguments =
-          List.of("-x", cib.toString(), "-Q", "-G", folder.resolve("graph.xml").toString());
+          List.of("-x", cib.toString(), "-Q", "-G", directory.resolve("graph.xml").toString());
       row(size, "rulemaker", own, arguments);
       if (Files.isExecutable(PEER)) {
         row(size, "crm_simulate", List.of(PEER.toString()), arguments);

@@ -20,11 +20,11 @@ import java.util.stream.Stream;
 public final class Corpus {
   private static final Pattern TIME = Pattern.compile("-t\\s+(?:\"([^\"]*)\"|'([^']*)'|(\\S+))");
 
-  private final Path folder;
+  private final Path directory;
   private final List<CorpusCase> cases;
 
-  private Corpus(Path folder, List<CorpusCase> cases) {
-    this.folder = folder;
+  private Corpus(Path directory, List<CorpusCase> cases) {
+    this.directory = directory;
     this.cases = List.copyOf(cases);
   }
 
@@ -33,18 +33,20 @@ public final class Corpus {
    *
    * @throws IOException if the directory is not a corpus, or cannot be read
    */
-  public static Corpus open(Path folder) throws IOException {
-    Path index = folder.resolve("cases.tsv");
-    return new Corpus(folder, Files.exists(index) ? listedCases(index) : discoveredCases(folder));
+  public static Corpus open(Path directory) throws IOException {
+    Path index = directory.resolve("cases.tsv");
+    return new Corpus(
+        directory, Files.exists(index) ? listedCases(index) : discoveredCases(directory));
   }
 
   /**
    * Returns every input that has all its expected output, in tier 0. Omits inputs with date rules
    * and no recorded time, because their output depends on an argument that only the index has.
    */
-  private static List<CorpusCase> discoveredCases(Path folder) throws IOException {
+  private static List<CorpusCase> discoveredCases(Path directory) throws IOException {
     List<CorpusCase> cases = new ArrayList<>();
-    try (DirectoryStream<Path> inputs = Files.newDirectoryStream(folder.resolve("xml"), "*.xml")) {
+    try (DirectoryStream<Path> inputs =
+        Files.newDirectoryStream(directory.resolve("xml"), "*.xml")) {
       for (Path input : inputs) {
         String name = input.getFileName().toString().replaceFirst("\\.xml$", "");
         CorpusCase found = new CorpusCase(name, 0, null);
@@ -52,7 +54,7 @@ public final class Corpus {
         boolean needsTime = cib.contains("<date_expression") && !cib.contains("execution-date=");
         if (!needsTime
             && Stream.of("summary", "exp", "scores")
-                .allMatch(part -> Files.exists(file(folder, part, found)))) {
+                .allMatch(part -> Files.exists(file(directory, part, found)))) {
           cases.add(found);
         }
       }
@@ -93,19 +95,19 @@ public final class Corpus {
 
   /** Returns the path of a case's recorded cluster. */
   public Path input(CorpusCase corpusCase) {
-    return file(folder, "xml", corpusCase);
+    return file(directory, "xml", corpusCase);
   }
 
   /** Returns the expected output of a case. */
   public CaseOutput expected(CorpusCase corpusCase) throws IOException {
     return new CaseOutput(
-        Files.readString(file(folder, "summary", corpusCase)),
-        Files.readString(file(folder, "exp", corpusCase)),
-        Files.readString(file(folder, "scores", corpusCase)),
+        Files.readString(file(directory, "summary", corpusCase)),
+        Files.readString(file(directory, "exp", corpusCase)),
+        Files.readString(file(directory, "scores", corpusCase)),
         null);
   }
 
-  private static Path file(Path folder, String part, CorpusCase corpusCase) {
-    return folder.resolve(part).resolve(corpusCase.name() + "." + part);
+  private static Path file(Path directory, String part, CorpusCase corpusCase) {
+    return directory.resolve(part).resolve(corpusCase.name() + "." + part);
   }
 }

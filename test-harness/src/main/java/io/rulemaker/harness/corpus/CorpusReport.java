@@ -85,16 +85,16 @@ public record CorpusReport(List<CaseResult> results) {
    * Writes NAME.summary, NAME.exp and NAME.scores for every case, NAME.error for each case with an
    * error, and levels.tsv with the levels that passed and failed.
    */
-  public void write(Path folder) throws IOException {
-    Files.createDirectories(folder);
+  public void write(Path directory) throws IOException {
+    Files.createDirectories(directory);
     StringBuilder levels = new StringBuilder("name\ttier\tms\tpassed\tfailed\terror\n");
     for (CaseResult result : results) {
       String name = result.corpusCase().name();
       CaseOutput output = result.output();
-      Files.writeString(folder.resolve(name + ".summary"), output.summary());
-      Files.writeString(folder.resolve(name + ".exp"), output.graph());
-      Files.writeString(folder.resolve(name + ".scores"), output.scores());
-      Path error = folder.resolve(name + ".error");
+      Files.writeString(directory.resolve(name + ".summary"), output.summary());
+      Files.writeString(directory.resolve(name + ".exp"), output.graph());
+      Files.writeString(directory.resolve(name + ".scores"), output.scores());
+      Path error = directory.resolve(name + ".error");
       if (output.error() == null) {
         Files.deleteIfExists(error);
       } else {
@@ -102,7 +102,7 @@ public record CorpusReport(List<CaseResult> results) {
       }
       levels.append(levelsLine(result)).append('\n');
     }
-    Files.writeString(folder.resolve("levels.tsv"), levels.toString());
+    Files.writeString(directory.resolve("levels.tsv"), levels.toString());
   }
 
   private static String levelsLine(CaseResult result) {

@@ -21,7 +21,7 @@ import java.util.function.BooleanSupplier;
 public final class DifferentialRun {
   private static final int MAX_SHOWN_LINES = 12;
 
-  private final Path folder;
+  private final Path directory;
   private final PrintWriter out;
   private final Comparison comparison;
   private final KnownDifferences knownDifferences;
@@ -52,12 +52,12 @@ public final class DifferentialRun {
    * @param now the decision time for clusters that do not record one, in seconds since the Unix
    *     epoch
    */
-  public DifferentialRun(Path folder, PrintWriter out, boolean minimising, long now)
+  public DifferentialRun(Path directory, PrintWriter out, boolean minimising, long now)
       throws IOException {
-    this.folder = Files.createDirectories(folder);
-    Files.deleteIfExists(folder.resolve("reasons.txt"));
+    this.directory = Files.createDirectories(directory);
+    Files.deleteIfExists(directory.resolve("reasons.txt"));
     this.comparison =
-        new Comparison(new PeerScheduler(Files.createDirectories(folder.resolve("peer"))), now);
+        new Comparison(new PeerScheduler(Files.createDirectories(directory.resolve("peer"))), now);
     this.knownDifferences =
         new KnownDifferences(Release215Differences.differences(), comparison::of);
     this.out = out;
@@ -154,7 +154,7 @@ public final class DifferentialRun {
         Minimizer.minimize(
             knownDifferences.withoutCauses(cib),
             candidate -> !unexplained(knownDifferences.withoutCauses(candidate)).isEmpty());
-    Path file = folder.resolve(name + ".xml");
+    Path file = directory.resolve(name + ".xml");
     Files.writeString(file, CibWriter.write(small));
     show(name + ": " + file, unexplained(small));
   }
@@ -162,7 +162,7 @@ public final class DifferentialRun {
   /** Appends one line for a cluster with a known difference, so that the reasons can be counted. */
   private void note(String name, Set<String> reasons) throws IOException {
     Files.writeString(
-        folder.resolve("reasons.txt"),
+        directory.resolve("reasons.txt"),
         name + "\t" + String.join("\t", reasons) + "\n",
         StandardOpenOption.CREATE,
         StandardOpenOption.APPEND);

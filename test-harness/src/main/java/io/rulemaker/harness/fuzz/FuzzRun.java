@@ -26,7 +26,7 @@ import java.util.Random;
 public final class FuzzRun {
   private static final long SLOW_THRESHOLD_MS = 10_000;
 
-  private final Path folder;
+  private final Path directory;
   private final PrintWriter out;
   private final List<Element> recorded = new ArrayList<>();
   private final Scheduler scheduler = new Scheduler(PolicySet.builtIn());
@@ -47,9 +47,9 @@ public final class FuzzRun {
    *
    * @param recorded CIB files to mutate in addition to random clusters
    */
-  public FuzzRun(Path folder, PrintWriter out, List<Path> recorded)
+  public FuzzRun(Path directory, PrintWriter out, List<Path> recorded)
       throws IOException, CibException {
-    this.folder = Files.createDirectories(folder);
+    this.directory = Files.createDirectories(directory);
     this.out = out;
     for (Path file : recorded) {
       this.recorded.add(CibReader.read(file));
@@ -78,7 +78,7 @@ public final class FuzzRun {
         refused++;
       } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
         crashed++;
-        Files.write(folder.resolve("fuzz-" + seed + ".xml"), input);
+        Files.write(directory.resolve("fuzz-" + seed + ".xml"), input);
         StackTraceElement[] trace = e.getStackTrace();
         out.println("seed " + seed + ": " + e + (trace.length > 0 ? " at " + trace[0] : ""));
         out.flush();
@@ -86,7 +86,7 @@ public final class FuzzRun {
       long ms = (System.nanoTime() - start) / 1_000_000;
       if (ms > SLOW_THRESHOLD_MS) {
         tooSlow++;
-        Files.write(folder.resolve("fuzz-" + seed + ".xml"), input);
+        Files.write(directory.resolve("fuzz-" + seed + ".xml"), input);
         out.println("seed " + seed + ": took " + ms + " ms");
         out.flush();
       }

@@ -47,9 +47,9 @@ final class RandomBundles {
   void addBundle(int number) {
     CibBuilder cib = draft.cib;
     String id = "bun" + number;
-    boolean promotable = draft.chance(35);
-    boolean inner = promotable || draft.chance(80);
-    boolean addresses = draft.chance(70);
+    boolean promotable = draft.withProbability(35);
+    boolean inner = promotable || draft.withProbability(80);
+    boolean addresses = draft.withProbability(70);
     int replicas = 1 + draft.upTo(3);
     String technology = draft.pick("docker", "podman");
     Element bundle = add(cib.resources, "bundle", "id", id);
@@ -64,7 +64,7 @@ final class RandomBundles {
     } else {
       network.set("control-port", "3121");
     }
-    if (draft.chance(40)) {
+    if (draft.withProbability(40)) {
       Element storage = add(bundle, "storage");
       add(storage, "storage-mapping")
           .set("id", cib.id("map"))
@@ -81,10 +81,10 @@ final class RandomBundles {
               .set("type", type);
       cib.operation(primitive, "monitor", "10s");
     }
-    if (draft.chance(15)) {
+    if (draft.withProbability(15)) {
       cib.meta(bundle, "target-role", draft.pick("Stopped", "Started"));
     }
-    if (draft.chance(6)) {
+    if (draft.withProbability(6)) {
       cib.meta(bundle, "is-managed", "false");
     }
     draft.named.add(new ResourceReference(id, id, true, promotable));

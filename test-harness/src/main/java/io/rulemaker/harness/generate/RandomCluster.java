@@ -54,7 +54,7 @@ final class RandomCluster {
     cib = new CibBuilder(random.nextInt(8) != 0);
   }
 
-  boolean chance(int percent) {
+  boolean withProbability(int percent) {
     return random.nextInt(100) < percent;
   }
 
@@ -76,7 +76,7 @@ final class RandomCluster {
 
   /** Returns the name of a random cluster, remote or guest node. */
   String randomNodeName() {
-    if (!remoteNodes.isEmpty() && chance(25)) {
+    if (!remoteNodes.isEmpty() && withProbability(25)) {
       return pick(remoteNodes).connection();
     }
     return pick(nodes);

@@ -36,22 +36,22 @@ final class RandomConstraints {
   private void addLocation() {
     ResourceReference resource = draft.pick(draft.named);
     Element location = constraint("rsc_location", "loc").set("rsc", resource.id());
-    if (draft.chance(65)) {
+    if (draft.withProbability(65)) {
       preferNode(location);
-      if (resource.promotable() && draft.chance(15)) {
+      if (resource.promotable() && draft.withProbability(15)) {
         location.set("role", "Master");
       }
       return;
     }
     Element rule = rules.addLocationRule(location, draft.score());
-    if (resource.promotable() && draft.chance(50)) {
+    if (resource.promotable() && draft.withProbability(50)) {
       rule.set("role", "Master");
     }
   }
 
   private void preferNode(Element location) {
     location.set("score", draft.score()).set("node", draft.randomNodeName());
-    if (draft.chance(10)) {
+    if (draft.withProbability(10)) {
       location.set("resource-discovery", draft.pick("always", "never", "exclusive"));
     }
   }
@@ -62,7 +62,7 @@ final class RandomConstraints {
     switch (draft.upTo(3)) {
       case 0 -> {
         location.set("rsc-pattern", draft.pick("^rsc([0-9])", "grp", "!cln", "."));
-        if (draft.chance(50)) {
+        if (draft.withProbability(50)) {
           preferNode(location);
         } else {
           rules.addLocationRule(location, draft.score());
@@ -80,7 +80,7 @@ final class RandomConstraints {
       default -> {
         Element set = CibBuilder.add(location, "resource_set", "id", cib.id("rset"));
         for (ResourceReference resource : draft.named) {
-          if (draft.chance(40) || set.children().isEmpty()) {
+          if (draft.withProbability(40) || set.children().isEmpty()) {
             CibBuilder.add(set, "resource_ref", "id", resource.id());
           }
         }
@@ -107,10 +107,10 @@ final class RandomConstraints {
         constraint("rsc_ticket", "tick")
             .set("rsc", resource.id())
             .set("ticket", draft.pick("ticketA", "ticketB"));
-    if (draft.chance(70)) {
+    if (draft.withProbability(70)) {
       ticket.set("loss-policy", draft.pick("stop", "demote", "fence", "freeze"));
     }
-    if (resource.promotable() && draft.chance(50)) {
+    if (resource.promotable() && draft.withProbability(50)) {
       ticket.set("rsc-role", "Master");
     }
   }
@@ -132,16 +132,16 @@ final class RandomConstraints {
             .set("rsc", dependent.id())
             .set("with-rsc", primary.id())
             .set("score", draft.score());
-    if (primary.promotable() && draft.chance(50)) {
+    if (primary.promotable() && draft.withProbability(50)) {
       colocation.set("with-rsc-role", "Master");
     }
-    if (dependent.promotable() && draft.chance(20)) {
+    if (dependent.promotable() && draft.withProbability(20)) {
       colocation.set("rsc-role", "Master");
     }
-    if (draft.chance(8)) {
+    if (draft.withProbability(8)) {
       colocation.set("influence", draft.pick("true", "false"));
     }
-    if (draft.chance(6)) {
+    if (draft.withProbability(6)) {
       colocation.set("node-attribute", "site");
     }
   }
@@ -159,15 +159,15 @@ final class RandomConstraints {
             .set("first", firstResource.id())
             .set("then", draft.named.get(then).id())
             .set("kind", draft.pick("Mandatory", "Mandatory", "Optional", "Serialize"));
-    if (firstResource.promotable() && draft.chance(50)) {
+    if (firstResource.promotable() && draft.withProbability(50)) {
       order.set("first-action", draft.pick("promote", "demote")).set("then-action", "start");
-    } else if (draft.chance(8)) {
+    } else if (draft.withProbability(8)) {
       order.set("first-action", "stop").set("then-action", draft.pick("start", "stop"));
     }
-    if (draft.chance(15)) {
+    if (draft.withProbability(15)) {
       order.set("symmetrical", "false");
     }
-    if (firstResource.cloned() && draft.chance(15)) {
+    if (firstResource.cloned() && draft.withProbability(15)) {
       order.set("require-all", "false");
     }
   }
@@ -176,19 +176,19 @@ final class RandomConstraints {
     List<ResourceReference> members = new ArrayList<>();
     for (ResourceReference resource : draft.named) {
       boolean related = members.stream().anyMatch(m -> m.root().equals(resource.root()));
-      if (!resource.promotable() && !related && draft.chance(70)) {
+      if (!resource.promotable() && !related && draft.withProbability(70)) {
         members.add(resource);
       }
     }
     if (members.size() < 2) {
       return;
     }
-    boolean order = draft.chance(50);
+    boolean order = draft.withProbability(50);
     Element constraint =
         order
             ? constraint("rsc_order", "set").set("kind", draft.pick("Mandatory", "Optional"))
             : constraint("rsc_colocation", "set").set("score", draft.score());
-    if (order && draft.chance(20)) {
+    if (order && draft.withProbability(20)) {
       constraint.set("symmetrical", "false");
     }
     int split = draft.upTo(members.size());
@@ -200,10 +200,10 @@ final class RandomConstraints {
 
   private void addSetMembers(Element constraint, List<ResourceReference> members, boolean order) {
     Element set = CibBuilder.add(constraint, "resource_set", "id", cib.id("rset"));
-    if (draft.chance(50)) {
-      set.set("sequential", Boolean.toString(draft.chance(50)));
+    if (draft.withProbability(50)) {
+      set.set("sequential", Boolean.toString(draft.withProbability(50)));
     }
-    if (order && draft.chance(25)) {
+    if (order && draft.withProbability(25)) {
       set.set("require-all", "false").set("sequential", "false");
     }
     members.forEach(member -> CibBuilder.add(set, "resource_ref", "id", member.id()));

@@ -54,7 +54,7 @@ final class RandomEdgeCases {
     return texts[random.nextInt(texts.length)];
   }
 
-  private boolean chance(int percent) {
+  private boolean withProbability(int percent) {
     return random.nextInt(100) < percent;
   }
 
@@ -92,7 +92,7 @@ final class RandomEdgeCases {
   }
 
   private void addRareFailure() {
-    Element operation = randomOperation(o -> !"0".equals(o.get("interval")) || chance(50));
+    Element operation = randomOperation(o -> !"0".equals(o.get("interval")) || withProbability(50));
     if (operation == null) {
       return;
     }
@@ -102,7 +102,7 @@ final class RandomEdgeCases {
         .set("op-status", status)
         .set("rc-code", rc)
         .set("transition-magic", status + ":" + rc + ";" + operation.get("transition-key"));
-    if (chance(40)) {
+    if (withProbability(40)) {
       operation.set("last-rc-change", "1699999990");
     }
   }
@@ -187,7 +187,7 @@ final class RandomEdgeCases {
     other.insert(0, block);
     builder.nvpair(block, "requires", "unfencing");
     for (Element node : elements) {
-      if (node.is("node") && node.has("uname") && chance(60)) {
+      if (node.is("node") && node.has("uname") && withProbability(60)) {
         builder.parameter(node, "#node-unfenced", EPOCH);
       }
     }
@@ -200,12 +200,12 @@ final class RandomEdgeCases {
     }
     if (set.parent().is("rsc_order")) {
       set.set("action", pick("start", "stop"));
-      if (chance(30)) {
+      if (withProbability(30)) {
         set.parent().set("kind", "Serialize").set("symmetrical", null);
       }
     } else if (set.parent().is("rsc_colocation")) {
       set.set("role", pick("Started", "Master", "Slave"));
-      if (chance(40)) {
+      if (withProbability(40)) {
         set.set("score", pick("INFINITY", "-INFINITY", "50"));
       }
     }
@@ -255,7 +255,7 @@ final class RandomEdgeCases {
   }
 
   private void lockAndDiscover() {
-    if (chance(50)) {
+    if (withProbability(50)) {
       Element history = any(element -> element.is("lrm_resource"));
       builder.property("shutdown-lock", "true");
       if (history != null) {
@@ -271,7 +271,7 @@ final class RandomEdgeCases {
 
   private void downgradeSchema() {
     cib.set("validate-with", pick("pacemaker-2.10", "pacemaker-3.0", "pacemaker-3.5"));
-    if (chance(50) && cib.get("validate-with").equals("pacemaker-2.10")) {
+    if (withProbability(50) && cib.get("validate-with").equals("pacemaker-2.10")) {
       builder.property("default-resource-stickiness", "30");
     }
   }

@@ -36,7 +36,7 @@ final class RandomHistory {
       addClusterNode(n, style == 0);
     }
     for (RemoteNode node : draft.remoteNodes) {
-      if (style != 0 && draft.chance(80)) {
+      if (style != 0 && draft.withProbability(80)) {
         addRemoteNodeState(node.connection());
       }
     }
@@ -44,7 +44,7 @@ final class RandomHistory {
       addResource(resource, style == 1 ? 40 : 6);
     }
     bundles.forEach(this::addBundle);
-    if (draft.chance(8) && !histories.isEmpty()) {
+    if (draft.withProbability(8) && !histories.isEmpty()) {
       addResource(Runnable.plain("removed", "Dummy", false), 30);
     }
     addTickets();
@@ -57,19 +57,19 @@ final class RandomHistory {
     int kind = draft.upTo(100);
     boolean up = kind < 84 || number == 0;
     boolean lost = kind >= 94;
-    boolean pending = up && number != 0 && draft.chance(3);
+    boolean pending = up && number != 0 && draft.withProbability(3);
     state.set("in_ccm", Boolean.toString(up));
     state.set("crmd", up ? "online" : "offline");
     state.set("join", up && !pending ? "member" : "down");
     state.set("expected", up || lost ? "member" : "down");
     states.put(name, state);
-    if (draft.chance(4)) {
+    if (draft.withProbability(4)) {
       transientAttribute(state, "shutdown", OLD_TIMESTAMP);
     }
-    if (draft.chance(3)) {
+    if (draft.withProbability(3)) {
       transientAttribute(state, draft.pick("standby", "maintenance"), "true");
     }
-    if (draft.chance(2)) {
+    if (draft.withProbability(2)) {
       transientAttribute(state, "terminate", "true");
     }
     if (!fresh) {
@@ -100,14 +100,17 @@ final class RandomHistory {
 
   private void addResource(Runnable resource, int unknown) {
     boolean clusterOnly = resource.type().equals("remote") || resource.standard().equals("stonith");
-    String home = draft.chance(85) ? chooseHostNode(resource, clusterOnly) : null;
+    String home = draft.withProbability(85) ? chooseHostNode(resource, clusterOnly) : null;
     int instance = 0;
     for (String node : List.copyOf(histories.keySet().stream().sorted().toList())) {
       boolean remote = !draft.nodes.contains(node);
-      if (remote && clusterOnly || draft.chance(unknown)) {
+      if (remote && clusterOnly || draft.withProbability(unknown)) {
         continue;
       }
-      boolean active = resource.cloned() ? draft.chance(75) : node.equals(home) || draft.chance(1);
+      boolean active =
+          resource.cloned()
+              ? draft.withProbability(75)
+              : node.equals(home) || draft.withProbability(1);
       String id = resource.unique() ? resource.id() + ":" + instance++ : resource.id();
       addEntry(resource, id, node, active);
     }
@@ -145,44 +148,44 @@ final class RandomHistory {
     Element entry = entries.resource(histories.get(node), id, resource);
     if (!active) {
       Element probe = entries.add(entry, node, new Operation("monitor", 0, 7, 7));
-      if (draft.chance(1)) {
+      if (draft.withProbability(1)) {
         HistoryEntries.setPending(probe);
-      } else if (draft.chance(2)) {
-        entries.add(entry, node, new Operation("monitor", 0, draft.chance(50) ? 5 : 1, 7));
+      } else if (draft.withProbability(2)) {
+        entries.add(entry, node, new Operation("monitor", 0, draft.withProbability(50) ? 5 : 1, 7));
       }
       return;
     }
     Element start = entries.add(entry, node, Operation.ok("start"));
-    if (draft.chance(2)) {
+    if (draft.withProbability(2)) {
       HistoryEntries.setPending(start);
       return;
     }
-    if (draft.chance(2)) {
+    if (draft.withProbability(2)) {
       start.set("op-digest", "00000000000000000000000000000000");
     }
     if (resource.promotable()) {
       addRole(entry, node, resource);
-    } else if (draft.chance(80)) {
+    } else if (draft.withProbability(80)) {
       int interval = resource.standard().equals("stonith") ? 120_000 : 10_000;
       entries.add(
           entry,
           node,
           Operation.recurring(resource.type().equals("remote") ? 60_000 : interval, 0));
     }
-    if (resource.migratable() && draft.chance(15)) {
+    if (resource.migratable() && draft.withProbability(15)) {
       addMigration(entry, node, resource);
-    } else if (draft.chance(7)) {
+    } else if (draft.withProbability(7)) {
       addFailure(entry, node, resource);
     }
   }
 
   private void addRole(Element entry, String node, Runnable resource) {
-    boolean promoted = draft.chance(25);
+    boolean promoted = draft.withProbability(25);
     if (promoted) {
       entries.add(entry, node, Operation.ok("promote"));
     }
     entries.add(entry, node, Operation.recurring(promoted ? 11_000 : 10_000, promoted ? 8 : 0));
-    if (draft.chance(80)) {
+    if (draft.withProbability(80)) {
       transientAttribute(
           states.get(node), "master-" + resource.id(), promoted ? "10" : draft.pick("5", "10"));
     }
@@ -200,12 +203,12 @@ final class RandomHistory {
       return;
     }
     String target = draft.pick(others);
-    int failure = draft.chance(20) ? 1 : 0;
+    int failure = draft.withProbability(20) ? 1 : 0;
     setMigrationNodes(
         entries.add(entry, node, new Operation("migrate_to", 0, failure, 0)), node, target);
-    if (draft.chance(50)) {
+    if (draft.withProbability(50)) {
       Element arrived = entries.resource(histories.get(target), resource.id(), resource);
-      int rc = draft.chance(50) ? 0 : 1;
+      int rc = draft.withProbability(50) ? 0 : 1;
       setMigrationNodes(
           entries.add(arrived, target, new Operation("migrate_from", 0, rc, 0)), node, target);
     }
@@ -217,12 +220,12 @@ final class RandomHistory {
 
   private void addFailure(Element entry, String node, Runnable resource) {
     String task = draft.pick("monitor", "monitor", "monitor", "stop", "start");
-    if (task.equals("stop") && draft.chance(50)) {
+    if (task.equals("stop") && draft.withProbability(50)) {
       task = resource.promotable() ? "demote" : "monitor";
     }
     int interval = task.equals("monitor") ? 10_000 : 0;
-    entries.add(entry, node, new Operation(task, interval, draft.chance(50) ? 1 : 7, 0));
-    if (draft.chance(70)) {
+    entries.add(entry, node, new Operation(task, interval, draft.withProbability(50) ? 1 : 7, 0));
+    if (draft.withProbability(70)) {
       String counter = resource.id() + "#" + task + "_" + interval;
       boolean fatal = !task.equals("monitor");
       transientAttribute(
@@ -234,7 +237,7 @@ final class RandomHistory {
   private void addBundle(Bundle bundle) {
     for (int replica = 0; replica < bundle.replicas(); replica++) {
       String host = draft.pick(draft.nodes);
-      if (!histories.containsKey(host) || draft.chance(20)) {
+      if (!histories.containsKey(host) || draft.withProbability(20)) {
         continue;
       }
       addImplicit(bundle.container(replica), bundle.technology(), host);
@@ -265,7 +268,7 @@ final class RandomHistory {
               false),
           bundle.inner(),
           bundle.node(replica),
-          draft.chance(85));
+          draft.withProbability(85));
     }
   }
 
@@ -277,15 +280,15 @@ final class RandomHistory {
 
   private void addTickets() {
     for (String id : new String[] {"ticketA", "ticketB"}) {
-      if (draft.chance(70)) {
+      if (draft.withProbability(70)) {
         Element ticket =
             CibBuilder.add(cib.status.getOrCreateChild("tickets"), "ticket_state")
                 .set("id", id)
-                .set("granted", Boolean.toString(draft.chance(60)));
-        if (draft.chance(20)) {
+                .set("granted", Boolean.toString(draft.withProbability(60)));
+        if (draft.withProbability(20)) {
           ticket.set("standby", "true");
         }
-        if (draft.chance(50)) {
+        if (draft.withProbability(50)) {
           ticket.set("last-granted", OLD_TIMESTAMP);
         }
       }

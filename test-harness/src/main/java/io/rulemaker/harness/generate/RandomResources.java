@@ -31,20 +31,20 @@ final class RandomResources {
 
   /** Adds one or two fence devices, optionally with a fencing topology or unfencing. */
   void addFenceDevices() {
-    int count = draft.chance(25) ? 2 : 1;
+    int count = draft.withProbability(25) ? 2 : 1;
     for (int i = 0; i < count; i++) {
       String id = i == 0 ? "Fencing" : "Fencing" + i;
       Element device =
           CibBuilder.add(
               cib.resources, "primitive", "id", id, "class", "stonith", "type", "fence_xvm");
       cib.operation(device, "monitor", "120s");
-      if (draft.chance(10)) {
+      if (draft.withProbability(10)) {
         cib.meta(device, "provides", "unfencing");
       }
       draft.runnables.add(
           new Runnable(id, "stonith", null, "fence_xvm", false, false, false, false));
     }
-    if (draft.chance(20)) {
+    if (draft.withProbability(20)) {
       Element topology = CibBuilder.add(cib.configuration(), "fencing-topology");
       CibBuilder.add(topology, "fencing-level")
           .set("id", cib.id("level"))
@@ -64,18 +64,19 @@ final class RandomResources {
             .set("provider", "pacemaker")
             .set("type", "remote");
     Element monitor = cib.operation(connection, "monitor", "60s");
-    if (draft.chance(20)) {
+    if (draft.withProbability(20)) {
       monitor.set("on-fail", "fence");
     }
-    if (draft.chance(20)) {
+    if (draft.withProbability(20)) {
       cib.parameter(connection, "reconnect_interval", draft.pick("60s", "0"));
     }
-    if (draft.chance(10)) {
+    if (draft.withProbability(10)) {
       cib.meta(connection, "target-role", "Stopped");
     }
     draft.named.add(new ResourceReference(id, id, false, false));
     draft.runnables.add(
-        new Runnable(id, "ocf", "pacemaker", "remote", false, false, false, draft.chance(50)));
+        new Runnable(
+            id, "ocf", "pacemaker", "remote", false, false, false, draft.withProbability(50)));
     draft.remoteNodes.add(new RemoteNode(id, null));
   }
 
@@ -83,7 +84,7 @@ final class RandomResources {
   void addGuestNode(int number) {
     Element machine = addPrimitive(cib.resources, "vm" + number, "Dummy", true);
     cib.meta(machine, "remote-node", "guest" + number);
-    if (draft.chance(25)) {
+    if (draft.withProbability(25)) {
       cib.meta(machine, "remote-allow-migrate", "false");
     }
     draft.named.add(new ResourceReference("vm" + number, "vm" + number, false, false));
@@ -94,9 +95,9 @@ final class RandomResources {
 
   private void addPlainResource(int number) {
     String id = "rsc" + number;
-    Element primitive = addPrimitive(cib.resources, id, "Dummy", draft.chance(15));
+    Element primitive = addPrimitive(cib.resources, id, "Dummy", draft.withProbability(15));
     metaOf(primitive);
-    if (draft.chance(8)) {
+    if (draft.withProbability(8)) {
       useTemplate(primitive);
     }
     draft.named.add(new ResourceReference(id, id, false, false));
@@ -111,7 +112,7 @@ final class RandomResources {
     }
     cib.resources.insert(0, template);
     cib.meta(template, "resource-stickiness", "33");
-    if (draft.chance(50) && primitive.child("operations") == null) {
+    if (draft.withProbability(50) && primitive.child("operations") == null) {
       cib.operation(template, "monitor", "10s");
     }
     primitive.set("template", id);
@@ -126,9 +127,9 @@ final class RandomResources {
             .set("provider", provider(type))
             .set("type", type);
     addOperations(primitive, type);
-    if (draft.chance(20)) {
+    if (draft.withProbability(20)) {
       cib.utilization(primitive, "cpu", 1 + draft.upTo(3));
-      if (draft.chance(30)) {
+      if (draft.withProbability(30)) {
         cib.utilization(primitive, "memory", 1 + draft.upTo(3));
       }
     }
@@ -146,33 +147,33 @@ final class RandomResources {
   }
 
   private void addOperations(Element primitive, String type) {
-    if (draft.chance(70)) {
+    if (draft.withProbability(70)) {
       Element monitor = cib.operation(primitive, "monitor", "10s");
       if (type.equals("Stateful")) {
         monitor.set("role", "Slave");
         Element other = cib.operation(primitive, "monitor", "11s").set("role", "Master");
-        if (draft.chance(15)) {
+        if (draft.withProbability(15)) {
           other.set("on-fail", draft.pick("demote", "restart", "stop", "block"));
         }
-      } else if (draft.chance(25)) {
+      } else if (draft.withProbability(25)) {
         monitor.set(
             "on-fail",
             draft.pick("ignore", "block", "stop", "restart", "standby", "fence", "demote"));
       }
-      if (draft.chance(5)) {
+      if (draft.withProbability(5)) {
         monitor.set("enabled", "false");
       }
     }
-    if (draft.chance(5)) {
+    if (draft.withProbability(5)) {
       cib.operation(primitive, "monitor", "20s").set("role", "Stopped");
     }
-    if (draft.chance(10)) {
+    if (draft.withProbability(10)) {
       Element start = cib.operation(primitive, "start", "0").set("timeout", "30s");
-      if (draft.chance(30)) {
+      if (draft.withProbability(30)) {
         start.set("on-fail", draft.pick("ignore", "block", "stop", "standby"));
       }
     }
-    if (draft.chance(6)) {
+    if (draft.withProbability(6)) {
       cib.operation(primitive, "stop", "0").set("on-fail", draft.pick("ignore", "block"));
     }
   }
@@ -189,7 +190,7 @@ final class RandomResources {
     meta(resource, 8, "requires", "nothing", "quorum", "fencing");
     meta(resource, 8, "critical", "false");
     meta(resource, 5, "allow-unhealthy-nodes", "true");
-    if (draft.chance(6)) {
+    if (draft.withProbability(6)) {
       Element block = new Element("meta_attributes").set("id", cib.id("ruled"));
       resource.insert(0, block);
       rules.addDateRule(block);
@@ -198,7 +199,7 @@ final class RandomResources {
   }
 
   private void meta(Element resource, int percent, String name, String... values) {
-    if (draft.chance(percent)) {
+    if (draft.withProbability(percent)) {
       cib.meta(resource, name, draft.pick(values));
     }
   }
@@ -214,7 +215,7 @@ final class RandomResources {
       addPrimitive(group, member, type, false);
       draft.runnables.add(
           new Runnable(member, "ocf", provider(type), type, cloned, promotable, false, false));
-      if (!cloned && draft.chance(20)) {
+      if (!cloned && draft.withProbability(20)) {
         draft.named.add(new ResourceReference(member, root, false, false));
       }
     }
@@ -234,12 +235,12 @@ final class RandomResources {
     meta(clone, 20, "notify", "true");
     meta(clone, 30, "clone-max", "" + draft.upTo(5));
     meta(clone, 8, "clone-min", "1", "2");
-    boolean unique = draft.chance(12);
+    boolean unique = draft.withProbability(12);
     if (unique) {
       cib.meta(clone, "globally-unique", "true");
       meta(clone, 50, "clone-node-max", "2");
     }
-    if (draft.chance(25)) {
+    if (draft.withProbability(25)) {
       addGroup(clone, id + "g", true, promotable);
     } else {
       String type = promotable ? "Stateful" : "Dummy";

@@ -42,9 +42,9 @@ public final class Guests {
       createDisk(lab.hostDirectory(host.name()).resolve("disk/local"));
     }
     for (int number = 1; number <= SHARED_DISKS.size(); number++) {
-      createDisk(lab.folder().resolve("shared-disk-" + number));
+      createDisk(lab.directory().resolve("shared-disk-" + number));
     }
-    String key = lab.folder().resolve("guest/key").toString();
+    String key = lab.directory().resolve("guest/key").toString();
     LocalCommandRunner.run("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", key);
   }
 

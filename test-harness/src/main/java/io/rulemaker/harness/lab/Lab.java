@@ -29,11 +29,11 @@ public final class Lab implements AutoCloseable {
   private static final Duration LIMIT = Duration.ofSeconds(120);
 
   private final LabPlan plan;
-  private final Path folder;
+  private final Path dir;
 
   private Lab(LabPlan plan) {
     this.plan = plan;
-    folder = LABS_DIRECTORY.resolve(plan.name());
+    dir = LABS_DIRECTORY.resolve(plan.name());
   }
 
   /**
@@ -85,8 +85,8 @@ public final class Lab implements AutoCloseable {
     if (!Files.isDirectory(LABS_DIRECTORY)) {
       return List.of();
     }
-    try (Stream<Path> folders = Files.list(LABS_DIRECTORY)) {
-      return folders.map(path -> path.getFileName().toString()).sorted().toList();
+    try (Stream<Path> directories = Files.list(LABS_DIRECTORY)) {
+      return directories.map(path -> path.getFileName().toString()).sorted().toList();
     } catch (IOException e) {
       throw new LabException("cannot read [" + LABS_DIRECTORY + "]: " + e.getMessage(), e);
     }
@@ -112,12 +112,12 @@ public final class Lab implements AutoCloseable {
 
   private void build() throws LabException {
     try {
-      Files.createDirectories(folder);
-      Files.writeString(folder.resolve("owner"), plan.owner() + "\n");
-      LabFiles.write(folder, plan);
-      new ObjectMapper().writeValue(folder.resolve("lab.json").toFile(), plan);
+      Files.createDirectories(dir);
+      Files.writeString(dir.resolve("owner"), plan.owner() + "\n");
+      LabFiles.write(dir, plan);
+      new ObjectMapper().writeValue(dir.resolve("lab.json").toFile(), plan);
     } catch (IOException e) {
-      throw new LabException("cannot write [" + folder + "]: " + e.getMessage(), e);
+      throw new LabException("cannot write [" + dir + "]: " + e.getMessage(), e);
     }
     for (LabHost host : plan.hosts()) {
       String disk = hostDirectory(host.name()).resolve("disk").toString();
@@ -128,7 +128,7 @@ public final class Lab implements AutoCloseable {
     if (plan.hasGuests()) {
       guests().build();
     }
-    Path pipes = folder.resolve("power-switch");
+    Path pipes = dir.resolve("power-switch");
     LocalCommandRunner.run("mkfifo", pipes.resolve("requests").toString());
     for (LabHost host : plan.hosts()) {
       LocalCommandRunner.run("mkfifo", pipes.resolve("watchdog." + host.name()).toString());
@@ -137,16 +137,15 @@ public final class Lab implements AutoCloseable {
   }
 
   private void startPowerSwitch() throws LabException {
-    Path log = folder.resolve("power-switch.log");
+    Path log = dir.resolve("power-switch.log");
     try {
       Process process =
-          new ProcessBuilder(
-                  "setsid", folder.resolve("power-switch.sh").toString(), folder.toString())
+          new ProcessBuilder("setsid", dir.resolve("power-switch.sh").toString(), dir.toString())
               .redirectInput(Path.of("/dev/null").toFile())
               .redirectOutput(log.toFile())
               .redirectError(log.toFile())
               .start();
-      Files.writeString(folder.resolve("power-switch.pid"), process.pid() + "\n");
+      Files.writeString(dir.resolve("power-switch.pid"), process.pid() + "\n");
     } catch (IOException e) {
       throw new LabException("cannot start the power switch: " + e.getMessage(), e);
     }
@@ -219,7 +218,7 @@ public final class Lab implements AutoCloseable {
    * off}, and the host.
    */
   public List<String> powerLog() throws LabException {
-    Path log = folder.resolve("power.log");
+    Path log = dir.resolve("power.log");
     try {
       return Files.exists(log) ? Files.readAllLines(log) : List.of();
     } catch (IOException e) {
@@ -238,7 +237,7 @@ public final class Lab implements AutoCloseable {
   private String power(String action, String host, String... more) throws LabException {
     plan.host(host);
     List<String> command = new ArrayList<>();
-    command.addAll(List.of(folder.resolve("power").toString(), folder.toString(), action, host));
+    command.addAll(List.of(dir.resolve("power").toString(), dir.toString(), action, host));
     command.addAll(List.of(more));
     return LocalCommandRunner.run(command.toArray(String[]::new)).strip();
   }
@@ -314,7 +313,7 @@ public final class Lab implements AutoCloseable {
   /** Writes a binary file on a host, creating its parent directories. */
   public void write(String host, String path, String mode, byte[] content) throws LabException {
     try {
-      Path source = Files.createTempFile(folder, "file", "");
+      Path source = Files.createTempFile(dir, "file", "");
       Files.write(source, content);
       // The shell on this machine opens the source file before entering the host's namespaces.
       List<String> command = new ArrayList<>(List.of("sh", "-c", "exec \"$@\" < \"$0\""));
@@ -334,7 +333,7 @@ public final class Lab implements AutoCloseable {
         throw new LabException(host + ": cannot write [" + path + "]: " + outcome.lastLine());
       }
     } catch (IOException e) {
-      throw new LabException("cannot write in [" + folder + "]: " + e.getMessage(), e);
+      throw new LabException("cannot write in [" + dir + "]: " + e.getMessage(), e);
     }
   }
 
@@ -376,7 +375,7 @@ public final class Lab implements AutoCloseable {
    * failed boot.
    */
   public Path hostDirectory(String host) {
-    return folder.resolve("hosts").resolve(host);
+    return dir.resolve("hosts").resolve(host);
   }
 
   /** Returns the path on this machine to a file that a host wrote. The host may be powered off. */
@@ -385,8 +384,8 @@ public final class Lab implements AutoCloseable {
   }
 
   /** Returns the directory for the lab's own files. */
-  Path folder() {
-    return folder;
+  Path directory() {
+    return dir;
   }
 
   /** Sleeps for the given time. */
@@ -402,7 +401,7 @@ public final class Lab implements AutoCloseable {
   /** Tears down the lab, removing all its processes, namespaces, mounts and files. */
   @Override
   public void close() throws LabException {
-    LabTeardown.remove(folder);
+    LabTeardown.remove(dir);
   }
 
   /** Removes a lab by its name, whatever state it is in. */

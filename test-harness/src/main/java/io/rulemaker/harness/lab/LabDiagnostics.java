@@ -32,42 +32,42 @@ public record LabDiagnostics(Lab lab) {
   /**
    * Collects the diagnostics.
    *
-   * @param folder the output directory, which is created
+   * @param directory the output directory, which is created
    * @param questions shell scripts to run on every host, by output file name
    * @param logs files to copy from each host's disk, which works even if the host is powered off
    */
-  public void keep(Path folder, Map<String, String> questions, List<String> logs)
+  public void keep(Path directory, Map<String, String> questions, List<String> logs)
       throws LabException {
     try {
-      Files.createDirectories(folder);
+      Files.createDirectories(directory);
       for (String log : List.of("power.log", "power-switch.log")) {
-        copy(lab.folder().resolve(log), folder.resolve(log));
+        copy(lab.directory().resolve(log), directory.resolve(log));
       }
-      say(folder.resolve("switch"), network("switch", "-s", "link"));
+      writeAnswer(directory.resolve("switch"), network("switch", "-s", "link"));
       for (LabHost host : lab.plan().hosts()) {
-        keep(host.name(), Files.createDirectories(folder.resolve(host.name())), questions, logs);
+        keep(host.name(), Files.createDirectories(directory.resolve(host.name())), questions, logs);
       }
     } catch (IOException e) {
-      throw new LabException("cannot write [" + folder + "]: " + e.getMessage(), e);
+      throw new LabException("cannot write [" + directory + "]: " + e.getMessage(), e);
     }
   }
 
-  private void keep(String host, Path folder, Map<String, String> questions, List<String> logs)
+  private void keep(String host, Path directory, Map<String, String> questions, List<String> logs)
       throws IOException {
-    say(folder.resolve("power"), () -> lab.status(host) + "\n");
-    copy(lab.hostDirectory(host).resolve("console"), folder.resolve("console"));
-    say(folder.resolve("links"), network(host, "-s", "link"));
-    say(folder.resolve("addresses"), network(host, "address"));
-    say(folder.resolve("routes"), network(host, "route", "show", "table", "all"));
-    say(folder.resolve("neighbours"), network(host, "neighbour"));
-    say(folder.resolve("processes"), onHost(host, PROCESSES));
+    writeAnswer(directory.resolve("power"), () -> lab.status(host) + "\n");
+    copy(lab.hostDirectory(host).resolve("console"), directory.resolve("console"));
+    writeAnswer(directory.resolve("links"), network(host, "-s", "link"));
+    writeAnswer(directory.resolve("addresses"), network(host, "address"));
+    writeAnswer(directory.resolve("routes"), network(host, "route", "show", "table", "all"));
+    writeAnswer(directory.resolve("neighbours"), network(host, "neighbour"));
+    writeAnswer(directory.resolve("processes"), onHost(host, PROCESSES));
     // Copy the logs first, because the scripts may write to them.
     for (String log : logs) {
       Path file = Path.of(log);
-      copy(lab.disk(host, log), folder.resolve(file.getFileName()));
+      copy(lab.disk(host, log), directory.resolve(file.getFileName()));
     }
     for (Map.Entry<String, String> question : questions.entrySet()) {
-      say(folder.resolve(question.getKey()), onHost(host, question.getValue()));
+      writeAnswer(directory.resolve(question.getKey()), onHost(host, question.getValue()));
     }
   }
 
@@ -92,7 +92,7 @@ public record LabDiagnostics(Lab lab) {
         + (outcome.succeeded() ? "" : "(exit code " + outcome.exitCode() + ")\n");
   }
 
-  private static void say(Path file, Question question) throws IOException {
+  private static void writeAnswer(Path file, Question question) throws IOException {
     String text;
     try {
       text = question.answer();

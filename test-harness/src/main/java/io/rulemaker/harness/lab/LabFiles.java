@@ -32,22 +32,22 @@ final class LabFiles {
   private LabFiles() {}
 
   /** Writes the lab's shared scripts and settings, and the settings of each host. */
-  static void write(Path folder, LabPlan plan) throws IOException {
-    Files.createDirectories(folder.resolve("power-switch"));
-    Files.createDirectories(folder.resolve("shared"));
-    Files.createDirectories(folder.resolve("guest"));
+  static void write(Path directory, LabPlan plan) throws IOException {
+    Files.createDirectories(directory.resolve("power-switch"));
+    Files.createDirectories(directory.resolve("shared"));
+    Files.createDirectories(directory.resolve("guest"));
     for (String script : SCRIPTS) {
       try (InputStream text = LabFiles.class.getResourceAsStream(script)) {
-        writeExecutable(folder.resolve(script), text.readAllBytes());
+        writeExecutable(directory.resolve(script), text.readAllBytes());
       }
     }
     writeExecutable(
-        folder.resolve("rulemaker"), starter(plan.program()).getBytes(StandardCharsets.UTF_8));
-    Files.writeString(folder.resolve("lab.env"), environment(plan));
-    Files.writeString(folder.resolve("hosts-file"), hostsFile(plan));
-    Files.write(folder.resolve("folders"), otherFileSystems(plan.program()));
+        directory.resolve("rulemaker"), starter(plan.program()).getBytes(StandardCharsets.UTF_8));
+    Files.writeString(directory.resolve("lab.env"), environment(plan));
+    Files.writeString(directory.resolve("hosts-file"), hostsFile(plan));
+    Files.write(directory.resolve("folders"), otherFileSystems(plan.program()));
     for (LabHost host : plan.hosts()) {
-      Path own = folder.resolve("hosts").resolve(host.name());
+      Path own = directory.resolve("hosts").resolve(host.name());
       Files.createDirectories(own.resolve("disk"));
       Files.writeString(own.resolve("host.env"), environment(plan, host));
     }
@@ -136,14 +136,14 @@ final class LabFiles {
               .sorted(Comparator.comparing(String::length).reversed())
               .toList();
     }
-    Set<String> folders = new TreeSet<>();
+    Set<String> directories = new TreeSet<>();
     for (String path : used) {
       mounts.stream()
           .filter(mount -> mount.equals("/") || path.equals(mount) || path.startsWith(mount + "/"))
           .findFirst()
           .filter(mount -> !mount.equals("/"))
-          .ifPresent(folders::add);
+          .ifPresent(directories::add);
     }
-    return folders;
+    return directories;
   }
 }

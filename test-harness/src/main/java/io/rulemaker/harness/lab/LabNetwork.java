@@ -9,7 +9,7 @@ import java.util.List;
  */
 public final class LabNetwork {
   /** An unused MAC address; packets sent to it are lost. */
-  private static final String NOBODY = "02:ff:ff:ff:ff:ff";
+  private static final String UNUSED_MAC = "02:ff:ff:ff:ff:ff";
 
   private final Lab lab;
   private final LabPlan plan;
@@ -150,7 +150,11 @@ public final class LabNetwork {
                 .formatted(namespace, change, target.mac(link), link)
             : "ip -n %s neighbour %s %s dev %s lladdr %s nud permanent"
                 .formatted(
-                    namespace, change, plan.address(target, link), LabPlan.device(link), NOBODY);
+                    namespace,
+                    change,
+                    plan.address(target, link),
+                    LabPlan.device(link),
+                    UNUSED_MAC);
     LocalCommandRunner.Outcome outcome = LocalCommandRunner.attempt(command.split(" "));
     // A delete fails harmlessly if the link was not cut.
     if (!outcome.succeeded() && !change.equals("delete")) {

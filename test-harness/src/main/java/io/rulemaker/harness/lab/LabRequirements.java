@@ -83,7 +83,7 @@ public final class LabRequirements {
    */
   private static Optional<String> findNamespaceProblem() {
     try {
-      LocalCommandRunner.Outcome trial =
+      LocalCommandRunner.Outcome probe =
           LocalCommandRunner.attempt(
               "unshare",
               "--mount",
@@ -96,9 +96,9 @@ public final class LabRequirements {
                   + " && mount -t overlay o -o lowerdir=/,upperdir=/mnt/u,workdir=/mnt/w /mnt/m"
                   + " && ip link add lab0 type veth peer name lab1"
                   + " && ip link add lab2 type bridge");
-      return trial.succeeded()
+      return probe.succeeded()
           ? Optional.empty()
-          : Optional.of("this machine cannot run a lab: " + trial.lastLine());
+          : Optional.of("this machine cannot run a lab: " + probe.lastLine());
     } catch (LabException e) {
       return Optional.of("this machine cannot run a lab: " + e.getMessage());
     }

@@ -17,15 +17,15 @@ final class LabTeardown {
 
   private LabTeardown() {}
 
-  static void remove(Path folder) throws LabException {
+  static void remove(Path directory) throws LabException {
     try {
-      stopPowerSwitch(folder);
-      for (Path host : children(folder.resolve("hosts"))) {
+      stopPowerSwitch(directory);
+      for (Path host : children(directory.resolve("hosts"))) {
         // Does not use the lab's scripts, which may not exist yet.
         killInitProcess(host);
         unmount(host.resolve("disk"));
       }
-      String prefix = "rmlab-" + folder.getFileName() + "-";
+      String prefix = "rmlab-" + directory.getFileName() + "-";
       for (String line : LocalCommandRunner.run("ip", "netns", "list").lines().toList()) {
         String namespace = line.split(" ")[0];
         if (namespace.startsWith(prefix)) {
@@ -38,9 +38,9 @@ final class LabTeardown {
         }
       }
       removeCgroups(prefix);
-      PrivateFiles.delete(folder);
+      PrivateFiles.delete(directory);
     } catch (IOException e) {
-      throw new LabException("cannot remove [" + folder + "]: " + e.getMessage(), e);
+      throw new LabException("cannot remove [" + directory + "]: " + e.getMessage(), e);
     }
   }
 
@@ -52,13 +52,14 @@ final class LabTeardown {
     LocalCommandRunner.run("unshare", "--mount", "sh", "-c", script, prefix);
   }
 
-  private static void stopPowerSwitch(Path folder) throws IOException, LabException {
-    Path file = folder.resolve("power-switch.pid");
+  private static void stopPowerSwitch(Path directory) throws IOException, LabException {
+    Path file = directory.resolve("power-switch.pid");
     if (Files.exists(file)) {
       long pid = Long.parseLong(Files.readString(file).strip());
       // The PID may have been reused by another process.
       Path commandLine = Path.of("/proc/" + pid + "/cmdline");
-      if (Files.exists(commandLine) && Files.readString(commandLine).contains(folder.toString())) {
+      if (Files.exists(commandLine)
+          && Files.readString(commandLine).contains(directory.toString())) {
         LocalCommandRunner.attempt(
             "kill", "-KILL", "--",
             "-" + pid); // Kill the whole process group; the power switch runs in its own session.
@@ -91,11 +92,11 @@ final class LabTeardown {
     }
   }
 
-  private static List<Path> children(Path folder) throws IOException {
-    if (!Files.isDirectory(folder)) {
+  private static List<Path> children(Path directory) throws IOException {
+    if (!Files.isDirectory(directory)) {
       return List.of();
     }
-    try (Stream<Path> paths = Files.list(folder)) {
+    try (Stream<Path> paths = Files.list(directory)) {
       return paths.toList();
     }
   }

@@ -59,9 +59,9 @@ final class LocalCommandRunner {
    */
   static Outcome attempt(List<String> command, Duration limit) throws LabException {
     // Uses files, not pipes: a daemon that the program leaves behind would keep a pipe open.
-    try (TemporaryDirectory folder = new TemporaryDirectory()) {
-      Path output = folder.file("output");
-      Path errors = folder.file("errors");
+    try (TemporaryDirectory directory = new TemporaryDirectory()) {
+      Path output = directory.file("output");
+      Path errors = directory.file("errors");
       Process process =
           new ProcessBuilder(command)
               .redirectInput(Path.of("/dev/null").toFile())

@@ -24,13 +24,13 @@ record BackupRestoreDrill(
     VirtualCluster cluster,
     SimulatedOperator operator,
     SafetyChecker safety,
-    RandomChoices chance,
+    RandomChoices random,
     Consumer<String> converge) {
   private static final long TIMEOUT_MS = 120_000;
 
   /** Runs the drill in half of the clusters with a witness, and in a few others. */
   void maybeRun() {
-    if (!chance.percent(hasWitness() ? 50 : 5)) {
+    if (!random.percent(hasWitness() ? 50 : 5)) {
       return;
     }
     cluster.pass(60_000); // Let the last scheduled faults end.
@@ -44,7 +44,7 @@ record BackupRestoreDrill(
       cluster.boot(leader);
       converge.accept("after a failover");
     }
-    boolean fromDiskImages = hasWitness() && chance.percent(50);
+    boolean fromDiskImages = hasWitness() && random.percent(50);
     replaceAllDisks(fromDiskImages ? backup : backup.restored());
     if (!fromDiskImages) {
       recover();
@@ -60,7 +60,7 @@ record BackupRestoreDrill(
   }
 
   private void replaceAllDisks(MemberDocument document) {
-    cluster.trace().tell("world", () -> "all members are restored from the backup");
+    cluster.trace().log("world", () -> "all members are restored from the backup");
     cluster.all().forEach(machine -> machine.powerOff("its disk is replaced"));
     cluster.machines().forEach(member -> member.disk().replace(document));
     operator.acknowledged().retainAll(CibQueries.markers(document.cib()));
@@ -74,7 +74,7 @@ record BackupRestoreDrill(
     if (cluster.machines().stream().anyMatch(BackupRestoreDrill::isQuorate)) {
       throw new InvariantViolation("restored members formed a quorum without disaster recovery");
     }
-    SimulatedMachine asked = chance.pick(cluster.machines());
+    SimulatedMachine asked = random.pick(cluster.machines());
     asked
         .service()
         .ask(
@@ -90,7 +90,7 @@ record BackupRestoreDrill(
   private void failOverWithWitness() {
     cluster.pass(15_000);
     List<SimulatedMachine> members = cluster.machines();
-    int failed = chance.between(0, 1);
+    int failed = random.between(0, 1);
     SimulatedMachine survivor = members.get(1 - failed);
     WitnessVerdict reported = survivor.state().voting().witness();
     members.get(failed).setBroken(true);

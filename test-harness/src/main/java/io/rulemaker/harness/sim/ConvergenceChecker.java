@@ -249,7 +249,7 @@ final class ConvergenceChecker {
 
   private String resources() {
     Element cib = states.get(0).cib();
-    ActualState world = cluster.world();
+    ActualState actualState = cluster.actualState();
     for (Element top :
         cib.getOrCreateChild("configuration").getOrCreateChild("resources").children()) {
       List<Element> primitives = new ArrayList<>();
@@ -260,14 +260,14 @@ final class ConvergenceChecker {
             }
           });
       for (Element primitive : primitives) {
-        Set<String> nodes = world.nodesOf(primitive.id());
+        Set<String> nodes = actualState.nodesOf(primitive.id());
         int wanted = top.is("clone") ? cluster.all().size() : 1;
         if (nodes.size() != wanted) {
           return primitive.id() + " runs on " + nodes + " instead of on " + wanted + " nodes";
         }
       }
       if ("true".equals(NameValueBlocks.get(top, "meta_attributes", "promotable"))) {
-        Set<String> promoted = world.promotedNodesOf(primitives.get(0).id());
+        Set<String> promoted = actualState.promotedNodesOf(primitives.get(0).id());
         if (promoted.size() != 1) {
           return top.id() + " is promoted on " + promoted;
         }
@@ -286,7 +286,7 @@ final class ConvergenceChecker {
         .getOrCreateChild("resources")
         .walk(element -> configured.add(element.get("id", "")));
     for (SimulatedMachine machine : cluster.all()) {
-      for (String service : cluster.world().servicesOn(machine.name())) {
+      for (String service : cluster.actualState().servicesOn(machine.name())) {
         if (!configured.contains(service.replaceFirst(":\\d+$", ""))) {
           return service + " was deleted, and still runs on " + machine.name();
         }
@@ -317,7 +317,7 @@ final class ConvergenceChecker {
     Element resources = cib.getOrCreateChild("configuration").getOrCreateChild("resources");
     for (Element group : resources.children("group")) {
       Set<String> nodes = new TreeSet<>();
-      group.children("primitive").forEach(p -> nodes.addAll(cluster.world().nodesOf(p.id())));
+      group.children("primitive").forEach(p -> nodes.addAll(cluster.actualState().nodesOf(p.id())));
       if (nodes.size() > 1) {
         throw new InvariantViolation("group " + group.id() + " runs on " + nodes);
       }
@@ -348,8 +348,8 @@ final class ConvergenceChecker {
           if (element.is("primitive") && isWithin(element, id)) {
             nodes.addAll(
                 promoted
-                    ? cluster.world().promotedNodesOf(element.id())
-                    : cluster.world().nodesOf(element.id()));
+                    ? cluster.actualState().promotedNodesOf(element.id())
+                    : cluster.actualState().nodesOf(element.id()));
           }
         });
     return nodes;

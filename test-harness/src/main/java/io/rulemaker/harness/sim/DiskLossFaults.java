@@ -19,7 +19,7 @@ final class DiskLossFaults {
   private final VirtualCluster cluster;
   private final SimulatedOperator operator;
   private final SafetyChecker safety;
-  private final RandomChoices chance;
+  private final RandomChoices random;
   private SimulatedMachine victim;
   private MemberDocument backup;
 
@@ -32,35 +32,35 @@ final class DiskLossFaults {
       VirtualCluster cluster,
       SimulatedOperator operator,
       SafetyChecker safety,
-      RandomChoices chance) {
+      RandomChoices random) {
     this.cluster = cluster;
     this.operator = operator;
     this.safety = safety;
-    this.chance = chance;
+    this.random = random;
   }
 
   /** Takes a backup, and schedules disk losses within a period, in ms. */
   void plan(long withinMs) {
-    if (cluster.machines().size() < 2 || !chance.percent(50)) {
+    if (cluster.machines().size() < 2 || !random.percent(50)) {
       return;
     }
     untilMs = cluster.time().nowMs() + withinMs;
-    victim = chance.pick(cluster.machines());
-    backup = chance.pick(cluster.machines()).disk().durable();
-    for (int i = chance.between(1, 2); i > 0; i--) {
+    victim = random.pick(cluster.machines());
+    backup = random.pick(cluster.machines()).disk().durable();
+    for (int i = random.between(1, 2); i > 0; i--) {
       later(
-          chance.between(0, (int) withinMs),
-          chance.percent(40) ? this::wipeDisk : this::wipeDiskAfterChange);
+          random.between(0, (int) withinMs),
+          random.percent(40) ? this::wipeDisk : this::wipeDiskAfterChange);
     }
   }
 
   /** Commits a change that one member misses. That member and the victim then restart first. */
   private void wipeDiskAfterChange() {
     List<SimulatedMachine> others = others();
-    SimulatedMachine outdated = chance.pick(others);
+    SimulatedMachine outdated = random.pick(others);
     outdated.powerOff("power loss");
     later(
-        chance.between(0, 4_000),
+        random.between(0, 4_000),
         () ->
             operator.submitMarkerChange(
                 () ->
@@ -71,7 +71,7 @@ final class DiskLossFaults {
                           wipeDisk();
                           cluster.boot(outdated);
                           for (SimulatedMachine member : others) {
-                            later(chance.between(15_000, 45_000), () -> cluster.boot(member));
+                            later(random.between(15_000, 45_000), () -> cluster.boot(member));
                           }
                         })));
   }
@@ -80,13 +80,13 @@ final class DiskLossFaults {
     victim.powerOff("its disk fails");
     // With two members or lowered expected votes, a single disk can commit a change.
     if (others().stream().anyMatch(this::hasVictimsChanges)) {
-      boolean wipe = chance.percent(50);
-      cluster.trace().tell(victim.name(), () -> wipe ? "is wiped" : "is restored from a backup");
+      boolean wipe = random.percent(50);
+      cluster.trace().log(victim.name(), () -> wipe ? "is wiped" : "is restored from a backup");
       victim.disk().replace(wipe ? null : backup.restored());
       diskLostAtMs = cluster.time().nowMs();
       safety.handleDiskLoss(victim.name(), highestPromiseOfOthers());
     }
-    later(chance.skewedLow(500, 20_000), () -> cluster.boot(victim));
+    later(random.skewedLow(500, 20_000), () -> cluster.boot(victim));
   }
 
   private boolean hasVictimsChanges(SimulatedMachine other) {

@@ -41,22 +41,22 @@ final class HostFault {
   private final Kind kind;
   private final SimulatedMachine machine;
   private final VirtualCluster cluster;
-  private final RandomChoices chance;
+  private final RandomChoices random;
   private final List<Runnable> repairs = new ArrayList<>();
   private boolean repaired;
   private String peer;
 
-  private HostFault(Kind kind, SimulatedMachine machine, RandomChoices chance) {
+  private HostFault(Kind kind, SimulatedMachine machine, RandomChoices random) {
     this.kind = kind;
     this.machine = machine;
     this.cluster = machine.cluster();
-    this.chance = chance;
+    this.random = random;
   }
 
   /** Injects a fault. */
-  static HostFault inject(Kind kind, SimulatedMachine machine, RandomChoices chance) {
-    machine.cluster().trace().tell(machine.name(), () -> "fault: " + kind);
-    HostFault fault = new HostFault(kind, machine, chance);
+  static HostFault inject(Kind kind, SimulatedMachine machine, RandomChoices random) {
+    machine.cluster().trace().log(machine.name(), () -> "fault: " + kind);
+    HostFault fault = new HostFault(kind, machine, random);
     fault.begin();
     return fault;
   }
@@ -65,7 +65,7 @@ final class HostFault {
   void repair() {
     if (!repaired) {
       repaired = true;
-      cluster.trace().tell(machine.name(), () -> "repaired: " + kind);
+      cluster.trace().log(machine.name(), () -> "repaired: " + kind);
       undo();
     }
   }
@@ -106,7 +106,7 @@ final class HostFault {
         repairs.add(() -> machine.freeze(false, true));
       }
       case CRASH_LOOP -> {
-        crashEvery(chance.skewedLow(1_200, 20_000));
+        crashEvery(random.skewedLow(1_200, 20_000));
         repairs.add(machine::start);
       }
       case FULL_DISK -> {
@@ -114,7 +114,7 @@ final class HostFault {
         repairs.add(() -> machine.disk().setFull(false));
       }
       case SLOW_DISK -> {
-        machine.disk().setExtraLatency(chance.skewedLow(500, 60_000));
+        machine.disk().setExtraLatency(random.skewedLow(500, 60_000));
         repairs.add(() -> machine.disk().setExtraLatency(0));
       }
       case ISOLATED -> isolate();
@@ -122,7 +122,7 @@ final class HostFault {
       case DEAF -> others().forEach(other -> cut(other, machine.name()));
       case MUTE -> others().forEach(other -> cut(machine.name(), other));
       case BROKEN_PATH -> {
-        peer = others().isEmpty() ? machine.name() : chance.pick(others());
+        peer = others().isEmpty() ? machine.name() : random.pick(others());
         cut(peer, machine.name());
         cut(machine.name(), peer);
       }
@@ -147,10 +147,10 @@ final class HostFault {
   /** Outages last up to five failure timeouts; the link then works for up to twenty. */
   private void flap() {
     int timeoutMs = (int) cluster.failureTimeoutMs();
-    long downMs = chance.between(timeoutMs / 4, 5 * timeoutMs);
+    long downMs = random.between(timeoutMs / 4, 5 * timeoutMs);
     isolate();
     scheduleUnlessRepaired(downMs, this::undo);
-    scheduleUnlessRepaired(downMs + chance.between(timeoutMs / 4, 20 * timeoutMs), this::flap);
+    scheduleUnlessRepaired(downMs + random.between(timeoutMs / 4, 20 * timeoutMs), this::flap);
   }
 
   private void cut(String from, String to) {

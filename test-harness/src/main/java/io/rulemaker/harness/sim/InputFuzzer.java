@@ -50,7 +50,7 @@ public final class InputFuzzer {
 
   private final long seed;
   private final int inputs;
-  private final RandomChoices chance;
+  private final RandomChoices rng;
   private final VirtualCluster cluster;
   private final SimulatedOperator operator;
   private final MessageFuzzer odd;
@@ -65,23 +65,23 @@ public final class InputFuzzer {
   private InputFuzzer(long seed, int inputs, Consumer<String> trace) {
     this.seed = seed;
     this.inputs = inputs;
-    this.chance = new RandomChoices(seed);
+    this.rng = new RandomChoices(seed);
     this.random = new Random(seed);
     this.before = SmallClusters.cib(seed, NODES, true);
-    RandomChoices luck = chance.split();
+    RandomChoices executorRandom = rng.split();
     this.cluster =
         new VirtualCluster(
-            RandomQuorumSettings.some(NODES, luck.split()),
+            RandomQuorumSettings.some(NODES, executorRandom.split()),
             PolicySet.builtIn(),
             before,
             START_MS,
-            luck,
+            executorRandom,
             trace);
-    cluster.addExecutors(List.of("x1"), 30_000, chance.split());
+    cluster.addExecutors(List.of("x1"), 30_000, rng.split());
     SafetyChecker.watch(cluster).restrictToLeaderChecks();
-    this.operator = new SimulatedOperator(cluster, chance.split());
-    this.odd = new MessageFuzzer(chance.split());
-    this.policies = new PolicyFuzzer(chance.split());
+    this.operator = new SimulatedOperator(cluster, rng.split());
+    this.odd = new MessageFuzzer(rng.split());
+    this.policies = new PolicyFuzzer(rng.split());
   }
 
   /**
@@ -91,26 +91,26 @@ public final class InputFuzzer {
    * @param trace receives the trace, line by line; null for none
    */
   public static SimulationVerdict run(long seed, int inputs, Consumer<String> trace) {
-    InputFuzzer trial = new InputFuzzer(seed, inputs, trace);
+    InputFuzzer fuzzer = new InputFuzzer(seed, inputs, trace);
     try {
-      trial.live();
-      return trial.verdict(null, null);
+      fuzzer.live();
+      return fuzzer.verdict(null, null);
     } catch (InvariantViolation e) {
-      return trial.verdict(e.getMessage(), e.getCause());
+      return fuzzer.verdict(e.getMessage(), e.getCause());
     } catch (RuntimeException | StackOverflowError e) {
-      return trial.verdict("unexpected exception: " + e, e);
+      return fuzzer.verdict("unexpected exception: " + e, e);
     }
   }
 
   private void live() {
     cluster.all().forEach(cluster::boot);
     settle("at the start");
-    new RecordingFuzzer(cluster, operator, odd, chance.split()).replay(RECORDING_COUNT);
+    new RecordingFuzzer(cluster, operator, odd, rng.split()).replay(RECORDING_COUNT);
     taken += RECORDING_COUNT;
     Element configuration = leading().cib().child("configuration").copy();
     for (int i = 1; i <= inputs; i++) {
       input();
-      cluster.pass(chance.skewedLow(0, 400));
+      cluster.pass(rng.skewedLow(0, 400));
       if (i % INPUTS_PER_CHECK == 0) {
         works();
       }
@@ -122,20 +122,20 @@ public final class InputFuzzer {
   }
 
   private void input() {
-    SimulatedMachine machine = chance.pick(cluster.all());
+    SimulatedMachine machine = rng.pick(cluster.all());
     if (!machine.serves()) {
       return;
     }
     SimulatedService service = machine.service();
-    if (chance.permille(30)) {
+    if (rng.permille(30)) {
       policy();
       return;
     }
-    if (chance.permille(10)) {
+    if (rng.permille(10)) {
       startWithFuzzedDisk(machine);
       return;
     }
-    switch (chance.between(0, 9)) {
+    switch (rng.between(0, 9)) {
       case 0, 1, 2, 3 -> command(machine, odd.corruptMessage(randomCommand()));
       case 4, 5 -> command(machine, Optional.of(corruptedConfiguration()));
       case 6 -> reportFuzzedAgentResult(service);
@@ -149,7 +149,7 @@ public final class InputFuzzer {
     try {
       UserPolicies rules = UserPolicies.compile(List.of(new PolicySource("odd.drl", text)));
       taken++;
-      cluster.trace().tell("operator", () -> "ODD policy " + text);
+      cluster.trace().log("operator", () -> "ODD policy " + text);
       cluster.simulatedPolicies().install(PolicySet.builtIn().with(rules));
       cluster.notifyPoliciesChanged();
     } catch (PolicyException e) {
@@ -172,11 +172,11 @@ public final class InputFuzzer {
     }
     taken++;
     machine.kill();
-    MemberDocument kept = machine.disk().durable();
-    Element cib = kept.cib().copy();
+    MemberDocument stored = machine.disk().durable();
+    Element cib = stored.cib().copy();
     new CibMutator(random).change(cib);
-    machine.disk().replace(new MemberDocument(kept.promised(), kept.writtenIn(), cib));
-    tell(machine, "document on disk");
+    machine.disk().replace(new MemberDocument(stored.promised(), stored.writtenIn(), cib));
+    traceInput(machine, "document on disk");
     machine.start();
   }
 
@@ -187,24 +187,24 @@ public final class InputFuzzer {
     }
     taken++;
     questions++;
-    tell(machine, "command " + command);
+    traceInput(machine, "command " + command);
     machine
         .service()
         .ask(
             command,
             reply -> {
               answered++;
-              tell(machine, "answers " + TraceFormatter.of(reply));
+              traceInput(machine, "answers " + TraceFormatter.of(reply));
             });
   }
 
   private Command randomCommand() {
-    String node = chance.percent(80) ? chance.pick(cluster.all()).name() : odd.text().strip() + "z";
-    String name = chance.percent(50) ? "pingd" : "#health-disk";
-    String resource = chance.percent(50) ? null : "r1";
-    return switch (chance.between(0, 10)) {
+    String node = rng.percent(80) ? rng.pick(cluster.all()).name() : odd.text().strip() + "z";
+    String name = rng.percent(50) ? "pingd" : "#health-disk";
+    String resource = rng.percent(50) ? null : "r1";
+    return switch (rng.between(0, 10)) {
       case 0 -> new Command.Query();
-      case 1 -> new Command.Record(chance.between(0, 5), chance.between(0, 5));
+      case 1 -> new Command.Record(rng.between(0, 5), rng.between(0, 5));
       case 2 -> new Command.Happen(new Event.TicketChanged("t", true, null));
       case 3 -> new Command.Happen(new Event.HistoryCleared(resource, null, true));
       case 4 -> new Command.Dampen(change("n1", name), 1_000);
@@ -231,10 +231,10 @@ public final class InputFuzzer {
   private Command corruptedConfiguration() {
     Element cib = new Element("cib");
     SimulatedMachine leader = cluster.leader();
-    Element now = chance.percent(50) || leader == null ? before : leader.disk().durable().cib();
+    Element now = rng.percent(50) || leader == null ? before : leader.disk().durable().cib();
     cib.add(now.child("configuration").copy());
     CibMutator mutator = new CibMutator(random);
-    for (int i = chance.between(1, 4); i > 0; i--) {
+    for (int i = rng.between(1, 4); i > 0; i--) {
       mutator.change(cib);
     }
     Element damaged = cib.child("configuration");
@@ -249,15 +249,16 @@ public final class InputFuzzer {
   /** Reports a fuzzed agent result for the most recently dispatched operation. */
   private void reportFuzzedAgentResult(SimulatedService service) {
     Optional<Message> last = cluster.network().lastMessageOfType(Effect.PerformOperation.class);
-    if (last.isPresent() && last.get() instanceof Effect.PerformOperation order) {
+    if (last.isPresent() && last.get() instanceof Effect.PerformOperation action) {
       OperationResult result =
           new OperationResult(
-              chance.between(-3, 300),
-              chance.pick(List.of(ExecutionStatus.values())),
+              rng.between(-3, 300),
+              rng.pick(List.of(ExecutionStatus.values())),
               odd.text(),
               odd.text(),
-              chance.between(-1, 10));
-      Event event = new Event.OperationFinished(order.key(), order.node(), order.request(), result);
+              rng.between(-1, 10));
+      Event event =
+          new Event.OperationFinished(action.key(), action.node(), action.request(), result);
       odd.corruptMessage(event).ifPresent(message -> happened(service, message));
     }
   }
@@ -270,7 +271,7 @@ public final class InputFuzzer {
   }
 
   private void message(SimulatedMachine machine) {
-    Optional<Message> last = cluster.network().randomRetainedMessage(chance);
+    Optional<Message> last = cluster.network().randomRetainedMessage(rng);
     if (last.isEmpty() || removesMember(last.get())) {
       return;
     }
@@ -280,8 +281,8 @@ public final class InputFuzzer {
       return;
     }
     taken++;
-    String sender = chance.pick(cluster.all()).name();
-    tell(machine, "message of " + sender + ": " + TraceFormatter.of(damaged.get()));
+    String sender = rng.pick(cluster.all()).name();
+    traceInput(machine, "message of " + sender + ": " + TraceFormatter.of(damaged.get()));
     machine.service().received(sender, damaged.get());
   }
 
@@ -300,8 +301,8 @@ public final class InputFuzzer {
    * Returns whether a mutated action names a different leader or operation. A member would have to
    * execute it, and the checker would then see two leaders.
    */
-  private static boolean isForged(Message order, Message damaged) {
-    return order instanceof Effect.PerformOperation one
+  private static boolean isForged(Message action, Message damaged) {
+    return action instanceof Effect.PerformOperation one
         && damaged instanceof Effect.PerformOperation other
         && !(one.key().controller().equals(other.key().controller())
             && one.term() == other.term()
@@ -375,8 +376,8 @@ public final class InputFuzzer {
     ConvergenceChecker.await(cluster, operator, when, operator::restart);
   }
 
-  private void tell(SimulatedMachine machine, String what) {
-    cluster.trace().tell(machine.name(), () -> "ODD " + what);
+  private void traceInput(SimulatedMachine machine, String what) {
+    cluster.trace().log(machine.name(), () -> "ODD " + what);
   }
 
   private SimulationVerdict verdict(String problem, Throwable defect) {

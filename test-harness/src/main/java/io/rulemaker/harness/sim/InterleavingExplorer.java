@@ -44,7 +44,7 @@ public final class InterleavingExplorer {
 
   private static final Timing TIMING = new Timing(100, 20, 500, 1_000, 2_000);
 
-  private final ExplorationCase world;
+  private final ExplorationCase explorationCase;
   private final int bound;
   private final Consumer<String> problems;
   private final Set<Map<String, Integer>> seen = ConcurrentHashMap.newKeySet();
@@ -61,12 +61,12 @@ public final class InterleavingExplorer {
 
     /** Returns all combinations of fault and affected member for the given cluster size. */
     public static List<ExplorationCase> of(int members) {
-      List<ExplorationCase> worlds = new ArrayList<>();
+      List<ExplorationCase> explorationCases = new ArrayList<>();
       for (Fault fault : Fault.values()) {
         IntStream.rangeClosed(1, members)
-            .forEach(i -> worlds.add(new ExplorationCase(members, fault, i)));
+            .forEach(i -> explorationCases.add(new ExplorationCase(members, fault, i)));
       }
-      return worlds;
+      return explorationCases;
     }
 
     @Override
@@ -92,8 +92,9 @@ public final class InterleavingExplorer {
   /** A delayed message: its sequence number since the fault, and its delay in ms. */
   private record DelayedMessage(int message, long ms) {}
 
-  private InterleavingExplorer(ExplorationCase world, int bound, Consumer<String> problems) {
-    this.world = world;
+  private InterleavingExplorer(
+      ExplorationCase explorationCase, int bound, Consumer<String> problems) {
+    this.explorationCase = explorationCase;
     this.bound = bound;
     this.problems = problems;
   }
@@ -104,23 +105,23 @@ public final class InterleavingExplorer {
    * @param bound the maximum number of delayed messages
    * @param problems receives a line for each failing interleaving; called from several threads
    */
-  public static Result run(ExplorationCase world, int bound, Consumer<String> problems) {
-    return new InterleavingExplorer(world, bound, problems).explore(List.of());
+  public static Result run(ExplorationCase explorationCase, int bound, Consumer<String> problems) {
+    return new InterleavingExplorer(explorationCase, bound, problems).explore(List.of());
   }
 
   private Result explore(List<DelayedMessage> late) {
-    Life life = new Life(late);
-    String problem = life.problem();
+    ExplorationRun simulation = new ExplorationRun(late);
+    String problem = simulation.problem();
     if (problem != null) {
-      problems.accept(world + ", " + late + ": " + problem);
+      problems.accept(explorationCase + ", " + late + ": " + problem);
     }
-    boolean different = seen.add(life.inputs);
+    boolean different = seen.add(simulation.inputs);
     Result result = new Result(1, different ? 1 : 0, problem == null ? 0 : 1);
     if (!different || late.size() == bound) {
       return result;
     }
     int next = late.isEmpty() ? 1 : late.get(late.size() - 1).message() + 1;
-    return IntStream.rangeClosed(next, life.messages)
+    return IntStream.rangeClosed(next, simulation.messages)
         .boxed()
         .parallel()
         .flatMap(message -> MESSAGE_DELAYS_MS.stream().map(ms -> explore(with(late, message, ms))))
@@ -134,7 +135,7 @@ public final class InterleavingExplorer {
   }
 
   /** One simulation run with a fixed set of delayed messages. */
-  private final class Life extends RandomChoices.None {
+  private final class ExplorationRun extends RandomChoices.None {
     private final List<DelayedMessage> late;
     private final Map<String, Integer> inputs = new TreeMap<>();
     private final VirtualCluster cluster;
@@ -142,24 +143,24 @@ public final class InterleavingExplorer {
     private boolean open;
     private int messages;
 
-    Life(List<DelayedMessage> late) {
+    ExplorationRun(List<DelayedMessage> late) {
       super(TIMING);
       this.late = late;
       List<String> names =
-          IntStream.rangeClosed(1, world.members()).mapToObj(i -> "n" + i).toList();
+          IntStream.rangeClosed(1, explorationCase.members()).mapToObj(i -> "n" + i).toList();
       boolean two = names.size() == 2;
       this.cluster =
           new VirtualCluster(
               new QuorumCounter.Settings(
                   names.stream().collect(Collectors.toSet()), two, two, false, null),
               PolicySet.builtIn(),
-              SmallClusters.cib(world.members(), names, true),
+              SmallClusters.cib(explorationCase.members(), names, true),
               START_MS,
               this,
               null);
       this.operator = new SimulatedOperator(cluster, this);
       cluster.watch(
-          new SafetyChecker(cluster.world(), true, cluster::isFullyConnected) {
+          new SafetyChecker(cluster.actualState(), true, cluster::isFullyConnected) {
             @Override
             public void stepped(String node, MemberInput input) {
               super.stepped(node, input);
@@ -171,8 +172,8 @@ public final class InterleavingExplorer {
     }
 
     private static int kind(MemberInput input) {
-      return input instanceof MemberInput.MessageReceived heard
-          ? (heard.sender() + heard.message().getClass().getName()).hashCode()
+      return input instanceof MemberInput.MessageReceived received
+          ? (received.sender() + received.message().getClass().getName()).hashCode()
           : input.getClass().getName().hashCode();
     }
 
@@ -194,7 +195,7 @@ public final class InterleavingExplorer {
         settle("at the start");
         open = true;
         operator.submitMarkerChange(() -> {});
-        happen(cluster.machine("n" + world.victim()));
+        injectFault(cluster.machine("n" + explorationCase.victim()));
         cluster.pass(WINDOW_MS);
         open = false;
         settle("after the fault");
@@ -204,8 +205,8 @@ public final class InterleavingExplorer {
       }
     }
 
-    private void happen(SimulatedMachine victim) {
-      switch (world.fault()) {
+    private void injectFault(SimulatedMachine victim) {
+      switch (explorationCase.fault()) {
         case POWER_LOSS -> victim.powerOff("power loss");
         case RESTART -> {
           victim.kill();

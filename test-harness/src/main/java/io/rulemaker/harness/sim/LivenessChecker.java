@@ -71,7 +71,7 @@ final class LivenessChecker implements Watcher {
 
   private void checkAvailable(String resource) {
     long nowMs = cluster.time().nowMs();
-    if (cluster.world().nodesOf(resource).stream().anyMatch(this::isReachable)) {
+    if (cluster.actualState().nodesOf(resource).stream().anyMatch(this::isReachable)) {
       lastAvailableMs.put(resource, nowMs);
     } else if (nowMs - lastAvailableMs.get(resource) > maxOutageMs) {
       throw new InvariantViolation(
@@ -116,7 +116,7 @@ final class LivenessChecker implements Watcher {
     if (!cluster.fences()
         && !request.meta().containsKey("clone_max")
         && request.task().equals("start")
-        && cluster.world().nodesOf(request.resource()).stream()
+        && cluster.actualState().nodesOf(request.resource()).stream()
             .anyMatch(other -> !other.equals(node))) {
       forbidsDisruption = false; // without fencing, recovery from multiple active stops both copies
     }

@@ -37,7 +37,7 @@ public final class LivenessRun {
   }
 
   private final long seed;
-  private final RandomChoices chance;
+  private final RandomChoices random;
   private final Fencing fencing;
   private final boolean recovery;
   private final FailureTimeout timeout;
@@ -49,28 +49,28 @@ public final class LivenessRun {
 
   private LivenessRun(long seed, Consumer<String> trace) {
     this.seed = seed;
-    this.chance = new RandomChoices(seed);
-    int size = chance.pick(List.of(2, 2, 3, 3, 3, 4, 5, 5, 5));
+    this.random = new RandomChoices(seed);
+    int size = random.pick(List.of(2, 2, 3, 3, 3, 4, 5, 5, 5));
     List<String> nodes = IntStream.rangeClosed(1, size).mapToObj(i -> "n" + i).toList();
     this.fencing =
-        chance.percent(10)
+        random.percent(10)
             ? Fencing.DISABLED
-            : chance.percent(50) ? Fencing.DEVICE : Fencing.WATCHDOG;
+            : random.percent(50) ? Fencing.DEVICE : Fencing.WATCHDOG;
     // One of two members cannot recover alone: it may have missed configuration changes.
-    this.recovery = size > 2 && chance.percent(40);
-    this.timeout = RandomTimeouts.initial(chance);
+    this.recovery = size > 2 && random.percent(40);
+    this.timeout = RandomTimeouts.initial(random);
     Element cib = configuration(nodes);
     this.resources = CibQueries.services(cib);
     QuorumCounter.Settings votes =
         new QuorumCounter.Settings(Set.copyOf(nodes), size == 2, size == 2, false, null);
     this.cluster =
-        new VirtualCluster(votes, PolicySet.builtIn(), cib, START_MS, chance.split(), trace);
-    if (chance.percent(20)) {
+        new VirtualCluster(votes, PolicySet.builtIn(), cib, START_MS, random.split(), trace);
+    if (random.percent(20)) {
       cluster.network().useBrokers();
     }
     core.addAll(cluster.machines());
     while (core.size() > (size == 2 ? 1 : size / 2 + 1)) {
-      faulty.add(core.remove(chance.between(0, core.size() - 1)));
+      faulty.add(core.remove(random.between(0, core.size() - 1)));
     }
   }
 
@@ -81,7 +81,7 @@ public final class LivenessRun {
       SmallClusters.set(cib, "stonith-watchdog-timeout", "10s");
       SmallClusters.removeFenceDevice(cib);
     }
-    if (nodes.size() == 2 && (fencing == Fencing.WATCHDOG || chance.percent(50))) {
+    if (nodes.size() == 2 && (fencing == Fencing.WATCHDOG || random.percent(50))) {
       SmallClusters.set(cib, "witness", "w");
     }
     if (!timeout.equals(FailureTimeout.DEFAULT)) {
@@ -111,14 +111,14 @@ public final class LivenessRun {
     SafetyChecker.watch(cluster);
     cluster.all().forEach(cluster::boot);
     ConvergenceChecker.await(
-        cluster, new SimulatedOperator(cluster, chance), "at the start", () -> {});
+        cluster, new SimulatedOperator(cluster, random), "at the start", () -> {});
     cluster.pass(5 * timeout.ms()); // watchdog promises and the witness's vote are established
     if (recovery) {
       injectTransientFaults();
     }
-    boolean slowCore = !recovery && chance.percent(25);
+    boolean slowCore = !recovery && random.percent(25);
     if (slowCore) {
-      long writeMs = timeout.ms() * chance.between(50, 150) / 100;
+      long writeMs = timeout.ms() * random.between(50, 150) / 100;
       core.forEach(machine -> machine.disk().setExtraLatency(writeMs));
       history.add("core writes take " + writeMs + " ms");
     }
@@ -129,31 +129,31 @@ public final class LivenessRun {
     }
     int withinMs = 20 * (int) timeout.ms();
     for (SimulatedMachine machine : faulty) {
-      Kind kind = chance.pick(permanentFaults(slowCore));
+      Kind kind = random.pick(permanentFaults(slowCore));
       history.add(machine.name() + " " + kind);
       cluster
           .time()
           .after(
-              chance.between(0, withinMs),
-              () -> liveness.recordInjectedFault(HostFault.inject(kind, machine, chance)));
+              random.between(0, withinMs),
+              () -> liveness.recordInjectedFault(HostFault.inject(kind, machine, random)));
     }
     liveness.observe(withinMs + maxOutageMs() + maxOutageMs() / 2);
   }
 
   /** Injects faults into all members, and then repairs those of the core. */
   private void injectTransientFaults() {
-    int periodMs = chance.between(10, 40) * (int) timeout.ms();
+    int periodMs = random.between(10, 40) * (int) timeout.ms();
     List<HostFault> ofCore = new ArrayList<>();
-    for (int i = chance.between(2, 8); i > 0; i--) {
-      SimulatedMachine machine = chance.pick(cluster.machines());
-      Kind kind = chance.pick(List.of(Kind.values()));
-      long forMs = chance.skewedLow(200, periodMs);
+    for (int i = random.between(2, 8); i > 0; i--) {
+      SimulatedMachine machine = random.pick(cluster.machines());
+      Kind kind = random.pick(List.of(Kind.values()));
+      long forMs = random.skewedLow(200, periodMs);
       cluster
           .time()
           .after(
-              chance.between(0, periodMs),
+              random.between(0, periodMs),
               () -> {
-                HostFault fault = HostFault.inject(kind, machine, chance);
+                HostFault fault = HostFault.inject(kind, machine, random);
                 if (core.contains(machine)) {
                   ofCore.add(fault);
                   cluster.time().after(forMs, fault::repair);

@@ -9,7 +9,7 @@ final class MachineIsolation {
 
   /** Drops all messages from and to a machine for a period, in ms. */
   static void isolate(VirtualCluster cluster, SimulatedMachine machine, long forMs) {
-    cluster.trace().tell("network", () -> machine.name() + " is isolated for " + forMs + " ms");
+    cluster.trace().log("network", () -> machine.name() + " is isolated for " + forMs + " ms");
     cluster.network().isolate(machine.name());
     cluster.time().after(forMs, () -> cluster.network().reconnect(machine.name()));
   }

@@ -23,23 +23,23 @@ import java.util.TreeSet;
 /** Adds, removes and replaces members at random times, concurrently with other faults. */
 final class MembershipChanger {
   private static final long REQUEST_RETRY_INTERVAL_MS = 3_000;
-  private static final long PATIENCE_MS = 300_000;
+  private static final long TIMEOUT_MS = 300_000;
   private static final int MAX_MEMBERS = 6;
 
   private final VirtualCluster cluster;
-  private final RandomChoices chance;
+  private final RandomChoices random;
   private final List<String> underWay = new ArrayList<>();
 
   /** The machine being replaced, until its replacement exists. */
   private SimulatedMachine broken;
 
   private int names;
-  private int begun;
+  private int startedCount;
   private int changes;
 
-  MembershipChanger(VirtualCluster cluster, RandomChoices chance) {
+  MembershipChanger(VirtualCluster cluster, RandomChoices random) {
     this.cluster = cluster;
-    this.chance = chance;
+    this.random = random;
     this.names = cluster.machines().size();
   }
 
@@ -51,7 +51,7 @@ final class MembershipChanger {
   /** Schedules {@code number} membership changes at random times within {@code withinMs}. */
   void plan(int number, long withinMs) {
     for (int i = 0; i < number; i++) {
-      cluster.time().after(chance.between(0, (int) withinMs), this::something);
+      cluster.time().after(random.between(0, (int) withinMs), this::something);
     }
   }
 
@@ -60,13 +60,13 @@ final class MembershipChanger {
    * repaired, because the other members may lack quorum without it.
    */
   void finish(Runnable intervene) {
-    long untilMs = cluster.time().nowMs() + PATIENCE_MS;
+    long untilMs = cluster.time().nowMs() + TIMEOUT_MS;
     while (!underWay.isEmpty()) {
       if (cluster.time().nowMs() > untilMs) {
         throw new InvariantViolation(
             "a membership change did not complete: " + underWay + ", " + configured());
       }
-      if (broken != null && cluster.time().nowMs() > untilMs - PATIENCE_MS / 2) {
+      if (broken != null && cluster.time().nowMs() > untilMs - TIMEOUT_MS / 2) {
         broken.setBroken(false);
         broken = null;
       }
@@ -95,13 +95,13 @@ final class MembershipChanger {
   }
 
   private void something() {
-    SimulatedMachine machine = chance.pick(cluster.machines());
+    SimulatedMachine machine = random.pick(cluster.machines());
     boolean indispensable = cluster.machines().size() == 1 || isOnlyContact(machine);
     boolean many = cluster.machines().size() >= MAX_MEMBERS;
     if (!underWay.isEmpty()) {
       return; // Make one change at a time, as an operator would.
     }
-    switch (chance.between(0, 3)) {
+    switch (random.between(0, 3)) {
       case 0, 1 -> {
         if (!many) {
           add("n" + ++names);
@@ -159,7 +159,7 @@ final class MembershipChanger {
 
   private void add(String name) {
     SimulatedMachine machine = cluster.addMachine(name);
-    if (chance.percent(50)) {
+    if (random.percent(50)) {
       cluster.boot(machine);
     }
     retryUntilSuccess(
@@ -177,7 +177,7 @@ final class MembershipChanger {
         "remove " + machine.name(),
         new Command.RemoveMember(machine.name()),
         () -> {
-          Set<String> running = new TreeSet<>(cluster.world().servicesOn(machine.name()));
+          Set<String> running = new TreeSet<>(cluster.actualState().servicesOn(machine.name()));
           running.remove("fencing");
           if (!running.isEmpty()) {
             throw new InvariantViolation(
@@ -191,7 +191,8 @@ final class MembershipChanger {
   /** Retries a command on random members until it succeeds. */
   private void retryUntilSuccess(String what, Command command, Runnable then) {
     String numbered =
-        ++begun + ": "
+        ++startedCount
+            + ": "
             + what; // Number the request, because the same command may be issued again later.
     underWay.add(numbered);
     ask(numbered, command, then);
@@ -204,18 +205,18 @@ final class MembershipChanger {
     List<SimulatedMachine> serving =
         cluster.machines().stream().filter(SimulatedMachine::serves).toList();
     if (!serving.isEmpty()) {
-      SimulatedMachine asked = chance.pick(serving);
+      SimulatedMachine asked = random.pick(serving);
       if (broken != null) {
         cluster.confirmDown(broken.name());
         asked.service().ask(new Command.ConfirmDown(broken.name()), reply -> {});
       }
-      cluster.trace().tell("operator", () -> "asks " + asked.name() + ": " + what);
+      cluster.trace().log("operator", () -> "asks " + asked.name() + ": " + what);
       asked
           .service()
           .ask(
               command,
               reply -> {
-                cluster.trace().tell("operator", () -> what + ": " + TraceFormatter.of(reply));
+                cluster.trace().log("operator", () -> what + ": " + TraceFormatter.of(reply));
                 if (isDone(command, reply) && underWay.remove(what)) {
                   changes++;
                   then.run();

@@ -51,7 +51,7 @@ final class MessageFuzzer {
   private static final List<Long> NUMBERS =
       List.of(-1L, 0L, 1L, 1L << 31, Long.MAX_VALUE, Long.MIN_VALUE);
 
-  private final RandomChoices chance;
+  private final RandomChoices random;
   private final ObjectMapper json = new ObjectMapper();
   private final WireFormat wire = new WireFormat();
 
@@ -74,8 +74,8 @@ final class MessageFuzzer {
     }
   }
 
-  MessageFuzzer(RandomChoices chance) {
-    this.chance = chance;
+  MessageFuzzer(RandomChoices random) {
+    this.random = random;
   }
 
   /**
@@ -86,7 +86,7 @@ final class MessageFuzzer {
   Optional<Message> corruptMessage(Message message) {
     try {
       ObjectNode envelope = (ObjectNode) json.readTree(wire.write(new Envelope("x", 1, message)));
-      int changes = chance.between(1, 3);
+      int changes = random.between(1, 3);
       for (int i = 0; i < changes; i++) {
         change(envelope);
       }
@@ -104,7 +104,7 @@ final class MessageFuzzer {
 
   /** Returns a random edge-case string. */
   String text() {
-    return chance.pick(TEXTS);
+    return random.pick(TEXTS);
   }
 
   private void change(ObjectNode envelope) {
@@ -113,15 +113,15 @@ final class MessageFuzzer {
     if (places.isEmpty()) {
       return;
     }
-    Place place = chance.pick(places);
+    Place place = random.pick(places);
     JsonNodeFactory make = JsonNodeFactory.instance;
-    switch (chance.between(0, 7)) {
+    switch (random.between(0, 7)) {
       case 0, 1 -> place.clear();
       case 2 -> place.put(make.nullNode());
       case 3, 4 -> place.put(make.textNode(text()));
-      case 5 -> place.put(make.numberNode(chance.pick(NUMBERS)));
-      case 6 -> place.put(chance.percent(50) ? make.arrayNode() : make.objectNode());
-      default -> place.put(make.booleanNode(chance.percent(50)));
+      case 5 -> place.put(make.numberNode(random.pick(NUMBERS)));
+      case 6 -> place.put(random.percent(50) ? make.arrayNode() : make.objectNode());
+      default -> place.put(make.booleanNode(random.percent(50)));
     }
   }
 

@@ -21,18 +21,18 @@ public final class ParallelSimulationRunner {
   /**
    * Runs {@code count} seeds, starting at {@code first}.
    *
-   * @param life runs the simulation for one seed
+   * @param simulation runs the simulation for one seed
    * @param listener receives every verdict, in seed order
    */
   public static Result run(
       long first,
       long count,
-      LongFunction<SimulationVerdict> life,
+      LongFunction<SimulationVerdict> simulation,
       Consumer<SimulationVerdict> listener) {
     List<SimulationVerdict> failed = new ArrayList<>();
     LongStream.range(first, first + count)
         .parallel()
-        .mapToObj(life)
+        .mapToObj(simulation)
         .forEachOrdered(
             verdict -> {
               listener.accept(verdict);

@@ -4,7 +4,7 @@ import io.rulemaker.scenarios.virtual.RandomChoices;
 import java.util.List;
 
 /** Generates random user policies. Most are valid, but some of those fail at run time. */
-record PolicyFuzzer(RandomChoices chance) {
+record PolicyFuzzer(RandomChoices random) {
   private static final List<String> CONDITIONS =
       List.of(
           "ConfiguredResource( $r : id, $i : priority ) ClusterNode( $n : name )",
@@ -69,13 +69,13 @@ record PolicyFuzzer(RandomChoices chance) {
         new StringBuilder(
             "package odd;\nimport io.rulemaker.rules.fact.*;\nimport io.rulemaker.rules.place.*;\n"
                 + "import io.rulemaker.rules.demand.*;\n");
-    for (int i = chance.between(1, 3); i > 0; i--) {
-      text.append("rule \"r").append(i).append("\" when ").append(chance.pick(CONDITIONS));
+    for (int i = random.between(1, 3); i > 0; i--) {
+      text.append("rule \"r").append(i).append("\" when ").append(random.pick(CONDITIONS));
       text.append("\nthen insertLogical( new ").append(demand()).append(" ); end\n");
     }
-    if (chance.percent(20)) {
-      int at = chance.between(0, text.length() - 1);
-      char odd = DAMAGE.charAt(chance.between(0, DAMAGE.length() - 1));
+    if (random.percent(20)) {
+      int at = random.between(0, text.length() - 1);
+      char odd = DAMAGE.charAt(random.between(0, DAMAGE.length() - 1));
       text.setCharAt(at, odd);
     }
     return text.toString();
@@ -83,14 +83,14 @@ record PolicyFuzzer(RandomChoices chance) {
 
   private String demand() {
     StringBuilder demand = new StringBuilder();
-    for (String word : chance.pick(CONCLUSION_TYPES).split(" ")) {
+    for (String word : random.pick(CONCLUSION_TYPES).split(" ")) {
       String bare = word.replace(",", "");
       demand.append(
           switch (bare) {
-            case "R" -> chance.percent(80) ? "$r" : chance.pick(TEXTS);
-            case "N" -> chance.percent(80) ? "$n" : chance.pick(TEXTS);
-            case "I" -> chance.pick(NUMBERS);
-            case "T" -> chance.pick(TEXTS);
+            case "R" -> random.percent(80) ? "$r" : random.pick(TEXTS);
+            case "N" -> random.percent(80) ? "$n" : random.pick(TEXTS);
+            case "I" -> random.pick(NUMBERS);
+            case "T" -> random.pick(TEXTS);
             default -> bare;
           });
       demand.append(word.endsWith(",") ? ", " : " ");

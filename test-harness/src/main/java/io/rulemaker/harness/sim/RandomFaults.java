@@ -2,7 +2,7 @@ package io.rulemaker.harness.sim;
 
 import io.rulemaker.scenarios.virtual.RandomChoices;
 import io.rulemaker.scenarios.virtual.SimulatedMachine;
-import io.rulemaker.scenarios.virtual.SimulatedPolicies.Fate;
+import io.rulemaker.scenarios.virtual.SimulatedPolicies.DecisionOutcome;
 import io.rulemaker.scenarios.virtual.SimulatedService;
 import io.rulemaker.scenarios.virtual.SimulatedWitness;
 import io.rulemaker.scenarios.virtual.VirtualCluster;
@@ -16,19 +16,19 @@ final class RandomFaults {
 
   private final VirtualCluster cluster;
   private final SimulatedOperator operator;
-  private final RandomChoices chance;
+  private final RandomChoices random;
   private final long normalLatencyMs;
   private final List<HostFault> hostFaults = new ArrayList<>();
   private int faults;
   private boolean ended;
 
-  RandomFaults(VirtualCluster cluster, SimulatedOperator operator, RandomChoices chance) {
+  RandomFaults(VirtualCluster cluster, SimulatedOperator operator, RandomChoices random) {
     this.cluster = cluster;
     this.operator = operator;
-    this.chance = chance;
+    this.random = random;
     this.normalLatencyMs =
-        chance.percent(5)
-            ? chance.between(100, 3_000)
+        random.percent(5)
+            ? random.between(100, 3_000)
             : 0; // Slow decisions simulate a very large cluster.
     cluster.setDecisionDuration(normalLatencyMs);
   }
@@ -40,24 +40,24 @@ final class RandomFaults {
 
   /** Schedules {@code number} faults at random times within {@code withinMs}. */
   void plan(int number, long withinMs) {
-    if (chance.percent(60)) {
-      cluster.trouble().failures = (int) chance.skewedLow(0, 60);
-      cluster.trouble().hangs = (int) chance.skewedLow(0, 10);
+    if (random.percent(60)) {
+      cluster.faultRates().failures = (int) random.skewedLow(0, 60);
+      cluster.faultRates().hangs = (int) random.skewedLow(0, 10);
     }
     for (int i = 0; i < number; i++) {
-      cluster.time().after(chance.between(0, (int) withinMs), this::something);
+      cluster.time().after(random.between(0, (int) withinMs), this::something);
     }
-    for (int i = chance.between(0, 8); i > 0; i--) {
-      cluster.time().after(chance.between(0, (int) withinMs), operator::issueRandomCommand);
+    for (int i = random.between(0, 8); i > 0; i--) {
+      cluster.time().after(random.between(0, (int) withinMs), operator::issueRandomCommand);
     }
-    if (chance.percent(15)) {
-      cluster.time().after(chance.between(0, (int) withinMs), this::crashInLoop);
+    if (random.percent(15)) {
+      cluster.time().after(random.between(0, (int) withinMs), this::crashInLoop);
     }
-    if (!cluster.executors().isEmpty() && chance.percent(40)) {
-      cluster.time().after(chance.between(0, (int) withinMs), this::restartMembers);
+    if (!cluster.executors().isEmpty() && random.percent(40)) {
+      cluster.time().after(random.between(0, (int) withinMs), this::restartMembers);
     }
-    if (!cluster.executors().isEmpty() && chance.percent(40)) {
-      cluster.time().after(chance.between(0, (int) withinMs), this::failResourceAndPartitionLeader);
+    if (!cluster.executors().isEmpty() && random.percent(40)) {
+      cluster.time().after(random.between(0, (int) withinMs), this::failResourceAndPartitionLeader);
     }
   }
 
@@ -82,12 +82,12 @@ final class RandomFaults {
 
   private void something() {
     faults++;
-    if (cluster.witness() != null && chance.percent(30)) {
+    if (cluster.witness() != null && random.percent(30)) {
       injectWitnessFault();
       return;
     }
-    SimulatedMachine machine = chance.pick(cluster.all());
-    switch (chance.between(0, 32)) {
+    SimulatedMachine machine = random.pick(cluster.all());
+    switch (random.between(0, 32)) {
       case 0, 1, 2 -> losePower(machine);
       case 3, 4, 5 -> kill(machine);
       case 6, 7 -> pause(machine);
@@ -102,11 +102,11 @@ final class RandomFaults {
       case 18, 19 -> joinDuringIsolation();
       case 20 -> restartLeaderAndIsolateNode();
       case 21 -> shutDownAndIsolate();
-      case 22, 23 -> cluster.install(chance.pick(List.of(Fate.values())));
+      case 22, 23 -> cluster.install(random.pick(List.of(DecisionOutcome.values())));
       case 24 -> injectDecisionFailures();
       case 25, 26, 27 ->
-          inject(HostFault.Kind.FLAPPING_LINK, machine, chance.between(5_000, 90_000));
-      case 28 -> inject(HostFault.Kind.HOST_FROZEN, machine, chance.skewedLow(50, 40_000));
+          inject(HostFault.Kind.FLAPPING_LINK, machine, random.between(5_000, 90_000));
+      case 28 -> inject(HostFault.Kind.HOST_FROZEN, machine, random.skewedLow(50, 40_000));
       case 29 -> confirmFencingLate();
       case 30 -> injectNetworkOutage();
       case 31 -> stepClock(machine);
@@ -120,76 +120,76 @@ final class RandomFaults {
    */
   private void injectWitnessFault() {
     SimulatedWitness witness = cluster.witness();
-    SimulatedMachine machine = chance.pick(cluster.machines());
-    switch (chance.between(0, 4)) {
+    SimulatedMachine machine = random.pick(cluster.machines());
+    switch (random.between(0, 4)) {
       case 0, 1 -> {
         witness.stop();
-        if (chance.percent(20)) {
+        if (random.percent(20)) {
           witness.wipeDisk();
         }
-        later(chance.skewedLow(50, 40_000), witness::start);
+        later(random.skewedLow(50, 40_000), witness::start);
       }
       case 2 -> {
-        witness.slowestMs(chance.between(50, 3_000));
-        later(chance.skewedLow(500, 40_000), () -> witness.slowestMs(NORMAL_WITNESS_LATENCY_MS));
+        witness.slowestMs(random.between(50, 3_000));
+        later(random.skewedLow(500, 40_000), () -> witness.slowestMs(NORMAL_WITNESS_LATENCY_MS));
       }
       case 3 -> {
-        witness.cut(machine.name(), chance.percent(50), chance.percent(50));
-        later(chance.skewedLow(200, 40_000), () -> witness.heal(machine.name()));
+        witness.cut(machine.name(), random.percent(50), random.percent(50));
+        later(random.skewedLow(200, 40_000), () -> witness.heal(machine.name()));
       }
       default -> {
         witness.cut(machine.name(), false, false);
-        isolateMachine(machine, chance.skewedLow(200, 40_000));
-        later(chance.skewedLow(200, 40_000), () -> witness.heal(machine.name()));
+        isolateMachine(machine, random.skewedLow(200, 40_000));
+        later(random.skewedLow(200, 40_000), () -> witness.heal(machine.name()));
       }
     }
   }
 
   private void inject(HostFault.Kind kind, SimulatedMachine machine, long forMs) {
-    HostFault fault = HostFault.inject(kind, machine, chance);
+    HostFault fault = HostFault.inject(kind, machine, random);
     hostFaults.add(fault);
     later(forMs, fault::repair);
   }
 
   private void stepClock(SimulatedMachine machine) {
-    long byMs = chance.between(-3_600_000, 3_600_000);
-    cluster.trace().tell(machine.name(), () -> "clock set by " + byMs + " ms");
+    long byMs = random.between(-3_600_000, 3_600_000);
+    cluster.trace().log(machine.name(), () -> "clock set by " + byMs + " ms");
     machine.stepClock(byMs);
   }
 
   /** Makes fence agents exit long after they have switched the power. */
   private void confirmFencingLate() {
-    cluster.trace().tell("fencing", () -> "confirms late");
-    cluster.fencer().setConfirmDelay(chance.between(1_000, 30_000));
-    later(chance.between(1_000, 40_000), () -> cluster.fencer().setConfirmDelay(0));
+    cluster.trace().log("fencing", () -> "confirms late");
+    cluster.fencer().setConfirmDelay(random.between(1_000, 30_000));
+    later(random.between(1_000, 40_000), () -> cluster.fencer().setConfirmDelay(0));
   }
 
   /** Simulates an outage of the switch, or of the brokers. */
   private void injectNetworkOutage() {
-    long forMs = chance.skewedLow(200, 40_000);
+    long forMs = random.skewedLow(200, 40_000);
     cluster.all().forEach(machine -> isolateMachine(machine, forMs));
   }
 
   private void losePower(SimulatedMachine machine) {
     machine.powerOff("power loss");
-    if (chance.percent(70)) {
-      later(chance.between(1_000, 40_000), () -> cluster.boot(machine));
+    if (random.percent(70)) {
+      later(random.between(1_000, 40_000), () -> cluster.boot(machine));
     }
   }
 
   private void kill(SimulatedMachine machine) {
     machine.kill();
-    if (chance.percent(85)) {
-      later(chance.skewedLow(50, 20_000), machine::start);
+    if (random.percent(85)) {
+      later(random.skewedLow(50, 20_000), machine::start);
     }
   }
 
   /** Makes a service crash repeatedly, usually while its node is isolated. */
   private void crashInLoop() {
     faults++;
-    SimulatedMachine machine = chance.pick(cluster.all());
-    long forMs = chance.between(5_000, 60_000);
-    if (chance.percent(70)) {
+    SimulatedMachine machine = random.pick(cluster.all());
+    long forMs = random.between(5_000, 60_000);
+    if (random.percent(70)) {
       isolateMachine(machine, forMs);
     }
     inject(HostFault.Kind.CRASH_LOOP, machine, forMs);
@@ -199,7 +199,7 @@ final class RandomFaults {
     SimulatedService service = machine.service();
     if (service != null) {
       service.pause(true);
-      later(chance.skewedLow(50, 20_000), () -> service.pause(false));
+      later(random.skewedLow(50, 20_000), () -> service.pause(false));
     }
   }
 
@@ -207,9 +207,9 @@ final class RandomFaults {
   private void split() {
     List<String> some = new ArrayList<>();
     List<String> rest = new ArrayList<>();
-    cluster.all().forEach(m -> (chance.percent(50) ? some : rest).add(m.name()));
-    cluster.trace().tell("network", () -> "is partitioned into " + some + " and " + rest);
-    long forMs = chance.skewedLow(200, 40_000);
+    cluster.all().forEach(m -> (random.percent(50) ? some : rest).add(m.name()));
+    cluster.trace().log("network", () -> "is partitioned into " + some + " and " + rest);
+    long forMs = random.skewedLow(200, 40_000);
     if (cluster.network().usesBrokers()) {
       some.forEach(
           name ->
@@ -224,23 +224,26 @@ final class RandomFaults {
   }
 
   private void isolate(SimulatedMachine machine) {
-    SimulatedMachine other = chance.pick(cluster.all());
+    SimulatedMachine other = random.pick(cluster.all());
     if (other != machine) {
-      cluster.trace().tell("network", () -> machine.name() + " -x- " + other.name());
-      long forMs = chance.skewedLow(200, 30_000);
+      cluster.trace().log("network", () -> machine.name() + " -x- " + other.name());
+      long forMs = random.skewedLow(200, 30_000);
       cutBothWays(machine.name(), other.name(), forMs);
     }
   }
 
   private void cutOneWay(SimulatedMachine machine) {
-    boolean speaks = chance.percent(50);
+    boolean canSend = random.percent(50);
     cluster
         .trace()
-        .tell("network", () -> machine.name() + (speaks ? " cannot send" : " cannot receive"));
-    long forMs = chance.skewedLow(200, 30_000);
+        .log("network", () -> machine.name() + (canSend ? " cannot send" : " cannot receive"));
+    long forMs = random.skewedLow(200, 30_000);
     for (SimulatedMachine other : cluster.all()) {
       if (other != machine) {
-        cut(speaks ? machine.name() : other.name(), speaks ? other.name() : machine.name(), forMs);
+        cut(
+            canSend ? machine.name() : other.name(),
+            canSend ? other.name() : machine.name(),
+            forMs);
       }
     }
   }
@@ -256,57 +259,61 @@ final class RandomFaults {
   }
 
   private void fillDisk(SimulatedMachine machine) {
-    if (chance.percent(50)) {
-      cluster.trace().tell(machine.name(), () -> "the disk is full");
+    if (random.percent(50)) {
+      cluster.trace().log(machine.name(), () -> "the disk is full");
       machine.disk().setFull(true);
-      later(chance.skewedLow(100, 20_000), () -> machine.disk().setFull(false));
+      later(random.skewedLow(100, 20_000), () -> machine.disk().setFull(false));
     } else {
-      cluster.trace().tell(machine.name(), () -> "the disk is slow");
-      machine.disk().setExtraLatency(chance.skewedLow(100, 3_000));
-      later(chance.skewedLow(100, 20_000), () -> machine.disk().setExtraLatency(0));
+      cluster.trace().log(machine.name(), () -> "the disk is slow");
+      machine.disk().setExtraLatency(random.skewedLow(100, 3_000));
+      later(random.skewedLow(100, 20_000), () -> machine.disk().setExtraLatency(0));
     }
   }
 
   private void breakFencing(SimulatedMachine machine) {
-    if (chance.percent(50)) {
-      cluster.trace().tell(machine.name(), () -> "its fence device is broken");
+    if (random.percent(50)) {
+      cluster.trace().log(machine.name(), () -> "its fence device is broken");
       cluster.fencer().setBroken(machine.name(), true);
-      later(chance.between(1_000, 40_000), () -> cluster.fencer().setBroken(machine.name(), false));
+      later(random.between(1_000, 40_000), () -> cluster.fencer().setBroken(machine.name(), false));
     } else {
-      cluster.trace().tell("fencing", () -> "is slow");
-      cluster.fencer().setExtraLatency(chance.between(1_000, 20_000));
-      later(chance.between(1_000, 30_000), () -> cluster.fencer().setExtraLatency(0));
+      cluster.trace().log("fencing", () -> "is slow");
+      cluster.fencer().setExtraLatency(random.between(1_000, 20_000));
+      later(random.between(1_000, 30_000), () -> cluster.fencer().setExtraLatency(0));
     }
   }
 
   private void breakService(SimulatedMachine machine) {
-    List<String> running = List.copyOf(cluster.world().servicesOn(machine.name()));
+    List<String> running = List.copyOf(cluster.actualState().servicesOn(machine.name()));
     if (!running.isEmpty()) {
-      String service = chance.pick(running);
-      int exitCode = chance.percent(70) ? 7 : 1;
-      cluster.trace().tell(machine.name(), () -> service + " fails with " + exitCode);
-      cluster.world().injectServiceFailure(service, machine.name(), exitCode);
+      String service = random.pick(running);
+      int exitCode = random.percent(70) ? 7 : 1;
+      cluster.trace().log(machine.name(), () -> service + " fails with " + exitCode);
+      cluster.actualState().injectServiceFailure(service, machine.name(), exitCode);
     }
   }
 
   private void slowDown() {
-    cluster.trace().tell("network", () -> "is slow");
-    cluster.network().slowestMs(chance.between(50, 1_500));
-    later(chance.skewedLow(500, 20_000), () -> cluster.network().slowestMs(3));
+    cluster.trace().log("network", () -> "is slow");
+    cluster.network().slowestMs(random.between(50, 1_500));
+    later(random.skewedLow(500, 20_000), () -> cluster.network().slowestMs(3));
   }
 
   /** Temporarily slows decisions down, to as much as three times the failure timeout. */
   private void slowDownDecisions() {
-    long ms = chance.between(500, 3 * (int) cluster.failureTimeoutMs());
-    cluster.trace().tell("world", () -> "decisions take " + ms + " ms");
+    long ms = random.between(500, 3 * (int) cluster.failureTimeoutMs());
+    cluster.trace().log("world", () -> "decisions take " + ms + " ms");
     cluster.setDecisionDuration(ms);
-    later(chance.skewedLow(1_000, 20_000), () -> cluster.setDecisionDuration(normalLatencyMs));
+    later(random.skewedLow(1_000, 20_000), () -> cluster.setDecisionDuration(normalLatencyMs));
   }
 
   /** Temporarily makes decisions fail or hang, even with only the built-in policies. */
   private void injectDecisionFailures() {
-    cluster.simulatedPolicies().builtIn(chance.percent(50) ? Fate.FAILS : Fate.HANGS);
-    later(chance.skewedLow(500, 20_000), () -> cluster.simulatedPolicies().builtIn(Fate.DECIDES));
+    cluster
+        .simulatedPolicies()
+        .builtIn(random.percent(50) ? DecisionOutcome.FAILS : DecisionOutcome.HANGS);
+    later(
+        random.skewedLow(500, 20_000),
+        () -> cluster.simulatedPolicies().builtIn(DecisionOutcome.DECIDES));
   }
 
   /** Powers off random members while a configuration change is being persisted. */
@@ -314,8 +321,8 @@ final class RandomFaults {
     operator.submitMarkerChange(
         () -> {
           for (SimulatedMachine machine : cluster.machines()) {
-            if (chance.percent(50)) {
-              later(chance.between(0, 60), () -> losePower(machine));
+            if (random.percent(50)) {
+              later(random.between(0, 60), () -> losePower(machine));
             }
           }
         });
@@ -327,32 +334,32 @@ final class RandomFaults {
    * remaining members may then have no record of the join.
    */
   private void joinDuringIsolation() {
-    SimulatedMachine joins = chance.pick(cluster.all());
-    SimulatedMachine misses = chance.pick(cluster.all());
+    SimulatedMachine joins = random.pick(cluster.all());
+    SimulatedMachine misses = random.pick(cluster.all());
     if (joins == misses) {
       return;
     }
-    if (chance.percent(50)) {
+    if (random.percent(50)) {
       joins.powerOff("power loss");
     } else {
       joins.kill();
     }
-    long joinsAfterMs = chance.skewedLow(100, 15_000);
-    long killedAfterMs = joinsAfterMs + chance.skewedLow(500, 6_000);
-    long cutAtMs = joinsAfterMs - chance.skewedLow(-1_000, 3_000);
+    long joinsAfterMs = random.skewedLow(100, 15_000);
+    long killedAfterMs = joinsAfterMs + random.skewedLow(500, 6_000);
+    long cutAtMs = joinsAfterMs - random.skewedLow(-1_000, 3_000);
     later(Math.max(0, cutAtMs), () -> isolateMachine(misses, killedAfterMs - Math.max(0, cutAtMs)));
     later(joinsAfterMs, () -> cluster.boot(joins));
     later(killedAfterMs, () -> restartLeader(misses));
     later(
-        killedAfterMs + chance.between(-200, 200),
-        () -> isolateMachine(joins, chance.skewedLow(1_000, 40_000)));
+        killedAfterMs + random.between(-200, 200),
+        () -> isolateMachine(joins, random.skewedLow(1_000, 40_000)));
   }
 
   /** Kills and restarts the leader, and isolates another node shortly afterwards. */
   private void restartLeaderAndIsolateNode() {
-    SimulatedMachine other = chance.pick(cluster.all());
+    SimulatedMachine other = random.pick(cluster.all());
     restartLeader(other);
-    later(chance.skewedLow(0, 3_000), () -> isolateMachine(other, chance.skewedLow(200, 40_000)));
+    later(random.skewedLow(0, 3_000), () -> isolateMachine(other, random.skewedLow(200, 40_000)));
   }
 
   /**
@@ -362,18 +369,18 @@ final class RandomFaults {
   private void restartMembers() {
     faults++;
     for (SimulatedMachine executor : cluster.executors()) {
-      if (chance.percent(60)) {
-        isolateMachine(executor, chance.skewedLow(500, 60_000));
+      if (random.percent(60)) {
+        isolateMachine(executor, random.skewedLow(500, 60_000));
       }
     }
-    boolean power = chance.percent(30);
+    boolean power = random.percent(30);
     for (SimulatedMachine member : cluster.machines()) {
       if (power) {
         member.powerOff("power loss of all members");
-        later(chance.skewedLow(200, 10_000), () -> cluster.boot(member));
+        later(random.skewedLow(200, 10_000), () -> cluster.boot(member));
       } else {
         member.kill();
-        later(chance.skewedLow(20, 5_000), member::start);
+        later(random.skewedLow(20, 5_000), member::start);
       }
     }
   }
@@ -385,9 +392,9 @@ final class RandomFaults {
    */
   private void failResourceAndPartitionLeader() {
     faults++;
-    breakService(chance.pick(cluster.all()));
-    breakService(chance.pick(cluster.all()));
-    later(chance.skewedLow(0, 10_000), this::partitionLeader);
+    breakService(random.pick(cluster.all()));
+    breakService(random.pick(cluster.all()));
+    later(random.skewedLow(0, 10_000), this::partitionLeader);
   }
 
   private void partitionLeader() {
@@ -395,17 +402,17 @@ final class RandomFaults {
     if (leader == null) {
       return;
     }
-    cluster.trace().tell("network", () -> leader.name() + " is isolated from the other members");
-    long forMs = chance.skewedLow(200, 40_000);
+    cluster.trace().log("network", () -> leader.name() + " is isolated from the other members");
+    long forMs = random.skewedLow(200, 40_000);
     for (SimulatedMachine member : cluster.machines()) {
       if (member != leader) {
         cutBothWays(leader.name(), member.name(), forMs);
       }
     }
     for (SimulatedMachine executor : cluster.executors()) {
-      if (chance.percent(40)) {
+      if (random.percent(40)) {
         later(
-            chance.skewedLow(0, 2 * (int) cluster.failureTimeoutMs()),
+            random.skewedLow(0, 2 * (int) cluster.failureTimeoutMs()),
             () -> {
               cutBothWays(leader.name(), executor.name(), forMs);
             });
@@ -416,12 +423,12 @@ final class RandomFaults {
   private void restartLeader(SimulatedMachine butNot) {
     SimulatedMachine leader = cluster.leader();
     if (leader != null && leader != butNot) {
-      if (chance.percent(70)) {
+      if (random.percent(70)) {
         leader.kill();
-        later(chance.skewedLow(20, 3_000), leader::start);
+        later(random.skewedLow(20, 3_000), leader::start);
       } else {
         leader.powerOff("power loss");
-        later(chance.skewedLow(200, 5_000), () -> cluster.boot(leader));
+        later(random.skewedLow(200, 5_000), () -> cluster.boot(leader));
       }
     }
   }
@@ -431,9 +438,9 @@ final class RandomFaults {
    * granted.
    */
   private void shutDownAndIsolate() {
-    SimulatedMachine machine = chance.pick(cluster.all());
+    SimulatedMachine machine = random.pick(cluster.all());
     operator.shutDown(machine);
-    later(chance.skewedLow(0, 3_000), () -> isolateMachine(machine, chance.skewedLow(200, 20_000)));
+    later(random.skewedLow(0, 3_000), () -> isolateMachine(machine, random.skewedLow(200, 20_000)));
   }
 
   private void isolateMachine(SimulatedMachine machine, long forMs) {
@@ -449,9 +456,9 @@ final class RandomFaults {
   /** Clears all faults and starts all machines. */
   void end() {
     ended = true;
-    cluster.trace().tell("world", () -> "all faults end");
-    cluster.trouble().failures = 0;
-    cluster.trouble().hangs = 0;
+    cluster.trace().log("world", () -> "all faults end");
+    cluster.faultRates().failures = 0;
+    cluster.faultRates().hangs = 0;
     cluster.network().slowestMs(3);
     cluster.network().loses(0);
     cluster.network().setDuplicateRate(0);
@@ -466,7 +473,7 @@ final class RandomFaults {
     cluster.fencer().setConfirmDelay(0);
     cluster.setDecisionDuration(normalLatencyMs);
     cluster.simulatedPolicies().recover();
-    cluster.world().repair(null, null);
+    cluster.actualState().repair(null, null);
     for (SimulatedMachine machine : cluster.all()) {
       machine.disk().setFull(false);
       machine.disk().setExtraLatency(0);

@@ -8,13 +8,13 @@ final class RandomTimeouts {
   private RandomTimeouts() {}
 
   /** Returns a failure timeout for a cluster that has just been set up. */
-  static FailureTimeout initial(RandomChoices chance) {
-    return chance.percent(55) ? FailureTimeout.DEFAULT : any(chance);
+  static FailureTimeout initial(RandomChoices random) {
+    return random.percent(55) ? FailureTimeout.DEFAULT : any(random);
   }
 
   /** Returns a failure timeout to which an operator changes a running cluster. */
-  static FailureTimeout any(RandomChoices chance) {
+  static FailureTimeout any(RandomChoices random) {
     return new FailureTimeout(
-        chance.percent(15) ? chance.between(5, 9) * 100L : chance.between(1, 10) * 1_000L);
+        random.percent(15) ? random.between(5, 9) * 100L : random.between(1, 10) * 1_000L);
   }
 }

@@ -25,7 +25,7 @@ import java.util.List;
  * with a one-line error about the file.
  */
 record RecordingFuzzer(
-    VirtualCluster cluster, SimulatedOperator operator, MessageFuzzer odd, RandomChoices chance)
+    VirtualCluster cluster, SimulatedOperator operator, MessageFuzzer odd, RandomChoices random)
     implements RecordingReplay.Listener {
   /**
    * Records the cluster while it re-probes all resources, then replays {@code copies} corrupted
@@ -33,11 +33,11 @@ record RecordingFuzzer(
    */
   void replay(int copies) {
     List<Recording> lines = new ArrayList<>();
-    Reply.Recorded begun = page(0, 0);
-    lines.addAll(begun.lines());
+    Reply.Recorded firstPage = page(0, 0);
+    lines.addAll(firstPage.lines());
     operator.cleanUp(false);
     cluster.pass(10_000);
-    lines.addAll(page(begun.epoch(), begun.last()).lines());
+    lines.addAll(page(firstPage.epoch(), firstPage.last()).lines());
     if (lines.size() < 2) {
       throw new InvariantViolation("nothing was recorded");
     }
@@ -59,15 +59,15 @@ record RecordingFuzzer(
   private void replay(List<Recording> lines) {
     List<Recording> damaged = new ArrayList<>();
     for (Recording line : lines) {
-      if (chance.percent(70)) {
+      if (random.percent(70)) {
         damaged.add(line);
       } else {
         odd.corruptMessage(line).ifPresent(other -> damaged.add((Recording) other));
       }
     }
     try {
-      Path folder = Files.createTempDirectory("recording");
-      Path file = folder.resolve("odd.jsonl");
+      Path directory = Files.createTempDirectory("recording");
+      Path file = directory.resolve("odd.jsonl");
       try (RecordingWriter writer =
           RecordingWriter.create(
               file, new RecordingHeader(RecordingHeader.FORMAT, 1, "odd", "", ""))) {
@@ -82,7 +82,7 @@ record RecordingFuzzer(
         }
       } finally {
         Files.delete(file);
-        Files.delete(folder);
+        Files.delete(directory);
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);

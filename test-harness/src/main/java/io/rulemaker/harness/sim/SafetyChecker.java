@@ -40,7 +40,7 @@ class SafetyChecker implements Watcher {
    */
   private static final int LOCAL_ACTION_ID = 0;
 
-  private final ActualState world;
+  private final ActualState actualState;
   private final boolean fencing;
   private final BooleanSupplier isFullyConnected;
   private final Map<Long, String> controllers = new HashMap<>();
@@ -71,8 +71,8 @@ class SafetyChecker implements Watcher {
    * @param isFullyConnected whether all members have been connected for a while; a partitioned
    *     cluster without fencing inevitably runs singletons on multiple nodes
    */
-  SafetyChecker(ActualState world, boolean fencing, BooleanSupplier isFullyConnected) {
-    this.world = world;
+  SafetyChecker(ActualState actualState, boolean fencing, BooleanSupplier isFullyConnected) {
+    this.actualState = actualState;
     this.isFullyConnected = isFullyConnected;
     this.fencing = fencing;
   }
@@ -80,7 +80,7 @@ class SafetyChecker implements Watcher {
   /** Creates a checker and attaches it to a cluster. */
   static SafetyChecker watch(VirtualCluster cluster) {
     SafetyChecker safety =
-        new SafetyChecker(cluster.world(), cluster.fences(), cluster::isFullyConnected);
+        new SafetyChecker(cluster.actualState(), cluster.fences(), cluster::isFullyConnected);
     cluster.watch(safety);
     return safety;
   }
@@ -120,7 +120,7 @@ class SafetyChecker implements Watcher {
   }
 
   @Override
-  public void told(SimulatedService service, Effect effect) {
+  public void onEffect(SimulatedService service, Effect effect) {
     if (effect instanceof Effect.Decided) {
       counts.decisions++;
     }
@@ -132,15 +132,15 @@ class SafetyChecker implements Watcher {
    */
   @Override
   public void sent(SimulatedService service, Message message) {
-    if (message instanceof Effect.PerformOperation order
-        && NEEDS_QUORUM.contains(order.request().task())
-        && !isFrozenRecovery(service, order.request())) {
-      needsQuorum(service, order.request().key() + " on " + order.node());
-    } else if (message instanceof Effect.FenceNode order
-        && order.key() != null // A null key means that an operator requested the fencing.
-        && !service.sees(order.request().target())) {
+    if (message instanceof Effect.PerformOperation action
+        && NEEDS_QUORUM.contains(action.request().task())
+        && !isFrozenRecovery(service, action.request())) {
+      needsQuorum(service, action.request().key() + " on " + action.node());
+    } else if (message instanceof Effect.FenceNode action
+        && action.key() != null // A null key means that an operator requested the fencing.
+        && !service.sees(action.request().target())) {
       // Without quorum a leader may fence only nodes of its own partition (F-10).
-      needsQuorum(service, "the fencing of " + order.request().target());
+      needsQuorum(service, "the fencing of " + action.request().target());
     }
   }
 
@@ -173,12 +173,12 @@ class SafetyChecker implements Watcher {
   }
 
   @Override
-  public void ordered(String instance, Effect.PerformOperation order) {
-    if (!isOwn(instance, order)) {
-      checkSingleLeader(order.term(), order.key());
+  public void ordered(String instance, Effect.PerformOperation action) {
+    if (!isOwn(instance, action)) {
+      checkSingleLeader(action.term(), action.key());
     }
-    OperationRequest request = order.request();
-    epochs.put(request, order.term());
+    OperationRequest request = action.request();
+    epochs.put(request, action.term());
     if (request.is(Task.START) || request.is(Task.MIGRATE_FROM)) {
       Set<String> nodes =
           lastStartedOn.computeIfAbsent(primitive(request), name -> new TreeSet<>());
@@ -193,17 +193,17 @@ class SafetyChecker implements Watcher {
    * Returns whether an action is a stop or demote that an executor initiated itself, for example
    * because it has no leader.
    */
-  private static boolean isOwn(String instance, Effect.PerformOperation order) {
-    return order.key() != null
-        && order.key().action() == LOCAL_ACTION_ID
-        && order.key().controller().equals(instance)
-        && SELF_INITIATED_TASKS.contains(order.request().task());
+  private static boolean isOwn(String instance, Effect.PerformOperation action) {
+    return action.key() != null
+        && action.key().action() == LOCAL_ACTION_ID
+        && action.key().controller().equals(instance)
+        && SELF_INITIATED_TASKS.contains(action.request().task());
   }
 
   /** Checks that a fencing action received by a member comes from the only leader of its epoch. */
   @Override
-  public void fencing(SimulatedService service, Effect.FenceNode order) {
-    checkSingleLeader(order.term(), order.key());
+  public void fencing(SimulatedService service, Effect.FenceNode action) {
+    checkSingleLeader(action.term(), action.key());
   }
 
   private void checkSingleLeader(long epoch, TransitionKey key) {
@@ -273,10 +273,10 @@ class SafetyChecker implements Watcher {
   }
 
   private void checkPromoted(OperationRequest request) {
-    int most = Integer.parseInt(request.meta().getOrDefault("promoted_max", "1"));
+    int max = Integer.parseInt(request.meta().getOrDefault("promoted_max", "1"));
     String name = primitive(request);
-    Set<String> nodes = world.promotedNodesOf(name);
-    if (nodes.size() > most && shouldEnforceSafety()) {
+    Set<String> nodes = actualState.promotedNodesOf(name);
+    if (nodes.size() > max && shouldEnforceSafety()) {
       throw new InvariantViolation(name + " is promoted on " + nodes);
     }
   }
@@ -319,7 +319,7 @@ class SafetyChecker implements Watcher {
   /** Checks that a service that reports a graceful shutdown leaves no resources running. */
   @Override
   public void left(String node, MemberOutput.Leave leave) {
-    Set<String> running = new TreeSet<>(world.servicesOn(node));
+    Set<String> running = new TreeSet<>(actualState.servicesOn(node));
     running.remove("fencing");
     if (leave.clean() && !running.isEmpty() && !leadersOnly) {
       throw new InvariantViolation(node + " left cleanly, but still runs " + running);
@@ -333,7 +333,7 @@ class SafetyChecker implements Watcher {
   /** Checks the actual resource state for violations after a step. */
   @Override
   public void check() {
-    List<String> violations = world.drainViolations();
+    List<String> violations = actualState.drainViolations();
     if (!violations.isEmpty() && shouldEnforceSafety()) {
       throw new InvariantViolation(violations.get(0));
     }

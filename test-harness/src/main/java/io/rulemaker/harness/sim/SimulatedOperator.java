@@ -28,7 +28,7 @@ import java.util.function.Consumer;
  */
 final class SimulatedOperator {
   private final VirtualCluster cluster;
-  private final RandomChoices chance;
+  private final RandomChoices random;
   private final Set<String> acknowledged = new TreeSet<>();
   private final Map<String, UnreplicatedChange> unreplicatedChanges = new TreeMap<>();
   private int changes;
@@ -58,9 +58,9 @@ final class SimulatedOperator {
     void make(ConfigurationEdit edit) throws EditException;
   }
 
-  SimulatedOperator(VirtualCluster cluster, RandomChoices chance) {
+  SimulatedOperator(VirtualCluster cluster, RandomChoices random) {
     this.cluster = cluster;
-    this.chance = chance;
+    this.random = random;
   }
 
   /** The markers of all changes that were acknowledged. */
@@ -98,7 +98,7 @@ final class SimulatedOperator {
 
   /** Issues a random operator command. */
   void issueRandomCommand() {
-    switch (chance.between(0, 14)) {
+    switch (random.between(0, 14)) {
       case 0, 1, 2 -> submitMarkerChange();
       case 10, 11, 12 -> changeResource();
       case 13 -> deleteResource();
@@ -106,7 +106,7 @@ final class SimulatedOperator {
       case 3, 4 -> moveRandomResource();
       case 5 -> standby();
       case 6 -> reenableAllResources();
-      case 7 -> cleanUp(chance.percent(70));
+      case 7 -> cleanUp(random.percent(70));
       case 8 -> shutDown();
       default -> fence();
     }
@@ -140,7 +140,7 @@ final class SimulatedOperator {
   }
 
   private void changeFailureTimeout() {
-    String value = RandomTimeouts.any(chance).toString();
+    String value = RandomTimeouts.any(random).toString();
     queryState(
         state ->
             change(
@@ -150,13 +150,13 @@ final class SimulatedOperator {
   }
 
   private void moveRandomResource() {
-    String node = chance.pick(cluster.all()).name();
+    String node = random.pick(cluster.all()).name();
     queryState(
         state -> {
           List<String> resources = CibQueries.movableResources(state.cib());
           if (!resources.isEmpty() && CibQueries.hasNode(state.cib(), node)) {
-            String resource = chance.pick(resources);
-            if (chance.percent(60)) {
+            String resource = random.pick(resources);
+            if (random.percent(60)) {
               change(state, "move " + resource, edit -> edit.move(resource, node));
             } else {
               change(state, "clear " + resource, edit -> edit.clear(resource, null));
@@ -173,9 +173,9 @@ final class SimulatedOperator {
           if (primitives.isEmpty()) {
             return; // The member has not received the configuration yet.
           }
-          String resource = chance.pick(primitives);
-          String value = Integer.toString(chance.between(1, 1_000));
-          if (chance.percent(80)) {
+          String resource = random.pick(primitives);
+          String value = Integer.toString(random.between(1, 1_000));
+          if (random.percent(80)) {
             change(
                 state,
                 "parameter of " + resource,
@@ -195,14 +195,14 @@ final class SimulatedOperator {
           List<String> resources = new ArrayList<>(CibQueries.movableResources(state.cib()));
           cluster.executors().forEach(executor -> resources.remove(executor.name()));
           if (resources.size() > 1) {
-            String resource = chance.pick(resources);
+            String resource = random.pick(resources);
             change(state, "delete " + resource, edit -> edit.delete(resource));
           }
         });
   }
 
   private void standby() {
-    String node = chance.pick(cluster.all()).name();
+    String node = random.pick(cluster.all()).name();
     queryState(
         state -> {
           if (CibQueries.hasNode(state.cib(), node)) {
@@ -235,25 +235,25 @@ final class SimulatedOperator {
 
   /** Clears failures, or all operation history. */
   void cleanUp(boolean failuresOnly) {
-    happen(new Event.HistoryCleared(null, null, failuresOnly));
+    injectEvent(new Event.HistoryCleared(null, null, failuresOnly));
   }
 
   private void shutDown() {
-    shutDown(chance.pick(cluster.all()));
+    shutDown(random.pick(cluster.all()));
   }
 
   /** Requests a graceful shutdown of a node. */
   void shutDown(SimulatedMachine machine) {
-    happen(new Event.ShutdownRequested(machine.name()));
+    injectEvent(new Event.ShutdownRequested(machine.name()));
   }
 
   private void fence() {
-    String node = chance.pick(cluster.all()).name();
-    String action = chance.percent(70) ? "reboot" : "off";
+    String node = random.pick(cluster.all()).name();
+    String action = random.percent(70) ? "reboot" : "off";
     ask("fence " + node, new Command.FenceNow(node, action), reply -> {});
   }
 
-  private void happen(Event event) {
+  private void injectEvent(Event event) {
     ask(TraceFormatter.of(event), new Command.Happen(event), reply -> {});
   }
 
@@ -265,7 +265,7 @@ final class SimulatedOperator {
         reply -> {
           if (reply instanceof Reply.State state && state.cib() != null) {
             // Simulate the operator's think time, during which the configuration may change.
-            cluster.time().after(chance.skewedLow(0, 2_000), () -> then.accept(state));
+            cluster.time().after(random.skewedLow(0, 2_000), () -> then.accept(state));
           }
         });
   }
@@ -334,14 +334,14 @@ final class SimulatedOperator {
     if (serving.isEmpty()) {
       return;
     }
-    SimulatedMachine machine = chance.pick(serving);
-    cluster.trace().tell("operator", () -> "asks " + machine.name() + ": " + what);
+    SimulatedMachine machine = random.pick(serving);
+    cluster.trace().log("operator", () -> "asks " + machine.name() + ": " + what);
     machine
         .service()
         .ask(
             command,
             reply -> {
-              cluster.trace().tell("operator", () -> what + ": " + TraceFormatter.of(reply));
+              cluster.trace().log("operator", () -> what + ": " + TraceFormatter.of(reply));
               then.accept(machine, reply);
             });
   }

@@ -59,13 +59,13 @@ public final class SimulationRun {
 
   private SimulationRun(long seed, boolean two, Consumer<String> trace) {
     this.seed = seed;
-    RandomChoices chance = new RandomChoices(seed);
-    int size = chance.percent(60) ? 3 : chance.between(1, 5);
+    RandomChoices random = new RandomChoices(seed);
+    int size = random.percent(60) ? 3 : random.between(1, 5);
     size = two ? 2 : size;
     this.nodes = IntStream.rangeClosed(1, size).mapToObj(i -> "n" + i).toList();
-    this.fencing = chance.percent(85) || two;
-    this.faults = chance.between(1, 14);
-    this.faultPhaseMs = chance.between(10_000, 90_000);
+    this.fencing = random.percent(85) || two;
+    this.faults = random.between(1, 14);
+    this.faultPhaseMs = random.between(10_000, 90_000);
     this.cib = SmallClusters.cib(seed, nodes, fencing);
     boolean witness =
         two || (fencing && size == 2 && new RandomChoices(seed ^ WITNESS).percent(60));
@@ -85,19 +85,19 @@ public final class SimulationRun {
     if (!timeout.equals(FailureTimeout.DEFAULT)) {
       SmallClusters.set(cib, FailureTimeout.PROPERTY, timeout.toString());
     }
-    RandomChoices options = chance.split();
+    RandomChoices options = random.split();
     if (!watchdogs && options.percent(30)) {
       SmallClusters.set(
           cib, "no-quorum-policy", options.pick(List.of("freeze", "demote", "suicide", "ignore")));
     }
-    RandomChoices luck = chance.split();
+    RandomChoices rng = random.split();
     this.cluster =
         new VirtualCluster(
-            RandomQuorumSettings.some(nodes, luck.split()),
+            RandomQuorumSettings.some(nodes, rng.split()),
             PolicySet.builtIn(),
             cib,
             START_MS,
-            luck,
+            rng,
             trace);
     if (options.percent(20)) {
       cluster.network().useBrokers();
@@ -106,19 +106,19 @@ public final class SimulationRun {
     if (!watchdogs) {
       attachExecutors(new RandomChoices(~seed)); // Executors do not support watchdog self-fencing.
     }
-    this.operator = new SimulatedOperator(cluster, chance.split());
-    this.randomFaults = new RandomFaults(cluster, operator, chance.split());
+    this.operator = new SimulatedOperator(cluster, random.split());
+    this.randomFaults = new RandomFaults(cluster, operator, random.split());
     this.membership = new MembershipChanger(cluster, new RandomChoices(seed ^ MEMBERS));
     this.diskLosses =
         new DiskLossFaults(cluster, operator, safety, new RandomChoices(seed ^ DISK_SEED_MASK));
   }
 
   /** Adds executors to about a third of the clusters, leaving the other runs unchanged. */
-  private void attachExecutors(RandomChoices chance) {
-    if (chance.percent(34)) {
+  private void attachExecutors(RandomChoices random) {
+    if (random.percent(34)) {
       List<String> names =
-          IntStream.rangeClosed(1, chance.between(1, 3)).mapToObj(i -> "x" + i).toList();
-      cluster.addExecutors(names, chance.between(5_000, 60_000), chance.split());
+          IntStream.rangeClosed(1, random.between(1, 3)).mapToObj(i -> "x" + i).toList();
+      cluster.addExecutors(names, random.between(5_000, 60_000), random.split());
     }
   }
 
@@ -199,20 +199,20 @@ public final class SimulationRun {
    * isolated member would act without knowing a new one. In the other clusters a member may lose
    * its disk.
    */
-  private void changeMembers(RandomChoices chance) {
+  private void changeMembers(RandomChoices random) {
     boolean each = cluster.quorum().twoNode() && !fencing;
     boolean ignoresQuorum = "ignore".equals(CibQueries.property(cib, "no-quorum-policy"));
-    if (!each && !ignoresQuorum && chance.percent(50)) {
-      membership.plan(chance.between(1, 4), faultPhaseMs);
+    if (!each && !ignoresQuorum && random.percent(50)) {
+      membership.plan(random.between(1, 4), faultPhaseMs);
     } else {
       diskLosses.plan(faultPhaseMs);
     }
   }
 
   /** Makes decisions randomly fail, hang or crash the service in about a third of the runs. */
-  private void enableDecisionFaults(RandomChoices chance) {
-    if (chance.percent(34)) {
-      cluster.simulatedPolicies().injectRandomFailures((int) chance.skewedLow(1, 80), chance);
+  private void enableDecisionFaults(RandomChoices random) {
+    if (random.percent(34)) {
+      cluster.simulatedPolicies().injectRandomFailures((int) random.skewedLow(1, 80), random);
     }
   }
 

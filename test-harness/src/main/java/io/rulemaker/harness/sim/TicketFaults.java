@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  */
 final class TicketFaults {
   private final VirtualCluster cluster;
-  private final RandomChoices chance;
+  private final RandomChoices random;
 
   /** The last change of each ticket, if it was acknowledged; otherwise any state is valid. */
   private final Map<String, Acknowledged> acknowledged = new TreeMap<>();
@@ -35,9 +35,9 @@ final class TicketFaults {
    */
   private record Acknowledged(String attribute, boolean value, Set<String> instances) {}
 
-  TicketFaults(VirtualCluster cluster, RandomChoices chance) {
+  TicketFaults(VirtualCluster cluster, RandomChoices random) {
     this.cluster = cluster;
-    this.chance = chance;
+    this.random = random;
   }
 
   /** Schedules ticket changes within a period, in ms. */
@@ -45,27 +45,27 @@ final class TicketFaults {
     if (cluster.quorum().twoNode() && !cluster.fences()) {
       return; // both members accept changes during a partition, and one copy wins
     }
-    for (int i = chance.between(0, 2); i > 0; i--) {
-      cluster.time().after(chance.between(0, (int) withinMs / 2), this::changeTwice);
+    for (int i = random.between(0, 2); i > 0; i--) {
+      cluster.time().after(random.between(0, (int) withinMs / 2), this::changeTwice);
     }
   }
 
   private void changeTwice() {
     String ticket = "ticket-" + ++tickets;
-    String attribute = chance.percent(75) ? "granted" : "standby";
-    boolean first = chance.percent(70);
+    String attribute = random.percent(75) ? "granted" : "standby";
+    boolean first = random.percent(70);
     change(
         ticket,
         attribute,
         first,
         () -> {
-          if (chance.percent(50)) {
+          if (random.percent(50)) {
             MachineIsolation.isolate(
-                cluster, chance.pick(cluster.machines()), chance.between(3_000, 15_000));
+                cluster, random.pick(cluster.machines()), random.between(3_000, 15_000));
           }
           cluster
               .time()
-              .after(chance.between(0, 8_000), () -> change(ticket, attribute, !first, () -> {}));
+              .after(random.between(0, 8_000), () -> change(ticket, attribute, !first, () -> {}));
         });
   }
 
@@ -80,13 +80,13 @@ final class TicketFaults {
             ? new Event.TicketChanged(ticket, value, null)
             : new Event.TicketChanged(ticket, null, value);
     acknowledged.remove(ticket);
-    chance
+    random
         .pick(running)
         .service()
         .ask(
             new Command.Happen(event),
             reply -> {
-              cluster.trace().tell("operator", () -> event + ": " + reply);
+              cluster.trace().log("operator", () -> event + ": " + reply);
               if (reply instanceof Reply.Done) {
                 acknowledged.put(ticket, change);
                 whenAcknowledged.run();

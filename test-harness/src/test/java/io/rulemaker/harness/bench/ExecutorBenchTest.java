@@ -17,9 +17,9 @@ class ExecutorBenchTest {
   @ValueSource(
       ints = {0, 3}) // each resource may run and is probed on all executors, or on only three
   void startsAllResourcesAndRecoversThoseOfLostExecutors(int places) throws Exception {
-    List<String> told = new ArrayList<>();
+    List<String> reported = new ArrayList<>();
     ExecutorBench.Size size = new ExecutorBench.Size(12, 4, places);
-    assertTrue(ExecutorBench.inProcess(size, 60_000, 0, told::add).run(), told::toString);
-    assertEquals(3, told.size());
+    assertTrue(ExecutorBench.inProcess(size, 60_000, 0, reported::add).run(), reported::toString);
+    assertEquals(3, reported.size());
   }
 }

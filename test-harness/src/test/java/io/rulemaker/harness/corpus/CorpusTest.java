@@ -26,13 +26,13 @@ class CorpusTest {
 
   @Test
   void hasNoRegressionsAgainstBaseline() throws Exception {
-    Path folder = Path.of(System.getProperty("rulemaker.cts", "../../shared/cts-scheduler"));
+    Path directory = Path.of(System.getProperty("rulemaker.cts", "../../shared/cts-scheduler"));
     assumeTrue(
-        Files.isDirectory(folder.resolve("xml")),
+        Files.isDirectory(directory.resolve("xml")),
         "no conformance corpus; set -Drulemaker.cts=DIR (see CONTRIBUTING.md)");
-    Corpus corpus = Corpus.open(folder);
+    Corpus corpus = Corpus.open(directory);
     Scheduler scheduler = new Scheduler(PolicySet.builtIn());
-    assertFalse(corpus.cases().isEmpty(), "no complete case in " + folder);
+    assertFalse(corpus.cases().isEmpty(), "no complete case in " + directory);
     List<CaseResult> results =
         new CorpusRun(corpus, scheduler, CLOCK_SECONDS).run(corpus.cases(), 2);
     new CorpusReport(results).table().forEach(System.out::println);

@@ -23,12 +23,12 @@ import org.junit.jupiter.api.TestFactory;
  * of {@code simulate -S}.
  */
 class DecisionRunnerTest {
-  private static final Path FOLDER = Path.of("src/test/resources/decisions");
+  private static final Path DIRECTORY = Path.of("src/test/resources/decisions");
   private static final Scheduler SCHEDULER = new Scheduler(PolicySet.builtIn());
 
   @TestFactory
   List<DynamicTest> producesExpectedDecisionForEveryCluster() throws IOException {
-    try (Stream<Path> files = Files.list(FOLDER)) {
+    try (Stream<Path> files = Files.list(DIRECTORY)) {
       return files
           .filter(file -> file.toString().endsWith(".xml"))
           .sorted()

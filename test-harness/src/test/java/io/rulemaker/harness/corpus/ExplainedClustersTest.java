@@ -40,11 +40,11 @@ class ExplainedClustersTest {
 
   @Test
   void explainsSameLocationsAsSimulation() throws Exception {
-    Path folder = Path.of(System.getProperty("rulemaker.cts", "../../shared/cts-scheduler"));
+    Path directory = Path.of(System.getProperty("rulemaker.cts", "../../shared/cts-scheduler"));
     assumeTrue(
-        Files.isDirectory(folder.resolve("xml")),
+        Files.isDirectory(directory.resolve("xml")),
         "no conformance corpus; set -Drulemaker.cts=DIR (see CONTRIBUTING.md)");
-    Corpus corpus = Corpus.open(folder);
+    Corpus corpus = Corpus.open(directory);
     List<String> differences = new ArrayList<>();
     int places = 0;
     for (CorpusCase each : corpus.cases()) {
@@ -65,12 +65,12 @@ class ExplainedClustersTest {
       if (unfenced) {
         continue; // Skip: simulated fencing succeeds even if no device reaches the node.
       }
-      Map<String, Set<String>> said = new TreeMap<>();
+      Map<String, Set<String>> reported = new TreeMap<>();
       for (Resource resource : explained.decision().cluster().resources) {
         if (isLeftPending(resource)) {
           continue;
         }
-        Set<String> nodes = said.computeIfAbsent(resource.id, id -> new TreeSet<>());
+        Set<String> nodes = reported.computeIfAbsent(resource.id, id -> new TreeSet<>());
         for (Node node : explained.decision().cluster().nodes) {
           Standing standing = explained.explainer().on(resource, node);
           assertTrue(standing.runs() || !standing.points().isEmpty(), resource + " on " + node);
@@ -80,7 +80,7 @@ class ExplainedClustersTest {
           }
         }
       }
-      said.forEach(
+      reported.forEach(
           (resource, nodes) -> {
             Set<String> runs = new TreeSet<>(simulated.places.getOrDefault(resource, Set.of()));
             // Resources in a fenced guest are stopped with it, although its history remains.

@@ -14,13 +14,13 @@ import org.junit.jupiter.api.io.TempDir;
 class DifferentialRunTest {
   private static final long NOW = 1_700_000_000L;
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @Test
   void matchesPeerOnRandomClustersExceptForKnownDifferences() throws Exception {
     assumeTrue(DifferentialRun.possible(), "crm_simulate is not installed");
     StringWriter shown = new StringWriter();
-    DifferentialRun run = new DifferentialRun(folder, new PrintWriter(shown), false, NOW);
+    DifferentialRun run = new DifferentialRun(directory, new PrintWriter(shown), false, NOW);
     DifferentialRun.Result result = run.run(1, 31);
     assertEquals(0, result.unexplained(), shown.toString());
     assertTrue(result.equal() > result.decided() / 3, "most differ: " + result);

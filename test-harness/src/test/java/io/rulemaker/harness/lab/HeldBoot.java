@@ -15,9 +15,9 @@ final class HeldBoot implements AutoCloseable {
 
   HeldBoot(Lab lab) throws IOException {
     this.lab = lab;
-    script = lab.folder().resolve("host");
-    real = lab.folder().resolve("host-real");
-    go = lab.folder().resolve("go");
+    script = lab.directory().resolve("host");
+    real = lab.directory().resolve("host-real");
+    go = lab.directory().resolve("go");
     Files.deleteIfExists(go);
     Files.copy(
         script, real, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.COPY_ATTRIBUTES);
@@ -28,9 +28,9 @@ final class HeldBoot implements AutoCloseable {
 
   /** Powers on a host and, once it has begun to boot, returns the still running power script. */
   Process begin(String host) throws IOException, LabException, InterruptedException {
-    String power = lab.folder().resolve("power").toString();
+    String power = lab.directory().resolve("power").toString();
     Process process =
-        new ProcessBuilder(power, lab.folder().toString(), "on", host)
+        new ProcessBuilder(power, lab.directory().toString(), "on", host)
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
             .start();

@@ -171,19 +171,19 @@ class LabTest {
   }
 
   @Test
-  void collectsDiagnosticsFromRunningAndPoweredOffHosts(@TempDir Path folder) throws Exception {
+  void collectsDiagnosticsFromRunningAndPoweredOffHosts(@TempDir Path directory) throws Exception {
     lab.write("b", "/var/log/said", "644", "by b\n");
     lab.powerOff("b");
     new LabDiagnostics(lab)
-        .keep(folder, Map.of("answer", "hostname; exit 3"), List.of("/var/log/said"));
-    assertEquals("on\n", Files.readString(folder.resolve("a/power")));
-    assertEquals("off\n", Files.readString(folder.resolve("b/power")));
-    assertEquals("a\n(exit code 3)\n", Files.readString(folder.resolve("a/answer")));
-    assertTrue(Files.readString(folder.resolve("b/answer")).contains("is powered off"));
-    assertEquals("by b\n", Files.readString(folder.resolve("b/said")));
-    assertTrue(Files.readString(folder.resolve("a/addresses")).contains(" 10.77.1.1/24 "));
-    assertTrue(Files.readString(folder.resolve("a/processes")).matches("(?s)1 S .*/host .*"));
-    assertTrue(Files.readString(folder.resolve("power.log")).contains(" off b\n"));
+        .keep(directory, Map.of("answer", "hostname; exit 3"), List.of("/var/log/said"));
+    assertEquals("on\n", Files.readString(directory.resolve("a/power")));
+    assertEquals("off\n", Files.readString(directory.resolve("b/power")));
+    assertEquals("a\n(exit code 3)\n", Files.readString(directory.resolve("a/answer")));
+    assertTrue(Files.readString(directory.resolve("b/answer")).contains("is powered off"));
+    assertEquals("by b\n", Files.readString(directory.resolve("b/said")));
+    assertTrue(Files.readString(directory.resolve("a/addresses")).contains(" 10.77.1.1/24 "));
+    assertTrue(Files.readString(directory.resolve("a/processes")).matches("(?s)1 S .*/host .*"));
+    assertTrue(Files.readString(directory.resolve("power.log")).contains(" off b\n"));
     lab.powerOn("b");
   }
 

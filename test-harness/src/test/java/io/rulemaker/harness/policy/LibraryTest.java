@@ -35,25 +35,26 @@ class LibraryTest {
 
   @ParameterizedTest
   @MethodSource("policies")
-  void passesOwnTestsAndScenario(Path folder) throws Exception {
+  void passesOwnTestsAndScenario(Path directory) throws Exception {
     UserPolicies user =
-        UserPolicies.compile(PolicySource.read(List.of(folder.resolve("policy.drl"))));
+        UserPolicies.compile(PolicySource.read(List.of(directory.resolve("policy.drl"))));
     assertEquals(List.of(), user.warnings());
     for (PolicyTestFile.Outcome outcome :
-        PolicyTestFile.read(folder.resolve("tests.yaml")).run(PolicySet.builtIn().with(user))) {
+        PolicyTestFile.read(directory.resolve("tests.yaml")).run(PolicySet.builtIn().with(user))) {
       assertEquals(List.of(), outcome.failures(), outcome.name());
     }
     ReplayResult result =
         Replay.run(
-            ScenarioReader.read(folder.resolve("replay/scenario.yaml")), new ReplayListener() {});
+            ScenarioReader.read(directory.resolve("replay/scenario.yaml")),
+            new ReplayListener() {});
     assertTrue(result.checks() > 0);
     assertEquals(List.of(), result.passed() ? List.of() : ReplayPrinter.verdict(result));
   }
 
   @ParameterizedTest
   @MethodSource("policies")
-  void isLinkedFromPolicyGuide(Path folder) throws IOException {
-    String link = "(../library/" + folder.getFileName() + "/policy.drl)";
+  void isLinkedFromPolicyGuide(Path directory) throws IOException {
+    String link = "(../library/" + directory.getFileName() + "/policy.drl)";
     assertTrue(Files.readString(Path.of("../docs/reference/policies.md")).contains(link), link);
   }
 }

@@ -103,21 +103,21 @@ final class RandomEvents {
   }
 
   private Event answer(Effect effect) {
-    if (effect instanceof Effect.FenceNode order) {
+    if (effect instanceof Effect.FenceNode action) {
       boolean done = random.nextInt(10) > 0;
       return new Event.FencingFinished(
-          order.key(),
-          order.request(),
+          action.key(),
+          action.request(),
           new FencingResult(
               done ? FencingResult.Outcome.DONE : FencingResult.Outcome.FAILED, "", "device"));
     }
-    Effect.PerformOperation order = (Effect.PerformOperation) effect;
-    if (order.request().recurring() && random.nextInt(3) == 0) {
-      asked.add(order); // A recurring operation may report again.
+    Effect.PerformOperation action = (Effect.PerformOperation) effect;
+    if (action.request().recurring() && random.nextInt(3) == 0) {
+      asked.add(action); // A recurring operation may report again.
     }
-    int exitCode = random.nextInt(100) < 85 ? order.key().targetRc() : random.nextInt(10);
+    int exitCode = random.nextInt(100) < 85 ? action.key().targetRc() : random.nextInt(10);
     return new Event.OperationFinished(
-        order.key(), order.node(), order.request(), OperationResult.done(exitCode));
+        action.key(), action.node(), action.request(), OperationResult.done(exitCode));
   }
 
   private <T> T pick(List<T> list) {

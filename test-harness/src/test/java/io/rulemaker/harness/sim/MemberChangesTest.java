@@ -254,7 +254,7 @@ class MemberChangesTest {
     done(cluster, "n1", new Command.ConfirmDown("n2"));
     cluster.pass(10_000);
     assertTrue(state(cluster, "n1").quorate());
-    assertEquals(Set.of("n1"), cluster.world().nodesOf("p1"));
+    assertEquals(Set.of("n1"), cluster.actualState().nodesOf("p1"));
     remove(cluster, "n1", "n2"); // From now on the remaining member does not wait for a peer.
   }
 

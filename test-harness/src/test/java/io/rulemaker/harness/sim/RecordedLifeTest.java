@@ -33,7 +33,7 @@ class RecordedLifeTest {
   private static final long PAUSE_MS = 250;
   private static final int SEEDS = 25;
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private int decisions;
   private int segments;
@@ -42,11 +42,11 @@ class RecordedLifeTest {
   @Test
   void replayReproducesRecordedDecisions() throws Exception {
     for (int seed = 1; seed <= SEEDS; seed++) {
-      Path file = folder.resolve(seed + (seed % 2 == 0 ? ".jsonl" : ".jsonl.gz"));
+      Path file = directory.resolve(seed + (seed % 2 == 0 ? ".jsonl" : ".jsonl.gz"));
       try (RecordingWriter writer =
           RecordingWriter.create(
               file, new RecordingHeader(RecordingHeader.FORMAT, 1, "simulated", "", "a test"))) {
-        new Life(seed, writer).live();
+        new RecordedCluster(seed, writer).live();
       }
       decideAgain(seed, file);
     }
@@ -88,8 +88,8 @@ class RecordedLifeTest {
   }
 
   /** A cluster with faults that is recorded through any running member. */
-  private static final class Life {
-    private final RandomChoices chance;
+  private static final class RecordedCluster {
+    private final RandomChoices random;
     private final VirtualCluster cluster;
     private final RandomFaults randomFaults;
     private final RecordingWriter writer;
@@ -97,25 +97,25 @@ class RecordedLifeTest {
     private long last;
     private int asked;
 
-    Life(int seed, RecordingWriter writer) {
+    RecordedCluster(int seed, RecordingWriter writer) {
       this.writer = writer;
-      this.chance = new RandomChoices(seed);
+      this.random = new RandomChoices(seed);
       List<String> nodes = List.of("n1", "n2", "n3");
       this.cluster =
           new VirtualCluster(
-              RandomQuorumSettings.some(nodes, chance.split()),
+              RandomQuorumSettings.some(nodes, random.split()),
               PolicySet.builtIn(),
               SmallClusters.cib(seed, nodes, seed % 3 != 0),
               START_MS,
-              chance,
+              random,
               null);
       this.randomFaults =
-          new RandomFaults(cluster, new SimulatedOperator(cluster, chance.split()), chance.split());
+          new RandomFaults(cluster, new SimulatedOperator(cluster, random.split()), random.split());
     }
 
     void live() {
       cluster.machines().forEach(cluster::boot);
-      cluster.time().after(chance.between(0, 30_000), this::ask);
+      cluster.time().after(random.between(0, 30_000), this::ask);
       cluster.pass(25_000);
       randomFaults.plan(6, 60_000);
       cluster.pass(60_000);
@@ -128,7 +128,7 @@ class RecordedLifeTest {
       List<SimulatedMachine> serving =
           cluster.machines().stream().filter(SimulatedMachine::serves).toList();
       if (!serving.isEmpty()) {
-        chance
+        random
             .pick(serving)
             .service()
             .ask(new Command.Record(epoch, last), reply -> answered(question, reply));

@@ -20,8 +20,8 @@ import org.junit.jupiter.api.function.Executable;
 
 /** Verifies that the safety checker detects each kind of violation, without false positives. */
 class SafetyCheckerTest {
-  private final ActualState world = new ActualState();
-  private final SafetyChecker safety = new SafetyChecker(world, true, () -> false);
+  private final ActualState actualState = new ActualState();
+  private final SafetyChecker safety = new SafetyChecker(actualState, true, () -> false);
 
   @Test
   void detectsSecondActiveInstance() {
@@ -40,7 +40,7 @@ class SafetyCheckerTest {
 
   @Test
   void acceptsMultipleActiveInPartitionedClusterWithoutFencing() {
-    SafetyChecker lenient = new SafetyChecker(world, false, () -> false);
+    SafetyChecker lenient = new SafetyChecker(actualState, false, () -> false);
     start("n1");
     start("n2");
     assertDoesNotThrow(lenient::check);
@@ -48,7 +48,7 @@ class SafetyCheckerTest {
 
   @Test
   void detectsMultipleActiveInConnectedClusterWithoutFencing() {
-    SafetyChecker strict = new SafetyChecker(world, false, () -> true);
+    SafetyChecker strict = new SafetyChecker(actualState, false, () -> true);
     start("n1");
     start("n2");
     assertCaught("db was started on n2 while", strict::check);
@@ -79,36 +79,36 @@ class SafetyCheckerTest {
 
   @Test
   void detectsActionsFromTwoLeadersInOneEpoch() {
-    safety.ordered(null, order("n1", 64, "one"));
-    assertTwoLeaders(null, order("n2", 64, "other"));
+    safety.ordered(null, action("n1", 64, "one"));
+    assertTwoLeaders(null, action("n2", 64, "other"));
   }
 
   @Test
   void detectsActionsFromTwoLeadersOnExecutor() {
-    safety.ordered("x1-2", order("x1", 64, "one"));
-    assertTwoLeaders("x1-2", order("x1", 64, "other"));
+    safety.ordered("x1-2", action("x1", 64, "one"));
+    assertTwoLeaders("x1-2", action("x1", 64, "other"));
     assertTwoLeaders("x1-2", own("stop", "other"));
   }
 
   @Test
   void acceptsStopAndDemoteInitiatedByExecutor() {
-    safety.ordered("x1-2", order("x1", 64, "one"));
+    safety.ordered("x1-2", action("x1", 64, "one"));
     for (String task : List.of("stop", "demote")) {
       assertDoesNotThrow(() -> safety.ordered("x1-2", own(task, "x1-2")));
     }
-    assertDoesNotThrow(() -> safety.ordered("x1-2", order("x1", 64, "one")));
+    assertDoesNotThrow(() -> safety.ordered("x1-2", action("x1", 64, "one")));
   }
 
   @Test
   void detectsStartAndPromoteInitiatedByExecutor() {
-    safety.ordered("x1-2", order("x1", 64, "one"));
+    safety.ordered("x1-2", action("x1", 64, "one"));
     assertTwoLeaders("x1-2", own("start", "x1-2"));
     assertTwoLeaders("x1-2", own("promote", "x1-2"));
   }
 
   @Test
   void detectsActionsThatOnlyResembleExecutorInitiatedOnes() {
-    safety.ordered("x1-2", order("x1", 64, "one"));
+    safety.ordered("x1-2", action("x1", 64, "one"));
     assertTwoLeaders("x1-2", own("stop", "x2-2")); // from another node
     assertTwoLeaders("x1-2", own("stop", "x1-1")); // from an earlier instance
     assertTwoLeaders(
@@ -120,9 +120,9 @@ class SafetyCheckerTest {
     assertTwoLeaders("x1-2", counted);
   }
 
-  private void assertTwoLeaders(String instance, PerformOperation order) {
+  private void assertTwoLeaders(String instance, PerformOperation action) {
     assertCaught(
-        "two leaders dispatched actions in epoch 64", () -> safety.ordered(instance, order));
+        "two leaders dispatched actions in epoch 64", () -> safety.ordered(instance, action));
   }
 
   private static PerformOperation own(String task, String controller) {
@@ -132,8 +132,8 @@ class SafetyCheckerTest {
 
   @Test
   void detectsActionExecutedForSupersededLeader() {
-    PerformOperation old = order("n1", 64, "one");
-    PerformOperation young = order("n1", 129, "other");
+    PerformOperation old = action("n1", 64, "one");
+    PerformOperation young = action("n1", 129, "other");
     safety.ordered(null, old);
     safety.ordered(null, young);
     safety.called("n1", young.request());
@@ -156,23 +156,23 @@ class SafetyCheckerTest {
   }
 
   private void loseN1() {
-    world.powerOff("n1");
+    actualState.powerOff("n1");
     safety.poweredOff("n1");
   }
 
   private void start(String node) {
     OperationRequest request = request(node, "start");
     safety.called(node, request);
-    world.perform(request);
+    actualState.perform(request);
   }
 
   private void stop(String node) {
     OperationRequest request = request(node, "stop");
     safety.called(node, request);
-    safety.ended(node, request, world.perform(request));
+    safety.ended(node, request, actualState.perform(request));
   }
 
-  private static PerformOperation order(String node, long epoch, String controller) {
+  private static PerformOperation action(String node, long epoch, String controller) {
     return new PerformOperation(
         new TransitionKey(1, 1, 0, controller), epoch, node, request(node, "start"));
   }

@@ -22,12 +22,12 @@ class SimulationRunTest {
     assertClean(COUNT / 10, seed -> SimulationRun.runWithWitness(seed, null));
   }
 
-  private static void assertClean(long count, LongFunction<SimulationVerdict> life) {
+  private static void assertClean(long count, LongFunction<SimulationVerdict> simulation) {
     List<String> failed = new ArrayList<>();
     ParallelSimulationRunner.run(
         FIRST,
         count,
-        life,
+        simulation,
         verdict -> {
           if (!verdict.clean()) {
             failed.add(verdict.line());

@@ -21,7 +21,7 @@ record SyslogSender(String host, int port) implements Processor {
    * The maximum message length that receivers should accept, in bytes; longer messages are
    * truncated.
    */
-  private static final int LONGEST = 2_048;
+  private static final int MAX_LENGTH = 2_048;
 
   @Override
   public void process(Exchange exchange) throws IOException {
@@ -41,8 +41,8 @@ record SyslogSender(String host, int port) implements Processor {
     try (DatagramSocket socket = new DatagramSocket()) {
       socket.send(
           new DatagramPacket(
-              Arrays.copyOf(bytes, Math.min(bytes.length, LONGEST)),
-              Math.min(bytes.length, LONGEST),
+              Arrays.copyOf(bytes, Math.min(bytes.length, MAX_LENGTH)),
+              Math.min(bytes.length, MAX_LENGTH),
               address));
     }
   }

@@ -109,7 +109,7 @@ final class AdaptiveMerge extends MERGE3 {
   @Override
   protected synchronized void startViewConsistencyChecker() {
     if (view_consistency_checker == null || view_consistency_checker.isDone()) {
-      view_consistency_checker = timer.scheduleWithDynamicInterval(new Look());
+      view_consistency_checker = timer.scheduleWithDynamicInterval(new ConsistencyChecker());
     }
   }
 
@@ -130,7 +130,7 @@ final class AdaptiveMerge extends MERGE3 {
     }
   }
 
-  private final class Look extends ViewConsistencyChecker {
+  private final class ConsistencyChecker extends ViewConsistencyChecker {
     @Override
     public long nextInterval() {
       return pauseMs;

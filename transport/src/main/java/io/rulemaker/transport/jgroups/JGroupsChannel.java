@@ -44,7 +44,7 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
   private static final long LEAVE_TIMEOUT_MS = 2_000;
 
   /** The interval between checks for missing members, in ms. */
-  private static final long LOOK_MS = 2_000;
+  private static final long POLL_INTERVAL_MS = 2_000;
 
   private final LinkSettings settings;
   private final LinkDirectory directory = new LinkDirectory();
@@ -60,11 +60,11 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
 
   private final Set<String> forgedSenders = ConcurrentHashMap.newKeySet();
   private Consumer<Arrival> arrivalListener;
-  private volatile ViewTracker.Members members = ViewTracker.NOBODY;
+  private volatile ViewTracker.Members members = ViewTracker.EMPTY;
   private final ViewTracker tracker = new ViewTracker();
   private final Map<String, Long> awaitedSinceMs = new HashMap<>();
   private List<PeerLink> connected = List.of();
-  private List<PeerLink> told = List.of();
+  private List<PeerLink> reportedLinks = List.of();
 
   /** Creates a channel that is not open yet. */
   public JGroupsChannel(LinkSettings settings) {
@@ -106,7 +106,8 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
       channel.setReceiver(this);
       channel.connect(settings.cluster());
       TimeScheduler timer = channel.getProtocolStack().getTransport().getTimer();
-      timer.scheduleWithFixedDelay(this::reportLinks, LOOK_MS, LOOK_MS, TimeUnit.MILLISECONDS);
+      timer.scheduleWithFixedDelay(
+          this::reportLinks, POLL_INTERVAL_MS, POLL_INTERVAL_MS, TimeUnit.MILLISECONDS);
     } catch (Exception e) { // JGroups declares the generic Exception.
       close();
       throw refused(e);
@@ -190,8 +191,8 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
       }
     }
     now.sort(Comparator.comparing(PeerLink::node).thenComparing(PeerLink::number));
-    if (!now.equals(told)) {
-      told = now;
+    if (!now.equals(reportedLinks)) {
+      reportedLinks = now;
       arrivalListener.accept(new Arrival.Links(now));
     }
   }

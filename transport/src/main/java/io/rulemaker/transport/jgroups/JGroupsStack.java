@@ -132,9 +132,10 @@ final class JGroupsStack {
       LinkDirectory directory,
       LinkFailures failures,
       int lossDetectionMs,
-      Consumer<List<LinkFailureDetector.Link>> told) {
+      Consumer<List<LinkFailureDetector.Link>> statusListener) {
     BasicTCP transport =
-        new RedundantTransport(addresses, directory, failures, silenceMs(lossDetectionMs), told);
+        new RedundantTransport(
+            addresses, directory, failures, silenceMs(lossDetectionMs), statusListener);
     // LinkServers does the actual listening, but JGroups still requires a bind address that exists
     // on this host.
     transport

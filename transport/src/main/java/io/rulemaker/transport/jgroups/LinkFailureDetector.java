@@ -25,12 +25,12 @@ final class LinkFailureDetector {
   record Link(Address member, int number, boolean up, long changedMs) {}
 
   private static final class State {
-    private volatile long heardMs;
+    private volatile long lastReceivedMs;
     private volatile boolean up = true;
     private volatile long changedMs;
 
     State(long nowMs) {
-      heardMs = nowMs;
+      lastReceivedMs = nowMs;
       changedMs = nowMs;
     }
   }
@@ -46,10 +46,10 @@ final class LinkFailureDetector {
   }
 
   /** Records that a packet arrived or a connection was established. Thread-safe. */
-  void heard(Address member, int link, long nowMs) {
+  void recordArrival(Address member, int link, long nowMs) {
     State[] links = members.get(member);
     if (links != null && link < links.length) {
-      links[link].heardMs = nowMs;
+      links[link].lastReceivedMs = nowMs;
     }
   }
 
@@ -76,11 +76,13 @@ final class LinkFailureDetector {
    *
    * @return all links that are down, including those that already were
    */
-  List<Link> look(long nowMs) {
+  List<Link> checkLinks(long nowMs) {
     if (lastCheckMs != Long.MIN_VALUE && nowMs - lastCheckMs > silenceMs / 2) {
       // This process was paused. Packets that arrived meanwhile may be read from one link before
       // another, so silence does not indicate a link failure yet.
-      members.values().forEach(links -> List.of(links).forEach(state -> state.heardMs = nowMs));
+      members
+          .values()
+          .forEach(links -> List.of(links).forEach(state -> state.lastReceivedMs = nowMs));
     }
     lastCheckMs = nowMs;
     List<Link> silent = new ArrayList<>();
@@ -91,11 +93,11 @@ final class LinkFailureDetector {
   private void judge(Address member, State[] links, long nowMs, List<Link> silent) {
     long newestMs = Long.MIN_VALUE;
     for (State state : links) {
-      newestMs = Math.max(newestMs, state.heardMs);
+      newestMs = Math.max(newestMs, state.lastReceivedMs);
     }
     for (int i = 0; i < links.length; i++) {
       State state = links[i];
-      boolean up = newestMs - state.heardMs <= silenceMs;
+      boolean up = newestMs - state.lastReceivedMs <= silenceMs;
       if (up != state.up) {
         state.up = up;
         state.changedMs = nowMs;

@@ -19,13 +19,13 @@ import org.jgroups.util.ThreadFactory;
 final class LinkServer extends TcpServer {
   private final int link;
   private final LinkDirectory directory;
-  private final Consumer<Address> heard;
+  private final Consumer<Address> receiveListener;
 
   /**
    * Binds to an address. Connections are accepted only after {@link #start}.
    *
    * @param identity the address that identifies this node
-   * @param heard is called with the sender of each received packet
+   * @param receiveListener is called with the sender of each received packet
    * @throws Exception as declared by JGroups; a BindException if the address cannot be used
    */
   LinkServer(
@@ -35,13 +35,13 @@ final class LinkServer extends TcpServer {
       InetSocketAddress address,
       IpAddress identity,
       LinkDirectory directory,
-      Consumer<Address> heard)
+      Consumer<Address> receiveListener)
       throws Exception {
     super(threads, sockets, address.getAddress(), address.getPort(), address.getPort(), null, 0, 0);
     this.local_addr = identity;
     this.link = link;
     this.directory = directory;
-    this.heard = heard;
+    this.receiveListener = receiveListener;
     // Send this link's outgoing packets from the link's own address too.
     clientBindAddress(address.getAddress());
   }
@@ -71,7 +71,7 @@ final class LinkServer extends TcpServer {
   @Override
   public void receive(Address sender, DataInput in, int length) throws Exception {
     super.receive(sender, in, length);
-    heard.accept(sender);
+    receiveListener.accept(sender);
   }
 
   /** Releases the listen address, even if {@link #start} was not called. */

@@ -24,12 +24,12 @@ final class LinkServers {
   private final BiConsumer<Integer, Connection> closed;
   private final AtomicReferenceArray<LinkServer> servers;
   private final boolean[] complained;
-  private Maker maker;
+  private ServerFactory factory;
   private Consumer<LinkServer> prepare;
   private boolean running;
 
   /** Creates the server for a link, bound but not yet accepting connections. */
-  interface Maker {
+  interface ServerFactory {
     LinkServer make(int link) throws Exception; // JGroups declares the generic Exception.
   }
 
@@ -50,8 +50,8 @@ final class LinkServers {
    *
    * @throws Exception as declared by JGroups; a BindException if no address can be used
    */
-  synchronized void open(Maker maker, Consumer<LinkServer> prepare) throws Exception {
-    this.maker = maker;
+  synchronized void open(ServerFactory factory, Consumer<LinkServer> prepare) throws Exception {
+    this.factory = factory;
     this.prepare = prepare;
     BindException obstacle = null;
     int open = 0;
@@ -70,7 +70,7 @@ final class LinkServers {
   }
 
   private void open(int link) throws Exception {
-    LinkServer server = maker.make(link);
+    LinkServer server = factory.make(link);
     prepare.accept(server);
     server.addConnectionListener(
         new ConnectionListener() {

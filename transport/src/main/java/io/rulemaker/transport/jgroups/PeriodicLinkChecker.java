@@ -27,7 +27,7 @@ final class PeriodicLinkChecker {
   private final LinkServers servers;
   private volatile long silenceMs;
   private final Runnable before;
-  private final Consumer<List<LinkFailureDetector.Link>> told;
+  private final Consumer<List<LinkFailureDetector.Link>> statusListener;
 
   /**
    * When each connection was first found silent, in ms. Tracked per connection because it may be
@@ -43,19 +43,19 @@ final class PeriodicLinkChecker {
    * Creates the checker without starting it.
    *
    * @param before runs at the start of each check
-   * @param told receives the state of all links whenever it changes
+   * @param statusListener receives the state of all links whenever it changes
    */
   PeriodicLinkChecker(
       LinkFailureDetector watch,
       LinkServers servers,
       long silenceMs,
       Runnable before,
-      Consumer<List<LinkFailureDetector.Link>> told) {
+      Consumer<List<LinkFailureDetector.Link>> statusListener) {
     this.watch = watch;
     this.servers = servers;
     this.silenceMs = silenceMs;
     this.before = before;
-    this.told = told;
+    this.statusListener = statusListener;
   }
 
   /** Returns the time of a monotonic clock, in ms. */
@@ -91,10 +91,10 @@ final class PeriodicLinkChecker {
   private void round() {
     try {
       before.run();
-      List<LinkFailureDetector.Link> silent = watch.look(nowMs());
+      List<LinkFailureDetector.Link> silent = watch.checkLinks(nowMs());
       silent.forEach(link -> giveUp(link, nowMs()));
       silentSince.keySet().removeIf(Connection::isClosed);
-      tell();
+      reportIfChanged();
       servers.retryFailedBinds();
     } catch (RuntimeException e) {
       LOG.error(
@@ -117,11 +117,11 @@ final class PeriodicLinkChecker {
   }
 
   /** Reports the state of all links if it changed. */
-  synchronized void tell() {
+  synchronized void reportIfChanged() {
     List<LinkFailureDetector.Link> now = watch.links(watch.watched());
     if (!now.equals(latest)) {
       latest = now;
-      told.accept(now);
+      statusListener.accept(now);
     }
   }
 }

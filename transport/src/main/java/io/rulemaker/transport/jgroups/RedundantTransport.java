@@ -46,14 +46,14 @@ class RedundantTransport extends BasicTCP {
    * @param own the addresses of this node, two or more
    * @param silenceMs how long a link may be silent, while another link is active, before it is
    *     considered down, in ms
-   * @param told receives the state of the links whenever it changes
+   * @param statusListener receives the state of the links whenever it changes
    */
   RedundantTransport(
       List<InetSocketAddress> own,
       LinkDirectory directory,
       LinkFailures failures,
       long silenceMs,
-      Consumer<List<LinkFailureDetector.Link>> told) {
+      Consumer<List<LinkFailureDetector.Link>> statusListener) {
     this.own = List.copyOf(own);
     this.directory = directory;
     this.failures = failures;
@@ -61,7 +61,8 @@ class RedundantTransport extends BasicTCP {
     this.watch = new LinkFailureDetector(silenceMs);
     this.servers = new LinkServers(own, this::closed);
     this.rounds =
-        new PeriodicLinkChecker(watch, servers, silenceMs, this::updateWatchedMembers, told);
+        new PeriodicLinkChecker(
+            watch, servers, silenceMs, this::updateWatchedMembers, statusListener);
   }
 
   /** Sets how long a link may be silent before it is considered down, in ms. */
@@ -82,7 +83,7 @@ class RedundantTransport extends BasicTCP {
                 own.get(link),
                 identity(),
                 directory,
-                sender -> watch.heard(sender, link, PeriodicLinkChecker.nowMs())),
+                sender -> watch.recordArrival(sender, link, PeriodicLinkChecker.nowMs())),
         this::prepare);
     super.start();
   }
@@ -221,7 +222,7 @@ class RedundantTransport extends BasicTCP {
       // Close on another thread, because closing could block on a frozen node's full buffers.
       getThreadFactory().newThread(() -> servers.discard(each), "link-closing").start();
     }
-    rounds.tell();
+    rounds.reportIfChanged();
   }
 
   /**

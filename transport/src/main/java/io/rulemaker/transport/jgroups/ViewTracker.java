@@ -15,12 +15,12 @@ import org.jgroups.Address;
  */
 final class ViewTracker {
   /** The view before the first one arrives. */
-  static final Members NOBODY = new Members(new ClusterView(0, List.of()), Map.of());
+  static final Members EMPTY = new Members(new ClusterView(0, List.of()), Map.of());
 
   /** A view and the addresses of its members. */
   record Members(ClusterView view, Map<String, Address> addresses) {}
 
-  private Members latest = NOBODY;
+  private Members latest = EMPTY;
 
   /** Returns the views to report for a new list of addresses, in order. */
   synchronized List<Members> next(List<Address> list) {

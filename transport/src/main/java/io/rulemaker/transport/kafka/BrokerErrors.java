@@ -37,21 +37,21 @@ final class BrokerErrors {
   /**
    * Converts an error into a fatal exception, or throws if it is retriable.
    *
-   * @param doing the operation that failed, as named in Kafka ACLs
+   * @param operation the operation that failed, as named in Kafka ACLs
    * @throws RetriableBrokerException with the same kind of message, if a retry may succeed
    */
-  static LinkException of(KafkaSettings settings, Throwable thrown, AclOperation doing)
+  static LinkException of(KafkaSettings settings, Throwable thrown, AclOperation operation)
       throws RetriableBrokerException {
     Throwable cause = root(thrown);
-    String message = "brokers [" + settings.brokers() + "] " + describe(settings, cause, doing);
+    String message = "brokers [" + settings.brokers() + "] " + describe(settings, cause, operation);
     if (isRecoverable(cause)) {
       throw new RetriableBrokerException(message, cause);
     }
     return new LinkException(message, cause);
   }
 
-  static String text(KafkaSettings settings, Throwable thrown, AclOperation doing) {
-    return "Brokers [" + settings.brokers() + "] " + describe(settings, root(thrown), doing);
+  static String text(KafkaSettings settings, Throwable thrown, AclOperation operation) {
+    return "Brokers [" + settings.brokers() + "] " + describe(settings, root(thrown), operation);
   }
 
   /**
@@ -81,11 +81,11 @@ final class BrokerErrors {
     return cause instanceof KafkaException || thrown.getCause() == null ? cause : thrown;
   }
 
-  private static String describe(KafkaSettings settings, Throwable cause, AclOperation doing) {
+  private static String describe(KafkaSettings settings, Throwable cause, AclOperation operation) {
     String message = firstLine(cause);
     if (cause instanceof TimeoutException) {
       return new BrokerProbe(settings)
-          .trouble()
+          .diagnose()
           .orElse(
               "are not responding; check bootstrap and security.protocol in node.yaml,"
                   + " and the broker logs");
@@ -108,7 +108,7 @@ final class BrokerErrors {
           + " user's credentials on the brokers";
     }
     if (cause instanceof AuthorizationException) {
-      return forbidden(settings, cause, doing);
+      return forbidden(settings, cause, operation);
     }
     if (cause instanceof InvalidReplicationFactorException) {
       return "cannot provide replication factor ["
@@ -124,7 +124,7 @@ final class BrokerErrors {
         + "; check bootstrap and properties of the bus in node.yaml";
   }
 
-  private static String forbidden(KafkaSettings settings, Throwable cause, AclOperation doing) {
+  private static String forbidden(KafkaSettings settings, Throwable cause, AclOperation operation) {
     KafkaAclChecker permissions = new KafkaAclChecker(settings);
     if (cause instanceof TransactionalIdAuthorizationException) {
       return permissions.describeMissingTransactionAcl(settings.leaderTransactionalId());
@@ -134,7 +134,7 @@ final class BrokerErrors {
                 && !forbidden.unauthorizedTopics().isEmpty()
             ? forbidden.unauthorizedTopics()
             : Set.of(settings.prefix() + "*");
-    return permissions.describeMissingTopicAcls(Set.of(doing), topics);
+    return permissions.describeMissingTopicAcls(Set.of(operation), topics);
   }
 
   private static Throwable last(Throwable cause) {

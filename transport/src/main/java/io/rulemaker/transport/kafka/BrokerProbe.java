@@ -12,7 +12,7 @@ import java.util.Optional;
  * Kafka client, which needs no authentication.
  */
 final class BrokerProbe {
-  private static final int PATIENCE_MS = 2_000;
+  private static final int TIMEOUT_MS = 2_000;
 
   /** An ApiVersions request: length, API key, version 0, correlation id, no client id. */
   private static final byte[] API_VERSIONS_REQUEST = {0, 0, 0, 10, 0, 18, 0, 0, 0, 0, 0, 0, -1, -1};
@@ -63,7 +63,7 @@ final class BrokerProbe {
   /**
    * Returns why the brokers do not respond and how to fix it; empty if no cause can be determined.
    */
-  Optional<String> trouble() {
+  Optional<String> diagnose() {
     int first;
     try {
       first = firstByte();
@@ -100,8 +100,8 @@ final class BrokerProbe {
     IOException obstacle = null;
     for (String address : settings.brokers().split(",")) {
       try (Socket socket = new Socket()) {
-        socket.setSoTimeout(PATIENCE_MS);
-        socket.connect(endpoint(address.strip()), PATIENCE_MS);
+        socket.setSoTimeout(TIMEOUT_MS);
+        socket.connect(endpoint(address.strip()), TIMEOUT_MS);
         return firstByte(socket);
       } catch (IOException | IllegalArgumentException e) {
         obstacle = new IOException(address.strip() + ": " + e.getMessage(), e);

@@ -31,7 +31,7 @@ final class EncryptedRecordCodec {
   private static final String PRESENCE = "presence";
   private static final String EXECUTOR_PRESENCE = "attendance";
   private static final String MESSAGE = "message";
-  private static final String ORDER = "order";
+  private static final String ACTION = "order";
   private static final String FORMAT = "2";
   private static final int PROOF_BYTES = 32;
 
@@ -48,7 +48,7 @@ final class EncryptedRecordCodec {
   private final Map<String, Long> taken = new HashMap<>();
 
   /** The offset at which reading began, by topic. */
-  private final Map<String, Long> begun = new HashMap<>();
+  private final Map<String, Long> startOffsets = new HashMap<>();
 
   private volatile int partitions = 1;
 
@@ -73,7 +73,7 @@ final class EncryptedRecordCodec {
    * even after reading restarts. Lower offsets mean that the topic was recreated.
    */
   void begin(String topic, long offset) {
-    begun.merge(topic, offset, Math::min);
+    startOffsets.merge(topic, offset, Math::min);
   }
 
   void setExecutors(Set<String> names) {
@@ -116,7 +116,7 @@ final class EncryptedRecordCodec {
 
   /** Creates a message record for the leader to write in a transaction. */
   ProducerRecord<byte[], byte[]> order(String to, String toInstance, byte[] body) {
-    return record(settings.actionsTopic(), partition(to), ORDER, to, toInstance, body);
+    return record(settings.actionsTopic(), partition(to), ACTION, to, toInstance, body);
   }
 
   /**
@@ -226,7 +226,7 @@ final class EncryptedRecordCodec {
         }
       }
     } catch (IOException e) {
-      warnings.say("Malformed record from member [" + label.from() + "]: " + e.getMessage());
+      warnings.warn("Malformed record from member [" + label.from() + "]: " + e.getMessage());
     }
     return Optional.empty();
   }
@@ -235,7 +235,7 @@ final class EncryptedRecordCodec {
   private boolean isFresh(Presence presence) {
     boolean joined = presence.executor() && presence.rank() >= 0;
     String topic = joined ? settings.executorsTopic() : settings.presenceTopic();
-    return presence.after() >= begun.getOrDefault(topic, 0L);
+    return presence.after() >= startOffsets.getOrDefault(topic, 0L);
   }
 
   /**
@@ -247,7 +247,7 @@ final class EncryptedRecordCodec {
 
   /** Returns the message that the leader wrote in a transaction. */
   Optional<Arrival> order(ConsumerRecord<byte[], byte[]> record) {
-    return message(record, ORDER);
+    return message(record, ACTION);
   }
 
   private Optional<Arrival> message(ConsumerRecord<byte[], byte[]> record, String kind) {
@@ -273,7 +273,7 @@ final class EncryptedRecordCodec {
 
   private Optional<byte[]> open(ConsumerRecord<byte[], byte[]> record, Label label) {
     if (!header(record, "format").equals(FORMAT)) {
-      warnings.say(
+      warnings.warn(
           String.format(
               "A record in topic [%s] has format [%s], but this version reads [%s];"
                   + " upgrade this node, or restrict write access to the topic",
@@ -283,7 +283,7 @@ final class EncryptedRecordCodec {
     Optional<byte[]> body =
         record.value() == null ? Optional.empty() : decryptRecord(record, label);
     if (body.isEmpty()) {
-      warnings.say(
+      warnings.warn(
           String.format(
               "A record from [%s] in topic [%s] was not encrypted with key [%s]: copy"
                   + " cluster.key from one member to all others, or restrict write access to"

@@ -196,9 +196,9 @@ public final class KafkaChannel implements MemberChannel {
         read();
         long now = System.nanoTime();
         presencePublisher.stay(now);
-        look(now);
+        checkView(now);
         if (presencePublisher.isRefused()) {
-          beginAnew();
+          disconnectIfRejected();
         } else {
           pauseMs = 0;
         }
@@ -206,11 +206,11 @@ public final class KafkaChannel implements MemberChannel {
         handleBrokersUnavailable(e);
       } catch (LinkException e) {
         LOG.error("{}; retrying", e.getMessage());
-        tell(List.of(settings.node()), true);
+        reportView(List.of(settings.node()), true);
       } catch (KafkaException e) {
-        warnings.say(BrokerErrors.text(settings, e, AclOperation.READ));
-        look(System.nanoTime());
-        if (!BrokerErrors.isAuthFailure(e) || !beginAnew()) {
+        warnings.warn(BrokerErrors.text(settings, e, AclOperation.READ));
+        checkView(System.nanoTime());
+        if (!BrokerErrors.isAuthFailure(e) || !disconnectIfRejected()) {
           pause();
         }
       } catch (
@@ -226,7 +226,7 @@ public final class KafkaChannel implements MemberChannel {
    * reject it. A rejected client may never recover, and reconnecting reports what is missing.
    * Returns whether it disconnected.
    */
-  private boolean beginAnew() {
+  private boolean disconnectIfRejected() {
     if (view.cutOff()) {
       disconnect();
       previouslyConnected = true;
@@ -271,7 +271,7 @@ public final class KafkaChannel implements MemberChannel {
           .presence(record)
           .ifPresent(
               presence -> {
-                presenceTracker.heard(presence, record.offset(), record.timestamp());
+                presenceTracker.recordPresence(presence, record.offset(), record.timestamp());
                 lastReceivedNs = System.nanoTime();
               });
     } else {
@@ -280,7 +280,7 @@ public final class KafkaChannel implements MemberChannel {
           .ifPresent(
               presence -> {
                 if (presence.executor()) {
-                  executors.heard(presence, record.offset(), record.timestamp());
+                  executors.recordPresence(presence, record.offset(), record.timestamp());
                 } else {
                   executors.tick(record.timestamp());
                 }
@@ -290,8 +290,8 @@ public final class KafkaChannel implements MemberChannel {
 
   /** Logs why the brokers cannot be used yet, and reports this node as isolated. */
   private void handleBrokersUnavailable(RetriableBrokerException e) {
-    warnings.say(e.getMessage() + "; retrying");
-    tell(List.of(settings.node()), true);
+    warnings.warn(e.getMessage() + "; retrying");
+    reportView(List.of(settings.node()), true);
   }
 
   private void outranked(String why) {
@@ -299,7 +299,7 @@ public final class KafkaChannel implements MemberChannel {
   }
 
   /** Reports the view if it changed. */
-  private void look(long now) {
+  private void checkView(long now) {
     // After connecting, give the other members time to appear; otherwise each would see only
     // itself. If the brokers had rejected all nodes, also allow one failure timeout for the others
     // to retry.
@@ -309,9 +309,9 @@ public final class KafkaChannel implements MemberChannel {
     }
     long lastAckNs = settings.executor() ? presencePublisher.lastAckNs() : lastReceivedNs;
     if (now - Math.max(lastReceivedNs, lastAckNs) > nanos(settings.lossDetectionMs())) {
-      tell(List.of(settings.node()), true);
+      reportView(List.of(settings.node()), true);
     } else if (presencePublisher.isPresent()) {
-      tell(present(), false);
+      reportView(present(), false);
     } else if (!settings.executor()
         && !presencePublisher.isJoining()
         && view.members().size() > 1) {
@@ -343,7 +343,7 @@ public final class KafkaChannel implements MemberChannel {
   }
 
   /** Reports a view. If a node has restarted, a view without it is reported first. */
-  private void tell(List<String> members, boolean cutOff) {
+  private void reportView(List<String> members, boolean cutOff) {
     List<String> unchanged =
         members.stream()
             .filter(
@@ -360,10 +360,10 @@ public final class KafkaChannel implements MemberChannel {
   private void show(List<String> members, boolean cutOff) {
     Map<String, String> shown = new HashMap<>();
     members.forEach(member -> shown.put(member, instanceOf(member)));
-    Set<String> voiceless = new HashSet<>(members);
-    voiceless.removeIf(
+    Set<String> silentMembers = new HashSet<>(members);
+    silentMembers.removeIf(
         name -> name.equals(settings.node()) || presenceTracker.instance(name) != null);
-    records.setExecutors(voiceless);
+    records.setExecutors(silentMembers);
     instances = Map.copyOf(shown);
     if (members.equals(view.members()) && cutOff == view.cutOff()) {
       return;

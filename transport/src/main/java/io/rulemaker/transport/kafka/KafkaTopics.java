@@ -46,7 +46,7 @@ final class KafkaTopics {
   private final int timeoutMs;
 
   /** The operation in progress, as named in Kafka ACLs. */
-  private AclOperation doing = AclOperation.DESCRIBE;
+  private AclOperation operation = AclOperation.DESCRIBE;
 
   /**
    * Creates the checker.
@@ -78,7 +78,7 @@ final class KafkaTopics {
         there = describe(admin, NEW_TOPIC_MAX_ATTEMPTS);
       }
       new KafkaAclChecker(settings).check(there.values());
-      doing = AclOperation.DESCRIBE_CONFIGS;
+      operation = AclOperation.DESCRIBE_CONFIGS;
       Map<String, Config> configs = configs(admin, there.keySet());
       check(there, configs, settings.presenceTopic(), 1);
       check(there, configs, settings.executorsTopic(), 1);
@@ -90,7 +90,7 @@ final class KafkaTopics {
       }
       return partitions;
     } catch (ExecutionException | KafkaException e) {
-      throw BrokerErrors.of(settings, e, doing);
+      throw BrokerErrors.of(settings, e, operation);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new LinkException("interrupted while creating the topics", e);
@@ -132,7 +132,7 @@ final class KafkaTopics {
 
   private void create(Admin admin, Set<String> there)
       throws ExecutionException, InterruptedException {
-    doing = AclOperation.CREATE;
+    operation = AclOperation.CREATE;
     for (String name : names()) {
       if (there.contains(name)) {
         continue;
@@ -168,7 +168,7 @@ final class KafkaTopics {
    */
   private Map<String, TopicDescription> describe(Admin admin, int tries)
       throws ExecutionException, InterruptedException {
-    doing = AclOperation.DESCRIBE;
+    operation = AclOperation.DESCRIBE;
     DescribeTopicsOptions andRights = new DescribeTopicsOptions().includeAuthorizedOperations(true);
     for (int left = tries; ; left--) {
       Map<String, TopicDescription> there = new TreeMap<>();

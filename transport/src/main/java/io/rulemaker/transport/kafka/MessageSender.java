@@ -221,14 +221,14 @@ final class MessageSender implements AutoCloseable {
         acts.forEach(Runnable::run);
         return;
       }
-      long begunNs = System.nanoTime();
+      long startNs = System.nanoTime();
       leader.beginTransaction();
       forEach(writes, (to, instance, body) -> leader.send(records.order(to, instance, body)));
       if (!acts.isEmpty()) {
         leader.send(records.proof());
       }
       leader.commitTransaction();
-      if (isStale(begunNs)) {
+      if (isStale(startNs)) {
         lost(new KafkaException("the brokers did not acknowledge in time"));
         return;
       }
@@ -243,13 +243,13 @@ final class MessageSender implements AutoCloseable {
 
   /** Writes one message to one receiver. */
   @FunctionalInterface
-  private interface Pen {
+  private interface RecordWriter {
     void write(String to, String toInstance, byte[] body);
   }
 
-  private static void forEach(List<Task.Write> writes, Pen pen) {
+  private static void forEach(List<Task.Write> writes, RecordWriter writer) {
     for (Task.Write write : writes) {
-      write.receivers().forEach((to, instance) -> pen.write(to, instance, write.body()));
+      write.receivers().forEach((to, instance) -> writer.write(to, instance, write.body()));
     }
   }
 
@@ -258,7 +258,7 @@ final class MessageSender implements AutoCloseable {
       return;
     }
     if (BrokerErrors.isAuthFailure(failure)) {
-      warnings.say(BrokerErrors.text(settings, failure, AclOperation.WRITE));
+      warnings.warn(BrokerErrors.text(settings, failure, AclOperation.WRITE));
     } else {
       LOG.debug("Failed to deliver a message: {}", failure.getMessage());
     }

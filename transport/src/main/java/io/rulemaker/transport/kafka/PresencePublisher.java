@@ -175,7 +175,7 @@ final class PresencePublisher implements AutoCloseable {
       if (BrokerErrors.isAuthFailure(failure)) {
         refused = true;
       }
-      warnings.say(BrokerErrors.text(settings, failure, AclOperation.WRITE));
+      warnings.warn(BrokerErrors.text(settings, failure, AclOperation.WRITE));
     }
   }
 

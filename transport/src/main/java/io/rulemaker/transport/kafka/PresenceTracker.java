@@ -62,7 +62,7 @@ final class PresenceTracker {
    *
    * @param brokerMs when the broker received it, in ms since the epoch
    */
-  void heard(Presence presence, long offset, long brokerMs) {
+  void recordPresence(Presence presence, long offset, long brokerMs) {
     long atMs = count(brokerMs);
     Seen before = seen.get(presence.node());
     if (presence.leaving()) {
@@ -102,8 +102,8 @@ final class PresenceTracker {
    */
   private long count(long brokerMs) {
     long atMs = brokerMs - excludedTimeMs;
-    boolean nobodyWrote = newestMs != 0 && atMs - newestMs > lossDetectionMs / 2;
-    if (nobodyWrote) {
+    boolean noWrites = newestMs != 0 && atMs - newestMs > lossDetectionMs / 2;
+    if (noWrites) {
       clockPausedUntilMs = brokerMs + lossDetectionMs;
     }
     if (brokerMs < clockPausedUntilMs && atMs > newestMs) {

@@ -8,7 +8,7 @@ import org.slf4j.Logger;
 /** Logs warnings, suppressing repeats of the same text for 30 seconds. */
 final class RepeatedWarnings {
   private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(30);
-  private static final int MOST = 100;
+  private static final int MAX_WARNINGS = 100;
 
   private final Logger log;
   private final Map<String, Long> lastLoggedNs = new HashMap<>();
@@ -17,13 +17,13 @@ final class RepeatedWarnings {
     this.log = log;
   }
 
-  synchronized void say(String what) {
+  synchronized void warn(String what) {
     long now = System.nanoTime();
     Long last = lastLoggedNs.get(what);
     if (last != null && now - last < INTERVAL_NS) {
       return;
     }
-    if (lastLoggedNs.size() >= MOST) {
+    if (lastLoggedNs.size() >= MAX_WARNINGS) {
       lastLoggedNs.clear();
     }
     lastLoggedNs.put(what, now);

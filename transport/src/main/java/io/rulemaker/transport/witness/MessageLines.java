@@ -22,7 +22,7 @@ final class MessageLines {
 
   /** Called for each keepalive received from the peer. */
   interface KeepaliveListener {
-    void heard(MessageLines on) throws IOException;
+    void onKeepalive(MessageLines on) throws IOException;
   }
 
   /**
@@ -62,7 +62,7 @@ final class MessageLines {
   <T extends WitnessMessage> T next(Class<T> kind) throws IOException {
     for (byte[] line = line(); line != null; line = line()) {
       if (line.length == 0) {
-        keepaliveListener.heard(this);
+        keepaliveListener.onKeepalive(this);
         continue;
       }
       try {

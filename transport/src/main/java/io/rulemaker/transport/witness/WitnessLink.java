@@ -36,7 +36,7 @@ public final class WitnessLink implements AutoCloseable {
   private volatile long silenceMs;
   private final Consumer<WitnessVoteResponse> answers;
   private final WireFormat wire = new WireFormat();
-  private final BlockingQueue<Wish> pendingRequests = new ArrayBlockingQueue<>(WAITING);
+  private final BlockingQueue<QueuedRequest> pendingRequests = new ArrayBlockingQueue<>(WAITING);
   private DaemonThread writer;
   private ClusterKey key;
   private Connection connection;
@@ -45,7 +45,7 @@ public final class WitnessLink implements AutoCloseable {
   private volatile boolean closing;
 
   /** A queued vote request; {@code question} is null for a keepalive. */
-  private record Wish(String address, WitnessVoteRequest question) {}
+  private record QueuedRequest(String address, WitnessVoteRequest question) {}
 
   /** A single connection, which is closed on the first error. */
   private final class Connection {
@@ -131,12 +131,12 @@ public final class WitnessLink implements AutoCloseable {
    * @param address in the format of {@link WitnessAddress}
    */
   public void ask(String address, WitnessVoteRequest question) {
-    wish(new Wish(address, question));
+    enqueue(new QueuedRequest(address, question));
   }
 
   /** Connects if necessary and sends a keepalive, without blocking. */
   public void keep(String address) {
-    wish(new Wish(address, null));
+    enqueue(new QueuedRequest(address, null));
   }
 
   /** Returns the state of the link for operators; null if no witness is in use. */
@@ -149,11 +149,11 @@ public final class WitnessLink implements AutoCloseable {
     state = null;
   }
 
-  private synchronized void wish(Wish wish) {
+  private synchronized void enqueue(QueuedRequest request) {
     if (writer == null && !closing) {
       writer = DaemonThread.begin(this::work, "witness");
     }
-    if (!pendingRequests.offer(wish)) {
+    if (!pendingRequests.offer(request)) {
       LOG.debug("Dropped a request to the witness: {} requests are already queued", WAITING);
     }
   }
@@ -161,9 +161,9 @@ public final class WitnessLink implements AutoCloseable {
   private void work() {
     try {
       while (!closing || !pendingRequests.isEmpty()) {
-        Wish wish = pendingRequests.poll(CLOSE_TIMEOUT_MS, TimeUnit.MILLISECONDS);
-        if (wish != null) {
-          executeCommand(wish);
+        QueuedRequest request = pendingRequests.poll(CLOSE_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+        if (request != null) {
+          executeCommand(request);
         }
       }
     } catch (InterruptedException e) {
@@ -174,15 +174,15 @@ public final class WitnessLink implements AutoCloseable {
     }
   }
 
-  private void executeCommand(Wish wish) {
+  private void executeCommand(QueuedRequest request) {
     try {
-      if (connect(wish.address())) {
-        connection.ask(wish.question());
+      if (connect(request.address())) {
+        connection.ask(request.question());
       }
     } catch (IOException | IllegalArgumentException e) {
       String why =
-          e instanceof IOException trouble ? WitnessAddress.obstacle(trouble) : e.getMessage();
-      failed(wish.address(), why);
+          e instanceof IOException failure ? WitnessAddress.obstacle(failure) : e.getMessage();
+      failed(request.address(), why);
     }
   }
 

@@ -44,7 +44,7 @@ public final class WitnessServer implements AutoCloseable {
   private static final int IDLE_TIMEOUT_MS = 60_000;
 
   private final SSLContext context;
-  private final ServerSocket door;
+  private final ServerSocket serverSocket;
   private final BallotFiles files;
   private final WireFormat wire = new WireFormat();
   private final HandshakeLimiter handshakes = new HandshakeLimiter(Set.of(), HANDSHAKE_TIMEOUT_MS);
@@ -66,12 +66,12 @@ public final class WitnessServer implements AutoCloseable {
     } catch (LinkException e) {
       throw new IOException(e.getMessage(), e);
     }
-    this.door = new ServerSocket();
+    this.serverSocket = new ServerSocket();
     try {
-      door.setReuseAddress(true);
-      door.bind(listen);
+      serverSocket.setReuseAddress(true);
+      serverSocket.bind(listen);
     } catch (IOException e) {
-      door.close();
+      serverSocket.close();
       throw new IOException(
           "cannot listen on ["
               + listen
@@ -84,12 +84,12 @@ public final class WitnessServer implements AutoCloseable {
 
   /** Returns the port at which the witness listens. */
   public int port() {
-    return door.getLocalPort();
+    return serverSocket.getLocalPort();
   }
 
   /** Accepts connections until the server is closed. */
   public void serve() {
-    AcceptLoop.run(door, this::admit);
+    AcceptLoop.run(serverSocket, this::admit);
   }
 
   private void admit(Socket raw) {
@@ -163,7 +163,7 @@ public final class WitnessServer implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    door.close();
+    serverSocket.close();
     open.forEach(HandshakeLimiter::close);
   }
 

@@ -108,8 +108,8 @@ class IntegrationLinkTest {
   @Test
   void sendsEventByEmail() throws Exception {
     try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      Thread postOffice = new Thread(() -> takeMail(server), "mail");
-      postOffice.start();
+      Thread mailServer = new Thread(() -> takeMail(server), "mail");
+      mailServer.start();
       send(
           Kind.MAIL,
           Map.of(
@@ -128,7 +128,7 @@ class IntegrationLinkTest {
 
   /** Implements just enough of an SMTP server to accept one email. */
   private void takeMail(ServerSocket server) {
-    StringBuilder said = new StringBuilder();
+    StringBuilder output = new StringBuilder();
     try (Socket client = server.accept()) {
       BufferedReader in =
           new BufferedReader(
@@ -141,15 +141,15 @@ class IntegrationLinkTest {
         if (line == null || line.equals("QUIT")) {
           break;
         }
-        said.append(line).append('\n');
+        output.append(line).append('\n');
         boolean begins = line.equals("DATA");
         data = (data || begins) && !line.equals(".");
         answer = begins ? "354 go on\r\n" : data ? "" : "250 ok\r\n";
       }
     } catch (IOException e) {
-      said.append(e);
+      output.append(e);
     }
-    received.add(said.toString());
+    received.add(output.toString());
   }
 
   @Test
@@ -166,12 +166,12 @@ class IntegrationLinkTest {
   private void takesAndGives(Kind kind, Map<String, String> parameters) throws Exception {
     try (IntegrationLink in = link(kind, true, parameters)) {
       in.open(received::add);
-      String told = null;
-      while (told == null) { // a consumer receives only what is sent after it joined
+      String reported = null;
+      while (reported == null) { // a consumer receives only what is sent after it joined
         send(kind, parameters);
-        told = received.poll(1, TimeUnit.SECONDS);
+        reported = received.poll(1, TimeUnit.SECONDS);
       }
-      assertEquals(JSON, told);
+      assertEquals(JSON, reported);
     }
   }
 

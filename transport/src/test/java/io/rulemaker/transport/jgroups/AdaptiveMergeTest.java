@@ -33,7 +33,7 @@ class AdaptiveMergeTest {
   private static final long TIMEOUT_MS = 60_000;
 
   /** Longer than the period of frequent announcements after a view change, in ms. */
-  private static final long CALM_MS = 6_000;
+  private static final long SETTLE_MS = 6_000;
 
   private static final long WATCH_MS = 3_000;
 
@@ -79,7 +79,7 @@ class AdaptiveMergeTest {
   void suppressesMergeProbesUntilAnotherPartitionIsSeen() throws Exception {
     start();
     await("view of all", () -> sizes().equals(List.of(3, 3, 3)));
-    Thread.sleep(CALM_MS);
+    Thread.sleep(SETTLE_MS);
     int before = calls.get();
     Thread.sleep(WATCH_MS);
     int made = calls.get() - before;
@@ -89,7 +89,7 @@ class AdaptiveMergeTest {
     executor.shut = true;
     await("views apart", () -> sizes().equals(List.of(2, 2, 1)));
     // The members calm down, because none of their configured peers is missing.
-    Thread.sleep(CALM_MS);
+    Thread.sleep(SETTLE_MS);
     executor.shut = false;
     await("view of all", () -> sizes().equals(List.of(3, 3, 3)));
   }

@@ -25,19 +25,19 @@ class ExecutorKeyTest {
   private static final byte[] TEXT = "an order".getBytes(StandardCharsets.UTF_8);
   private static final Set<String> MEMBERS = Set.of("a", "b");
 
-  @TempDir static Path folder;
+  @TempDir static Path directory;
   private static ClusterKey member;
   private static ClusterKey executor;
 
   @BeforeAll
   static void makeKeys() throws LinkException {
-    ClusterKey.generate(folder.resolve("cluster.key"));
-    member = ClusterKey.read(folder.resolve("cluster.key"));
-    member.issue("x", folder.resolve("x.key"));
-    executor = ClusterKey.read(folder.resolve("x.key"));
+    ClusterKey.generate(directory.resolve("cluster.key"));
+    member = ClusterKey.read(directory.resolve("cluster.key"));
+    member.issue("x", directory.resolve("x.key"));
+    executor = ClusterKey.read(directory.resolve("x.key"));
   }
 
-  private static boolean isHeard(ClusterKey key, String from, String claimed, String to)
+  private static boolean isDelivered(ClusterKey key, String from, String claimed, String to)
       throws LinkException {
     SenderAuthentication reader =
         new SenderAuthentication(MEMBERS.contains(to) ? member : executor, to, MEMBERS);
@@ -48,16 +48,16 @@ class ExecutorKeyTest {
 
   @Test
   void acceptsMessagesUnderSendersOwnName() throws LinkException {
-    assertTrue(isHeard(member, "a", "a", "b"));
-    assertTrue(isHeard(member, "a", "a", "x"));
-    assertTrue(isHeard(executor, "x", "x", "a"));
+    assertTrue(isDelivered(member, "a", "a", "b"));
+    assertTrue(isDelivered(member, "a", "a", "x"));
+    assertTrue(isDelivered(executor, "x", "x", "a"));
   }
 
   @Test
   void executorCannotImpersonateOtherNodes() throws LinkException {
     for (String other : Set.of("b", "y")) {
-      assertFalse(isHeard(executor, "x", other, "a"), other);
-      assertFalse(isHeard(executor, other, other, "a"), other);
+      assertFalse(isDelivered(executor, "x", other, "a"), other);
+      assertFalse(isDelivered(executor, other, other, "a"), other);
     }
   }
 
@@ -86,21 +86,21 @@ class ExecutorKeyTest {
   @Test
   void executorKeyCannotDeriveMemberSecretsOrIssueKeys() {
     assertThrows(LinkException.class, () -> executor.secret("anything"));
-    assertThrows(LinkException.class, () -> executor.issue("y", folder.resolve("y.key")));
+    assertThrows(LinkException.class, () -> executor.issue("y", directory.resolve("y.key")));
   }
 
   private static String handshake(ClusterKey server, ClusterKey client) throws Exception {
-    try (SSLServerSocket door =
+    try (SSLServerSocket serverSocket =
         (SSLServerSocket)
             server
                 .tls()
                 .getServerSocketFactory()
                 .createServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      door.setNeedClientAuth(true);
-      CompletableFuture<String> heard =
+      serverSocket.setNeedClientAuth(true);
+      CompletableFuture<String> received =
           CompletableFuture.supplyAsync(
               () -> {
-                try (SSLSocket socket = (SSLSocket) door.accept()) {
+                try (SSLSocket socket = (SSLSocket) serverSocket.accept()) {
                   return "" + socket.getInputStream().read();
                 } catch (IOException e) {
                   return "refused";
@@ -111,25 +111,25 @@ class ExecutorKeyTest {
               client
                   .tls()
                   .getSocketFactory()
-                  .createSocket(InetAddress.getLoopbackAddress(), door.getLocalPort())) {
+                  .createSocket(InetAddress.getLoopbackAddress(), serverSocket.getLocalPort())) {
         socket.getOutputStream().write(7);
       } catch (IOException e) {
         return "refused";
       }
-      return heard.get();
+      return received.get();
     }
   }
 
   @Test
   void acceptsTlsConnectionsOnlyWithinSameCluster() throws Exception {
-    ClusterKey.generate(folder.resolve("other.key"));
-    ClusterKey other = ClusterKey.read(folder.resolve("other.key"));
-    other.issue("x", folder.resolve("other-x.key"));
+    ClusterKey.generate(directory.resolve("other.key"));
+    ClusterKey other = ClusterKey.read(directory.resolve("other.key"));
+    other.issue("x", directory.resolve("other-x.key"));
     assertEquals("7", handshake(member, member));
     assertEquals("7", handshake(member, executor));
     assertEquals("7", handshake(executor, member));
     assertEquals("refused", handshake(member, other));
-    assertEquals("refused", handshake(member, ClusterKey.read(folder.resolve("other-x.key"))));
+    assertEquals("refused", handshake(member, ClusterKey.read(directory.resolve("other-x.key"))));
     assertEquals("refused", handshake(executor, other));
   }
 }

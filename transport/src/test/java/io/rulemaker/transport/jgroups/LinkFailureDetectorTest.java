@@ -27,9 +27,9 @@ class LinkFailureDetectorTest {
     for (long end = nowMs + ms; nowMs < end; ) {
       nowMs += 100;
       for (int link : links) {
-        watch.heard(s2, link, nowMs);
+        watch.recordArrival(s2, link, nowMs);
       }
-      silent = watch.look(nowMs);
+      silent = watch.checkLinks(nowMs);
     }
     return silent;
   }
@@ -62,16 +62,16 @@ class LinkFailureDetectorTest {
   void ignoresSilenceCausedByLocalProcessPause() {
     pass(500, 0, 1);
     nowMs += 5_000;
-    watch.heard(s2, 0, nowMs); // Packets on the other link have not been read yet.
-    assertEquals(List.of(), watch.look(nowMs));
+    watch.recordArrival(s2, 0, nowMs); // Packets on the other link have not been read yet.
+    assertEquals(List.of(), watch.checkLinks(nowMs));
     assertEquals(List.of(), pass(500, 0));
   }
 
   @Test
   void reportsNoLinksForUnwatchedMember() {
     watch.watch(Map.of(), nowMs);
-    watch.heard(s2, 0, nowMs);
-    assertEquals(List.of(), watch.look(nowMs));
+    watch.recordArrival(s2, 0, nowMs);
+    assertEquals(List.of(), watch.checkLinks(nowMs));
     assertFalse(watch.isUp(s2, 0));
     assertEquals(List.of(), watch.links(List.of(s2)));
   }

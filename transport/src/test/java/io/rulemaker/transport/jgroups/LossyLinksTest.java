@@ -50,7 +50,7 @@ class LossyLinksTest {
   private static final class Node implements Receiver {
     final List<String> got = new CopyOnWriteArrayList<>();
     final List<View> views = new CopyOnWriteArrayList<>();
-    private final Random chance;
+    private final Random random;
     private final boolean[] cut = new boolean[2];
     volatile int dropPercent;
     volatile List<LinkFailureDetector.Link> links = List.of();
@@ -59,7 +59,7 @@ class LossyLinksTest {
 
     Node(int number, List<List<InetSocketAddress>> addresses, SSLContext key, long seed)
         throws Exception {
-      chance = new Random(seed * 31 + number);
+      random = new Random(seed * 31 + number);
       LinkDirectory directory = new LinkDirectory();
       List<InetSocketAddress> firsts = new ArrayList<>();
       Set<String> members = new HashSet<>();
@@ -94,7 +94,7 @@ class LossyLinksTest {
     }
 
     private synchronized boolean isLost(int link) {
-      return cut[link] || chance.nextInt(100) < dropPercent;
+      return cut[link] || random.nextInt(100) < dropPercent;
     }
 
     synchronized void cut(int link, boolean isCut) {
@@ -158,7 +158,7 @@ class LossyLinksTest {
   void deliversEachMessageOnceAndInOrder(long seed) throws Exception {
     start(seed);
     List<Integer> views = nodes.stream().map(node -> node.views.size()).toList();
-    Random chance = new Random(seed);
+    Random random = new Random(seed);
     nodes.forEach(node -> node.dropPercent = 10);
     int count = 900;
     List<String> expected = new ArrayList<>();
@@ -166,13 +166,13 @@ class LossyLinksTest {
       if (i % 50 == 0) {
         // Periodically cut at most one outgoing link of each node; the other link keeps working.
         for (Node node : nodes) {
-          int dead = chance.nextInt(3);
+          int dead = random.nextInt(3);
           node.cut(0, dead == 0);
           node.cut(1, dead == 1);
         }
-        Thread.sleep(chance.nextInt(150));
+        Thread.sleep(random.nextInt(150));
       }
-      nodes.get(i % NODES).sendToOthers(i, chance.nextInt(20) == 0 ? 100_000 : 40);
+      nodes.get(i % NODES).sendToOthers(i, random.nextInt(20) == 0 ? 100_000 : 40);
     }
     for (int sender = 0; sender < NODES; sender++) {
       expected.clear();

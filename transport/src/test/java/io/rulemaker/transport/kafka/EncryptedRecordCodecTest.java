@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
  * replaying records.
  */
 class EncryptedRecordCodecTest {
-  private static final byte[] ORDER = "an order".getBytes(StandardCharsets.UTF_8);
+  private static final byte[] ACTION = "an order".getBytes(StandardCharsets.UTF_8);
 
   private final EncryptedRecordCodec a = records("a", "a1", 1);
   private final EncryptedRecordCodec b = records("b", "b1", 1);
@@ -64,11 +64,11 @@ class EncryptedRecordCodecTest {
     EncryptedRecordCodec reader = member("a");
     reader.setExecutors(Set.of("x"));
     EncryptedRecordCodec x = executor("x", "x");
-    assertTrue(reader.message(read(x.message("a", "a1", ORDER))).isPresent());
-    assertTrue(x.message(read(reader.message("x", "x1", ORDER))).isPresent());
+    assertTrue(reader.message(read(x.message("a", "a1", ACTION))).isPresent());
+    assertTrue(x.message(read(reader.message("x", "x1", ACTION))).isPresent());
     for (String other : new String[] {"b", "y"}) {
       EncryptedRecordCodec forger = executor("x", other);
-      assertTrue(reader.message(read(forger.message("a", "a1", ORDER))).isEmpty(), other);
+      assertTrue(reader.message(read(forger.message("a", "a1", ACTION))).isEmpty(), other);
       Presence present = new Presence(other, other + "1", -1, false, false, 20);
       assertTrue(reader.presence(read(forger.presence(present))).isEmpty(), other);
       assertTrue(reader.attendance(read(forger.attendance(present))).isEmpty(), other);
@@ -100,11 +100,11 @@ class EncryptedRecordCodecTest {
 
   @Test
   void deliversMessageOnceAndOnlyToAddressedInstance() {
-    ProducerRecord<byte[], byte[]> message = a.message("b", "b1", ORDER);
+    ProducerRecord<byte[], byte[]> message = a.message("b", "b1", ACTION);
     assertFalse(new String(message.value(), StandardCharsets.ISO_8859_1).contains("order"));
     Arrival.Bytes arrival = (Arrival.Bytes) b.message(read(message)).orElseThrow();
     assertEquals("a", arrival.sender());
-    assertArrayEquals(ORDER, arrival.body());
+    assertArrayEquals(ACTION, arrival.body());
     assertTrue(b.message(read(message)).isEmpty(), "a copy");
     assertTrue(records("c", "c1", 1).message(read(message)).isEmpty(), "another receiver");
     assertTrue(records("b", "b2", 1).message(read(message)).isEmpty(), "its next start");
@@ -112,31 +112,31 @@ class EncryptedRecordCodecTest {
 
   @Test
   void rejectsOlderMessageAfterNewerOne() {
-    ProducerRecord<byte[], byte[]> first = a.message("b", "b1", ORDER);
-    ProducerRecord<byte[], byte[]> second = a.message("b", "b1", ORDER);
+    ProducerRecord<byte[], byte[]> first = a.message("b", "b1", ACTION);
+    ProducerRecord<byte[], byte[]> second = a.message("b", "b1", ACTION);
     assertTrue(b.message(read(second)).isPresent());
     assertTrue(b.message(read(first)).isEmpty());
   }
 
   @Test
   void rejectsRecordsSealedWithDifferentKey() {
-    EncryptedRecordCodec stranger = records("a", "a1", 2);
-    assertTrue(b.message(read(stranger.message("b", "b1", ORDER))).isEmpty());
+    EncryptedRecordCodec outsider = records("a", "a1", 2);
+    assertTrue(b.message(read(outsider.message("b", "b1", ACTION))).isEmpty());
     assertTrue(
-        b.presence(read(stranger.presence(new Presence("a", "a1", -1, false, false, 20))))
+        b.presence(read(outsider.presence(new Presence("a", "a1", -1, false, false, 20))))
             .isEmpty());
   }
 
   @Test
   void rejectsRecordWithTamperedHeaderOrBody() {
     for (String header : new String[] {"from", "from-instance", "number", "to-instance", "to"}) {
-      ProducerRecord<byte[], byte[]> message = a.message("c", "c1", ORDER);
+      ProducerRecord<byte[], byte[]> message = a.message("c", "c1", ACTION);
       message.headers().remove("to").add("to", new byte[] {'b'});
       message.headers().remove("to-instance").add("to-instance", new byte[] {'b', '1'});
       message.headers().remove(header).add(header, new byte[] {'b', '1'});
       assertTrue(b.message(read(message)).isEmpty(), header);
     }
-    ProducerRecord<byte[], byte[]> message = a.message("b", "b1", ORDER);
+    ProducerRecord<byte[], byte[]> message = a.message("b", "b1", ACTION);
     message.value()[0] ^= 1;
     assertTrue(b.message(read(message)).isEmpty());
   }
@@ -148,7 +148,7 @@ class EncryptedRecordCodecTest {
     assertEquals(3, b.presence(read(presence)).orElseThrow().rank());
     assertTrue(
         b.presence(read(a.presence(new Presence("c", "c1", 3, false, false, 20)))).isEmpty());
-    assertTrue(b.presence(read(a.message("b", "b1", ORDER))).isEmpty());
+    assertTrue(b.presence(read(a.message("b", "b1", ACTION))).isEmpty());
   }
 
   /**
@@ -169,7 +169,7 @@ class EncryptedRecordCodecTest {
 
   @Test
   void ignoresUnsupportedFormatAndGarbage() {
-    ProducerRecord<byte[], byte[]> message = a.message("b", "b1", ORDER);
+    ProducerRecord<byte[], byte[]> message = a.message("b", "b1", ACTION);
     message.headers().remove("format").add("format", new byte[] {'1'});
     assertTrue(b.message(read(message)).isEmpty());
     ProducerRecord<byte[], byte[]> bare =

@@ -90,9 +90,9 @@ class KafkaPermissionsTest {
     assertTrue(all.remove(binding(all, kind, operation)));
     broker.allow(all);
     try (WatchedMember member = member(cluster)) {
-      String line = member.awaitTrouble(0);
-      String says = "brokers [" + broker.sasl() + "] deny this node ";
-      assertTrue(line.startsWith(says + missing.replace("NAME", cluster)), line);
+      String line = member.awaitLinkError(0);
+      String messagePrefix = "brokers [" + broker.sasl() + "] deny this node ";
+      assertTrue(line.startsWith(messagePrefix + missing.replace("NAME", cluster)), line);
       int mark = member.mark();
       obey(line);
       member.awaitView(mark);
@@ -134,7 +134,7 @@ class KafkaPermissionsTest {
   @Test
   void reportsAllMissingPermissionsInTwoSteps() throws Exception {
     try (WatchedMember member = member("nothing")) {
-      String line = member.awaitTrouble(0);
+      String line = member.awaitLinkError(0);
       obey(line);
       int mark = member.mark();
       line =
@@ -156,7 +156,7 @@ class KafkaPermissionsTest {
       int mark = member.mark();
       broker.forbid(taken);
       member.await(mark, line -> line.startsWith("CUT OFF"), "that it is cut off");
-      String line = member.awaitTrouble(mark);
+      String line = member.awaitLinkError(mark);
       mark = member.mark();
       obey(line);
       member.awaitView(mark);

@@ -37,11 +37,11 @@ class KafkaSecurityTest {
     return new WatchedMember("a", cluster, brokers, client, key, 1);
   }
 
-  private static void assertTrouble(
+  private static void assertLinkError(
       String expected, String cluster, String brokers, Map<String, String> client)
       throws Exception {
     try (WatchedMember member = member(cluster, brokers, client)) {
-      assertEquals("brokers [" + brokers + "] " + expected, member.awaitTrouble(0));
+      assertEquals("brokers [" + brokers + "] " + expected, member.awaitLinkError(0));
     }
   }
 
@@ -54,7 +54,7 @@ class KafkaSecurityTest {
 
   @Test
   void reportsPlaintextClientOnTlsPort() throws Exception {
-    assertTrouble(
+    assertLinkError(
         "require TLS on this port; check bootstrap in node.yaml, or set"
             + " security.protocol of the bus to [SSL]; retrying",
         "plain",
@@ -64,7 +64,7 @@ class KafkaSecurityTest {
 
   @Test
   void reportsTlsClientOnPlaintextPort() throws Exception {
-    assertTrouble(
+    assertLinkError(
         "do not use TLS on this port; check bootstrap in node.yaml, or set"
             + " security.protocol of the bus to [PLAINTEXT]; retrying",
         "over",
@@ -75,7 +75,7 @@ class KafkaSecurityTest {
   @Test
   void reportsUntrustedBrokerCertificate() throws Exception {
     try (WatchedMember member = member("strange", broker.tls(), broker.trusting("stranger"))) {
-      String line = member.awaitTrouble(0);
+      String line = member.awaitLinkError(0);
       String start =
           "brokers [" + broker.tls() + "] failed the TLS handshake: SSL handshake failed (";
       assertTrue(line.startsWith(start), line);
@@ -105,7 +105,7 @@ class KafkaSecurityTest {
     client.putAll(SecureBroker.as("alice", "other"));
     client.put("security.protocol", "SASL_SSL");
     try (WatchedMember member = member("password", broker.saslTls(), client)) {
-      String line = member.awaitTrouble(0);
+      String line = member.awaitLinkError(0);
       assertEquals(
           "brokers ["
               + broker.saslTls()
@@ -119,10 +119,10 @@ class KafkaSecurityTest {
           0, one -> one.startsWith("REFUSED") && refusals.incrementAndGet() == 2, "a retry");
       Thread.sleep(3_000); // Leave time to count further retries and log lines.
       long attempts = member.since(0).stream().filter(one -> one.startsWith("REFUSED")).count();
-      long told = member.since(0).stream().filter(("LOG " + line)::equals).count();
+      long logCount = member.since(0).stream().filter(("LOG " + line)::equals).count();
       // Retries follow after 0.25 s, 0.5 s, 1 s, 2 s and 4 s; there are fewer on a busy machine.
       assertTrue(attempts <= 7, attempts + " attempts");
-      assertEquals(1, told);
+      assertEquals(1, logCount);
       int mark = member.mark();
       broker.setPassword("alice", "other");
       member.awaitView(mark);
@@ -131,14 +131,14 @@ class KafkaSecurityTest {
 
   @Test
   void backsOffWhenServerClosesConnections() throws Exception {
-    AtomicInteger knocks = new AtomicInteger();
-    try (ServerSocket door = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"))) {
+    AtomicInteger connectionAttempts = new AtomicInteger();
+    try (ServerSocket serverSocket = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"))) {
       Thread doorman =
           new Thread(
               () -> {
-                while (!door.isClosed()) {
-                  try (Socket guest = door.accept()) {
-                    knocks.incrementAndGet();
+                while (!serverSocket.isClosed()) {
+                  try (Socket guest = serverSocket.accept()) {
+                    connectionAttempts.incrementAndGet();
                   } catch (IOException e) {
                     return; // the test has ended
                   }
@@ -146,16 +146,18 @@ class KafkaSecurityTest {
               });
       doorman.setDaemon(true);
       doorman.start();
-      String address = "127.0.0.1:" + door.getLocalPort();
-      long begunNs = System.nanoTime();
+      String address = "127.0.0.1:" + serverSocket.getLocalPort();
+      long startNs = System.nanoTime();
       try (WatchedMember member = member("closed", address, Map.of())) {
-        String line = member.awaitTrouble(0);
+        String line = member.awaitLinkError(0);
         assertTrue(line.startsWith("brokers [" + address + "] are not responding; check "), line);
         Thread.sleep(2_000); // Leave time to count the connection attempts.
       }
-      double seconds = (System.nanoTime() - begunNs) / 1e9;
+      double seconds = (System.nanoTime() - startNs) / 1e9;
       // The client waits 50 ms, 100 ms … 500 ms between two attempts.
-      assertTrue(knocks.get() <= 8 + 3 * seconds, knocks + " in " + seconds + " s");
+      assertTrue(
+          connectionAttempts.get() <= 8 + 3 * seconds,
+          connectionAttempts + " in " + seconds + " s");
     }
   }
 }

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * operators.
  */
 class KafkaTopicsTest {
-  private static final int PATIENCE_MS = 30_000;
+  private static final int TIMEOUT_MS = 30_000;
 
   private static LocalBroker broker;
 
@@ -55,8 +55,7 @@ class KafkaTopicsTest {
 
   private static String refusal(Class<? extends Exception> kind, KafkaSettings settings) {
     String text =
-        assertThrows(kind, () -> new KafkaTopics(settings, PATIENCE_MS).ensureTopics())
-            .getMessage();
+        assertThrows(kind, () -> new KafkaTopics(settings, TIMEOUT_MS).ensureTopics()).getMessage();
     assertEquals(1, text.lines().count());
     return text;
   }
@@ -64,9 +63,9 @@ class KafkaTopicsTest {
   @Test
   void createsTopicsOnceAndReusesThem() throws Exception {
     KafkaSettings settings = settings("first", 1);
-    int partitions = new KafkaTopics(settings, PATIENCE_MS).ensureTopics();
+    int partitions = new KafkaTopics(settings, TIMEOUT_MS).ensureTopics();
     assertEquals(16, partitions);
-    assertEquals(partitions, new KafkaTopics(settings, PATIENCE_MS).ensureTopics());
+    assertEquals(partitions, new KafkaTopics(settings, TIMEOUT_MS).ensureTopics());
     try (Admin admin = admin()) {
       assertTrue(admin.listTopics().names().get().contains("rulemaker.first.presence"));
     }
@@ -79,7 +78,7 @@ class KafkaTopicsTest {
         Admin admin = admin()) {
       assertEquals(0, KafkaTopics.find(settings, client));
       assertFalse(admin.listTopics().names().get().contains(settings.messagesTopic()));
-      int partitions = new KafkaTopics(settings, PATIENCE_MS).ensureTopics();
+      int partitions = new KafkaTopics(settings, TIMEOUT_MS).ensureTopics();
       assertEquals(partitions, KafkaTopics.find(settings, client));
     }
   }
@@ -95,7 +94,7 @@ class KafkaTopicsTest {
       throws Exception {
     String cluster = "wrong-" + topic;
     KafkaSettings settings = settings(cluster, 1);
-    new KafkaTopics(settings, PATIENCE_MS).ensureTopics();
+    new KafkaTopics(settings, TIMEOUT_MS).ensureTopics();
     String whole = "rulemaker." + cluster + "." + topic;
     alter(whole, name, wrong);
     assertEquals(
@@ -149,7 +148,7 @@ class KafkaTopicsTest {
   void recoversAutomaticallyOnceTopicIsFixed(@TempDir Path dir) throws Exception {
     Path key = dir.resolve("key");
     ClusterKey.generate(key);
-    new KafkaTopics(settings("mended", 1), PATIENCE_MS).ensureTopics();
+    new KafkaTopics(settings("mended", 1), TIMEOUT_MS).ensureTopics();
     alter("rulemaker.mended.messages", "cleanup.policy", "compact");
     try (WatchedMember member =
         new WatchedMember("a", "mended", broker.address(), Map.of(), key, 1)) {
@@ -164,7 +163,7 @@ class KafkaTopicsTest {
   void warnsIfReplicationFactorIsLowerThanConfigured(@TempDir Path dir) throws Exception {
     Path key = dir.resolve("key");
     ClusterKey.generate(key);
-    new KafkaTopics(settings("copies", 1), PATIENCE_MS).ensureTopics();
+    new KafkaTopics(settings("copies", 1), TIMEOUT_MS).ensureTopics();
     try (WatchedMember member =
         new WatchedMember("a", "copies", broker.address(), Map.of(), key, 3)) {
       member.awaitView(0);
@@ -184,10 +183,11 @@ class KafkaTopicsTest {
     BrokerSettings asInstalled =
         BrokerSettings.alone().with(Map.of("transaction.state.log.replication.factor", "3"));
     String jars = System.getProperty("java.class.path");
-    try (LocalBroker lonely = new LocalBroker(dir, jars, List.of(), asInstalled)) {
-      lonely.awaitStart();
+    try (LocalBroker singleBroker = new LocalBroker(dir, jars, List.of(), asInstalled)) {
+      singleBroker.awaitStart();
       KafkaSettings settings =
-          new KafkaSettings("a", "x", lonely.address(), Map.of(), 1, Path.of("key"), 3_000, false);
+          new KafkaSettings(
+              "a", "x", singleBroker.address(), Map.of(), 1, Path.of("key"), 3_000, false);
       String line =
           assertThrows(
                   RetriableBrokerException.class,
@@ -195,7 +195,7 @@ class KafkaTopicsTest {
               .getMessage();
       assertEquals(
           "brokers ["
-              + lonely.address()
+              + singleBroker.address()
               + "] are reachable, but no transaction coordinator is available; check that"
               + " topic [__transaction_state] has a leader, and that"
               + " transaction.state.log.replication.factor does not exceed the number of"

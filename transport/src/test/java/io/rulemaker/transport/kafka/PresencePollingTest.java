@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** Tests when an executor pauses and resumes reading the presence topic. */
 class PresencePollingTest {
   private static final TopicPartition PRESENCE = new TopicPartition("presence", 0);
-  private static final TopicPartition ORDERS = new TopicPartition("orders", 3);
+  private static final TopicPartition ACTIONS_PARTITION = new TopicPartition("orders", 3);
   private static final int INTERVAL_MS = 1_500;
 
   private final MockConsumer<byte[], byte[]> consumer = new MockConsumer<>("latest");
@@ -23,9 +23,9 @@ class PresencePollingTest {
   private long written;
 
   PresencePollingTest() {
-    consumer.assign(List.of(PRESENCE, ORDERS));
-    consumer.updateEndOffsets(Map.of(PRESENCE, 0L, ORDERS, 0L));
-    consumer.seekToEnd(List.of(PRESENCE, ORDERS));
+    consumer.assign(List.of(PRESENCE, ACTIONS_PARTITION));
+    consumer.updateEndOffsets(Map.of(PRESENCE, 0L, ACTIONS_PARTITION, 0L));
+    consumer.seekToEnd(List.of(PRESENCE, ACTIONS_PARTITION));
   }
 
   private void read(long nowMs) {
@@ -57,7 +57,7 @@ class PresencePollingTest {
 
   @Test
   void doesNotPauseAfterLeaderMessage() {
-    write(ORDERS);
+    write(ACTIONS_PARTITION);
     read(0);
     assertEquals(Set.of(), consumer.paused());
   }

@@ -19,92 +19,93 @@ class PresenceTrackerTest {
 
   @Test
   void listsMembersInJoinOrder() {
-    presenceTracker.heard(beats("b", 12), 40, 0); // b joined before this member started reading.
-    presenceTracker.heard(joins("a"), 41, 100);
-    presenceTracker.heard(beats("c", 7), 42, 200);
+    presenceTracker.recordPresence(
+        beats("b", 12), 40, 0); // b joined before this member started reading.
+    presenceTracker.recordPresence(joins("a"), 41, 100);
+    presenceTracker.recordPresence(beats("c", 7), 42, 200);
     assertEquals(List.of("c", "b", "a"), presenceTracker.members());
   }
 
   @Test
   void dropsMemberSilentForTimeoutByBrokerClock() {
-    presenceTracker.heard(joins("a"), 1, 10);
-    presenceTracker.heard(joins("b"), 2, 500);
-    presenceTracker.heard(beats("b", 2), 3, 1_000);
+    presenceTracker.recordPresence(joins("a"), 1, 10);
+    presenceTracker.recordPresence(joins("b"), 2, 500);
+    presenceTracker.recordPresence(beats("b", 2), 3, 1_000);
     assertEquals(List.of("a", "b"), presenceTracker.members());
-    presenceTracker.heard(beats("b", 2), 4, 1_010);
+    presenceTracker.recordPresence(beats("b", 2), 4, 1_010);
     assertEquals(List.of("b"), presenceTracker.members());
   }
 
   @Test
   void appliesLongerTimeoutOnlyToNodesStillPresent() {
-    presenceTracker.heard(joins("a"), 1, 10);
-    presenceTracker.heard(joins("b"), 2, 500);
-    presenceTracker.heard(joins("c"), 3, 1_000);
-    presenceTracker.heard(beats("c", 3), 4, 1_400);
+    presenceTracker.recordPresence(joins("a"), 1, 10);
+    presenceTracker.recordPresence(joins("b"), 2, 500);
+    presenceTracker.recordPresence(joins("c"), 3, 1_000);
+    presenceTracker.recordPresence(beats("c", 3), 4, 1_400);
 
     presenceTracker.setFailureTimeoutMs(10_000);
-    presenceTracker.heard(beats("c", 3), 5, 5_000);
+    presenceTracker.recordPresence(beats("c", 3), 5, 5_000);
 
     assertEquals(List.of("b", "c"), presenceTracker.members());
   }
 
   @Test
   void doesNotCountBrokerOutageAsSilence() {
-    presenceTracker.heard(joins("a"), 1, 10);
-    presenceTracker.heard(joins("b"), 2, 400);
-    presenceTracker.heard(beats("b", 2), 3, 60_000); // The brokers were down for a minute.
+    presenceTracker.recordPresence(joins("a"), 1, 10);
+    presenceTracker.recordPresence(joins("b"), 2, 400);
+    presenceTracker.recordPresence(beats("b", 2), 3, 60_000); // The brokers were down for a minute.
     assertEquals(List.of("a", "b"), presenceTracker.members());
     // One member reconnects to the brokers sooner than the other.
-    presenceTracker.heard(beats("b", 2), 4, 60_400);
-    presenceTracker.heard(beats("b", 2), 5, 60_800);
+    presenceTracker.recordPresence(beats("b", 2), 4, 60_400);
+    presenceTracker.recordPresence(beats("b", 2), 5, 60_800);
     assertEquals(List.of("a", "b"), presenceTracker.members());
-    presenceTracker.heard(beats("b", 2), 6, 61_200);
-    presenceTracker.heard(beats("b", 2), 7, 61_300);
+    presenceTracker.recordPresence(beats("b", 2), 6, 61_200);
+    presenceTracker.recordPresence(beats("b", 2), 7, 61_300);
     assertEquals(List.of("a", "b"), presenceTracker.members());
     // Counted silence of a: 390 ms before the outage, plus 700 ms after the grace period that
     // follows it.
-    presenceTracker.heard(beats("b", 2), 8, 61_500);
+    presenceTracker.recordPresence(beats("b", 2), 8, 61_500);
     assertEquals(List.of("b"), presenceTracker.members());
   }
 
   @Test
   void keepsMemberThatReconnectsLaterThanOthers() {
-    presenceTracker.heard(joins("a"), 1, 10);
-    presenceTracker.heard(joins("b"), 2, 10);
-    presenceTracker.heard(beats("b", 2), 3, 60_000);
-    presenceTracker.heard(beats("b", 2), 4, 60_400);
-    presenceTracker.heard(beats("b", 2), 5, 60_800);
-    presenceTracker.heard(beats("a", 1), 6, 60_990);
-    presenceTracker.heard(beats("b", 2), 7, 61_200);
+    presenceTracker.recordPresence(joins("a"), 1, 10);
+    presenceTracker.recordPresence(joins("b"), 2, 10);
+    presenceTracker.recordPresence(beats("b", 2), 3, 60_000);
+    presenceTracker.recordPresence(beats("b", 2), 4, 60_400);
+    presenceTracker.recordPresence(beats("b", 2), 5, 60_800);
+    presenceTracker.recordPresence(beats("a", 1), 6, 60_990);
+    presenceTracker.recordPresence(beats("b", 2), 7, 61_200);
     assertEquals(List.of("a", "b"), presenceTracker.members());
   }
 
   @Test
   void ranksRejoinedMemberLastDespiteInFlightHeartbeat() {
-    presenceTracker.heard(joins("a"), 1, 0);
-    presenceTracker.heard(joins("b"), 2, 0);
-    presenceTracker.heard(joins("a"), 3, 10);
-    presenceTracker.heard(beats("a", 1), 4, 20);
+    presenceTracker.recordPresence(joins("a"), 1, 0);
+    presenceTracker.recordPresence(joins("b"), 2, 0);
+    presenceTracker.recordPresence(joins("a"), 3, 10);
+    presenceTracker.recordPresence(beats("a", 1), 4, 20);
     assertEquals(List.of("b", "a"), presenceTracker.members());
   }
 
   @Test
   void requiresRejoinAfterMemberIsConsideredFailed() {
-    presenceTracker.heard(joins("a"), 1, 10);
-    presenceTracker.heard(joins("b"), 2, 500);
-    presenceTracker.heard(beats("b", 2), 3, 800);
-    presenceTracker.heard(beats("a", 1), 4, 1_010);
+    presenceTracker.recordPresence(joins("a"), 1, 10);
+    presenceTracker.recordPresence(joins("b"), 2, 500);
+    presenceTracker.recordPresence(beats("b", 2), 3, 800);
+    presenceTracker.recordPresence(beats("a", 1), 4, 1_010);
     assertEquals(List.of("b"), presenceTracker.members());
-    presenceTracker.heard(joins("a"), 5, 1_100);
+    presenceTracker.recordPresence(joins("a"), 5, 1_100);
     assertEquals(List.of("b", "a"), presenceTracker.members());
   }
 
   @Test
   void removesMemberOnlyOnLeaveOfCurrentInstance() {
-    presenceTracker.heard(joins("a"), 1, 0);
-    presenceTracker.heard(new Presence("a", "a0", 0, true, false, 0), 2, 0);
+    presenceTracker.recordPresence(joins("a"), 1, 0);
+    presenceTracker.recordPresence(new Presence("a", "a0", 0, true, false, 0), 2, 0);
     assertEquals(List.of("a"), presenceTracker.members());
-    presenceTracker.heard(new Presence("a", "a1", 1, true, false, 0), 3, 0);
+    presenceTracker.recordPresence(new Presence("a", "a1", 1, true, false, 0), 3, 0);
     assertEquals(List.of(), presenceTracker.members());
   }
 }

@@ -26,12 +26,12 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("long")
 class ThreeBrokersTest {
-  @TempDir Path folder;
+  @TempDir Path directory;
   private final List<LocalBroker> brokers = new ArrayList<>();
 
   private void start() throws Exception {
     for (BrokerSettings each : BrokerSettings.together(3)) {
-      Path own = Files.createDirectory(folder.resolve("k" + brokers.size()));
+      Path own = Files.createDirectory(directory.resolve("k" + brokers.size()));
       brokers.add(new LocalBroker(own, System.getProperty("java.class.path"), List.of(), each));
     }
     for (LocalBroker broker : brokers) {
@@ -87,7 +87,7 @@ class ThreeBrokersTest {
   @Test
   void toleratesOneBrokerFailureAndWaitsOutTwo() throws Exception {
     start();
-    Path key = folder.resolve("key");
+    Path key = directory.resolve("key");
     ClusterKey.generate(key);
     try (WatchedMember a = member("a", key);
         WatchedMember b = afterwards(a, "b", key)) {
@@ -103,7 +103,7 @@ class ThreeBrokersTest {
       act(a, "second");
       awaitTogether(a);
       awaitTogether(b);
-      assertNobodyHeldLost(a.since(markA));
+      assertNoMemberReportedLost(a.since(markA));
 
       markA = a.mark();
       markB = b.mark();
@@ -125,7 +125,7 @@ class ThreeBrokersTest {
       next.awaitStart();
       a.await(markA, "VIEW [a, b]"::equals, "both, as senior as before");
       b.await(markB, "VIEW [a, b]"::equals, "both, as senior as before");
-      assertNobodyHeldLost(a.since(markA));
+      assertNoMemberReportedLost(a.since(markA));
       a.channel()
           .lead(false); // The member lost its leadership because its writes were not confirmed.
       message(a, b, markB, "two of three again");
@@ -155,7 +155,7 @@ class ThreeBrokersTest {
     return !views.isEmpty() && views.get(views.size() - 1).equals("VIEW [a, b]");
   }
 
-  private static void assertNobodyHeldLost(List<String> lines) {
+  private static void assertNoMemberReportedLost(List<String> lines) {
     assertFalse(lines.contains("VIEW [a]"), lines::toString);
     assertFalse(lines.contains("VIEW [b, a]"), lines::toString);
     assertTrue(

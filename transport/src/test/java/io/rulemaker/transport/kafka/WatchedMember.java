@@ -31,7 +31,7 @@ final class WatchedMember implements AutoCloseable {
   private final Logger logger = (Logger) LoggerFactory.getLogger(PACKAGE);
   private final Logger library = (Logger) LoggerFactory.getLogger(REFUSED_CLIENT);
   private final Level before = logger.getLevel();
-  private final List<String> said = new ArrayList<>();
+  private final List<String> output = new ArrayList<>();
   private final AppenderBase<ILoggingEvent> ear =
       new AppenderBase<>() {
         @Override
@@ -80,9 +80,9 @@ final class WatchedMember implements AutoCloseable {
 
   /** Records an event. */
   void handleIncoming(String line) {
-    synchronized (said) {
-      said.add(line);
-      said.notifyAll();
+    synchronized (output) {
+      output.add(line);
+      output.notifyAll();
     }
   }
 
@@ -91,30 +91,30 @@ final class WatchedMember implements AutoCloseable {
   }
 
   int mark() {
-    synchronized (said) {
-      return said.size();
+    synchronized (output) {
+      return output.size();
     }
   }
 
   List<String> since(int mark) {
-    synchronized (said) {
-      return List.copyOf(said.subList(mark, said.size()));
+    synchronized (output) {
+      return List.copyOf(output.subList(mark, output.size()));
     }
   }
 
   /** Waits for the first matching line after a mark and returns it. */
   String await(int mark, Predicate<String> fits, String what) throws InterruptedException {
     long deadline = System.nanoTime() + TIMEOUT_MS * 1_000_000;
-    synchronized (said) {
+    synchronized (output) {
       for (int next = mark; ; next++) {
-        while (next >= said.size()) {
+        while (next >= output.size()) {
           if (System.nanoTime() > deadline) {
-            fail("never said: " + what + "; but " + said);
+            fail("never said: " + what + "; but " + output);
           }
-          said.wait(1_000);
+          output.wait(1_000);
         }
-        if (fits.test(said.get(next))) {
-          return said.get(next);
+        if (fits.test(output.get(next))) {
+          return output.get(next);
         }
       }
     }
@@ -125,7 +125,7 @@ final class WatchedMember implements AutoCloseable {
   }
 
   /** Waits for the log line that reports a broker problem and returns it. */
-  String awaitTrouble(int mark) throws InterruptedException {
+  String awaitLinkError(int mark) throws InterruptedException {
     String line = await(mark, text -> text.startsWith("LOG brokers"), "what is wrong");
     return line.substring("LOG ".length());
   }

@@ -33,7 +33,7 @@ class WitnessServerTest {
   private static final long LEASE_MS = 60_000;
 
   @TempDir static Path keys;
-  @TempDir Path folder;
+  @TempDir Path directory;
   private WitnessServer server;
   private String address;
 
@@ -53,7 +53,7 @@ class WitnessServerTest {
     InetSocketAddress listen = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
     server =
         new WitnessServer(
-            listen, ClusterKey.read(keys.resolve(key)), new BallotFiles(folder.resolve("b")));
+            listen, ClusterKey.read(keys.resolve(key)), new BallotFiles(directory.resolve("b")));
     Thread thread = new Thread(server::serve, "witness-server");
     thread.setDaemon(true);
     thread.start();
@@ -66,12 +66,12 @@ class WitnessServerTest {
   }
 
   /** A member that requests votes with its cluster's key. */
-  private final class Asker implements AutoCloseable {
+  private final class VoteClient implements AutoCloseable {
     private final BlockingQueue<WitnessVoteResponse> answers = new LinkedBlockingQueue<>();
     private final String node;
     private final WitnessLink link;
 
-    Asker(String cluster, String node) {
+    VoteClient(String cluster, String node) {
       this.node = node;
       this.link = new WitnessLink(keys.resolve(cluster), node, 2_000, answers::add);
     }
@@ -101,9 +101,9 @@ class WitnessServerTest {
 
   @Test
   void keepsSeparateVotePerClusterAcrossRestart() throws Exception {
-    try (Asker a = new Asker("one", "a");
-        Asker b = new Asker("one", "b");
-        Asker other = new Asker("two", "b")) {
+    try (VoteClient a = new VoteClient("one", "a");
+        VoteClient b = new VoteClient("one", "b");
+        VoteClient other = new VoteClient("two", "b")) {
       WitnessVoteResponse given = a.ask(64);
       assertNull(given.refusal());
       assertEquals(Refusal.HELD, b.ask(65).refusal());
@@ -115,7 +115,7 @@ class WitnessServerTest {
       server.close();
       start("own", port);
       WitnessVoteResponse after = b.ask(129);
-      assertEquals(Refusal.HELD, after.refusal(), "a may count on it still");
+      assertEquals(Refusal.HELD, after.refusal(), "a may still count on it");
       assertEquals(given.witness(), after.witness());
       assertTrue(a.link.state().up());
     }
@@ -123,10 +123,10 @@ class WitnessServerTest {
 
   @Test
   void doesNotGrantVoteThatCannotBePersisted() throws Exception {
-    try (Asker a = new Asker("one", "a")) {
+    try (VoteClient a = new VoteClient("one", "a")) {
       assertNull(a.ask(64).refusal());
-      Path files = folder.resolve("b");
-      Files.move(files, folder.resolve("gone"));
+      Path files = directory.resolve("b");
+      Files.move(files, directory.resolve("gone"));
       ConfigurationVersion order = new ConfigurationVersion(0, 0, 1, 0);
       a.link.ask(address, new WitnessVoteRequest("a", 128, LEASE_MS, order, null, 128));
       assertNull(a.answers.poll(1, TimeUnit.SECONDS));
@@ -140,7 +140,7 @@ class WitnessServerTest {
     String before = address;
     start("two", port);
     assertNotEquals(before, address);
-    try (Asker a = new Asker("one", "a")) {
+    try (VoteClient a = new VoteClient("one", "a")) {
       a.link.keep(before);
       until(() -> a.link.state() != null);
       assertFalse(a.link.state().up());

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** Verifies that an adopted cluster either continues unchanged or stays frozen. */
 class AdoptionTest extends LiveConnectionTest {
-  private final StringWriter said = new StringWriter();
+  private final StringWriter output = new StringWriter();
   private Element former;
   private MutatingSession session;
 
@@ -35,7 +35,7 @@ class AdoptionTest extends LiveConnectionTest {
     cluster.cib.insert(0, held.copy());
     session =
         new MutatingSession(
-            new Console(new PrintWriter(said), new PrintWriter(said)), w -> cluster);
+            new Console(new PrintWriter(output), new PrintWriter(output)), w -> cluster);
   }
 
   private String options() {
@@ -62,7 +62,7 @@ class AdoptionTest extends LiveConnectionTest {
         element ->
             element.removeChildren(child -> "vip".equals(child.id()) && child.is("lrm_resource")));
     assertThrows(AdminException.class, () -> session.apply(Adoption.finish(former, false, 0)));
-    assertTrue(said.toString().contains("vip was {n1=STARTED} and is now {}"), said.toString());
+    assertTrue(output.toString().contains("vip was {n1=STARTED} and is now {}"), output.toString());
     assertTrue(options().contains("name=\"maintenance-mode\" value=\"true\""), options());
   }
 

@@ -30,18 +30,18 @@ class ClusterPoliciesTest extends LiveConnectionTest {
       end
       """;
 
-  @TempDir Path folder;
+  @TempDir Path directory;
   private Path file;
 
   @BeforeEach
   void writePolicy() throws IOException {
-    file = Files.writeString(folder.resolve("full.drl"), NEVER_ON_N1);
+    file = Files.writeString(directory.resolve("full.drl"), NEVER_ON_N1);
   }
 
   @Test
   void loadsListsShowsAndRemovesPolicy() {
     assertEquals("No custom policies.\n", ok("policy", "list"));
-    assertEquals("Loaded full.drl\n", ok("policy", "load", folder.toString()));
+    assertEquals("Loaded full.drl\n", ok("policy", "load", directory.toString()));
     assertEquals("full.drl: 1 rule\n", ok("policy", "list"));
     assertEquals(NEVER_ON_N1, ok("policy", "show"));
     ok("configure", "primitive", "new", "ocf:heartbeat:Dummy");
@@ -74,7 +74,7 @@ class ClusterPoliciesTest extends LiveConnectionTest {
   void replaceWithCrmshTextKeepsPolicies() throws IOException {
     ok("policy", "load", file.toString());
     Path other =
-        Files.writeString(folder.resolve("other.crm"), "primitive x ocf:heartbeat:Dummy\n");
+        Files.writeString(directory.resolve("other.crm"), "primitive x ocf:heartbeat:Dummy\n");
     ok("configure", "replace", "--force", other.toString());
     assertEquals(NEVER_ON_N1, ok("policy", "show"));
   }
@@ -144,7 +144,7 @@ class ClusterPoliciesTest extends LiveConnectionTest {
 
   @Test
   void rejectsTwoFilesWithSameName() throws IOException {
-    Path other = Files.createDirectory(folder.resolve("other")).resolve("full.drl");
+    Path other = Files.createDirectory(directory.resolve("other")).resolve("full.drl");
     Files.writeString(other, NEVER_ON_N1.replace("nothing new", "nothing"));
     String error = refused(78, "policy", "load", file.toString(), other.toString());
     assertTrue(error.contains("Duplicate policy name 'full.drl'"), error);
@@ -190,7 +190,7 @@ class ClusterPoliciesTest extends LiveConnectionTest {
     ok("configure", "undo");
     assertEquals(before, section("resources"));
     ok("configure", "undo");
-    assertTrue(section("resources").contains("id=\"new\""), "the second takes back the first");
+    assertTrue(section("resources").contains("id=\"new\""), "the second change reverts the first");
     String error = refused(105, "configure", "undo", "0.99");
     assertTrue(error.contains("version '0.99' not found"), error);
   }
@@ -198,7 +198,7 @@ class ClusterPoliciesTest extends LiveConnectionTest {
   @Test
   void triesPolicyOnLiveClusterAndPastInputs() throws IOException {
     ok("configure", "primitive", "new", "ocf:heartbeat:Dummy");
-    Path inputs = Files.createDirectory(folder.resolve("inputs"));
+    Path inputs = Files.createDirectory(directory.resolve("inputs"));
     Files.writeString(inputs.resolve("pe-input-1"), CibWriter.write(cluster.cib));
     ok("configure", "location", "l", "new", "inf:", "n1");
     ok("policy", "try", "--inputs", inputs.toString(), file.toString());

@@ -16,10 +16,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the {@code rulemaker configure} commands. */
 class ConfigureCommandTest extends LiveConnectionTest {
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private String file(String text) throws IOException {
-    return Files.writeString(folder.resolve("input"), text).toString();
+    return Files.writeString(directory.resolve("input"), text).toString();
   }
 
   @Test
@@ -82,7 +82,7 @@ class ConfigureCommandTest extends LiveConnectionTest {
     assertTrue(section("resources").contains("<primitive id=\"db\" class=\"lsb\" type=\"db\"/>"));
     assertTrue(section("constraints").contains("<rsc_order id=\"o\""));
     assertTrue(section("resources").contains("<group id=\"web\">"));
-    assertEquals(1, cluster.heard.size());
+    assertEquals(1, cluster.receivedCommands.size());
   }
 
   @Test
@@ -123,14 +123,14 @@ class ConfigureCommandTest extends LiveConnectionTest {
 
   @Test
   void rejectsInvalidInputInOneLine() throws IOException {
-    assertTrue(refused(65, "configure", "load", folder + "/none").contains("no such file"));
+    assertTrue(refused(65, "configure", "load", directory + "/none").contains("no such file"));
     assertTrue(refused(65, "configure", "load", file("<cib><configuration>")).lines().count() == 1);
     assertTrue(refused(65, "configure", "load", file("<other/>")).contains("<other>"));
     assertTrue(refused(64, "configure", "load", file("group g\n")).contains("line 1"));
     assertTrue(
         refused(78, "configure", "load", file("order o web nothing"))
             .contains("nothing was changed"));
-    assertTrue(cluster.heard.isEmpty());
+    assertTrue(cluster.receivedCommands.isEmpty());
   }
 
   @Test
@@ -205,7 +205,7 @@ class ConfigureCommandTest extends LiveConnectionTest {
         errors);
     assertTrue(section("resources").contains("<primitive id=\"new\""));
     ok("configure", "property", "a=b");
-    assertEquals("", errors, "what was there before is not told again");
+    assertEquals("", errors, "existing warnings are not repeated");
     ok("configure", "load", file("primitive other ocf:nobody:Thing"), "--dry-run");
     assertTrue(errors.contains("'ocf:nobody:Thing'"), errors);
   }
@@ -225,6 +225,6 @@ class ConfigureCommandTest extends LiveConnectionTest {
   @Test
   void sendsLoadAsSingleCommandWithExpectedVersion() throws IOException {
     ok("configure", "load", file("primitive x lsb:x\nprimitive y lsb:y"));
-    assertEquals("0.5", heard(Command.ChangeConfiguration.class).expected());
+    assertEquals("0.5", onlyCommand(Command.ChangeConfiguration.class).expected());
   }
 }

@@ -27,7 +27,7 @@ class FirstHourTest extends LiveConnectionTest {
       "<node_state id=\"%s\" uname=\"n%s\" in_ccm=\"true\" crmd=\"online\" join=\"member\""
           + " expected=\"member\">%s</node_state>";
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private static String running(String id, String agent, int rc) {
     return ("<lrm id=\"1\"><lrm_resources><lrm_resource id=\"ID\" AGENT><lrm_rsc_op"
@@ -51,7 +51,7 @@ class FirstHourTest extends LiveConnectionTest {
   /** The follow-up commands suggested by {@code cluster init} can be run exactly as printed. */
   @Test
   void initSuggestsCommandsThatWorkOnThisHost() throws IOException {
-    Path config = folder.resolve("node.yaml");
+    Path config = directory.resolve("node.yaml");
     String[] init = {
       "cluster",
       "init",
@@ -60,7 +60,7 @@ class FirstHourTest extends LiveConnectionTest {
       "--node",
       "s1",
       "--data",
-      folder.resolve("data").toString(),
+      directory.resolve("data").toString(),
       "--config",
       config.toString()
     };
@@ -70,7 +70,7 @@ class FirstHourTest extends LiveConnectionTest {
     assertTrue(out.toString().contains(" cluster invite --config " + config), out.toString());
     assertFalse(out.toString().contains("systemctl"), "there is no unit for this file");
     String document = "";
-    try (var files = Files.walk(folder.resolve("data"))) {
+    try (var files = Files.walk(directory.resolve("data"))) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         document += Files.readString(file);
       }

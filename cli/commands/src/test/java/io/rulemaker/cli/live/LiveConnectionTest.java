@@ -40,9 +40,9 @@ abstract class LiveConnectionTest {
   }
 
   /** Returns the only command that the cluster received, not counting queries. */
-  <C> C heard(Class<C> type) {
-    assertEquals(1, cluster.heard.size(), cluster.heard.toString());
-    return type.cast(cluster.heard.get(0));
+  <C> C onlyCommand(Class<C> type) {
+    assertEquals(1, cluster.receivedCommands.size(), cluster.receivedCommands.toString());
+    return type.cast(cluster.receivedCommands.get(0));
   }
 
   /** Returns a section of the active configuration as XML. */

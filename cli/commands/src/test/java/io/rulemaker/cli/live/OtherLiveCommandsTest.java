@@ -171,7 +171,7 @@ Fencing History:
     ok("node", "standby", "n2", "--until-restart");
     assertEquals(
         new Command.Happen(new Event.AttributeChanged("n2", "standby", "on")),
-        heard(Command.Happen.class));
+        onlyCommand(Command.Happen.class));
   }
 
   @Test
@@ -180,16 +180,16 @@ Fencing History:
     ok("attribute", "--permanent", "-N", "n2", "rack=c");
     assertEquals("rack=c\n", ok("node", "attribute", "n2"));
     assertEquals("pingd=100\n", ok("attribute"));
-    cluster.heard.clear();
+    cluster.receivedCommands.clear();
     ok("attribute", "--node=n2", "load=5");
     assertEquals(
         new Command.Happen(new Event.AttributeChanged("n2", "load", "5")),
-        heard(Command.Happen.class));
-    cluster.heard.clear();
+        onlyCommand(Command.Happen.class));
+    cluster.receivedCommands.clear();
     ok("attribute", "pingd=");
     assertEquals(
         new Command.Happen(new Event.AttributeChanged("n1", "pingd", null)),
-        heard(Command.Happen.class));
+        onlyCommand(Command.Happen.class));
   }
 
   @Test
@@ -205,10 +205,10 @@ Fencing History:
   @Test
   void fencesNodeManually() {
     ok("fence", "node", "n2");
-    assertEquals(new Command.FenceNow("n2", "reboot"), heard(Command.FenceNow.class));
-    cluster.heard.clear();
+    assertEquals(new Command.FenceNow("n2", "reboot"), onlyCommand(Command.FenceNow.class));
+    cluster.receivedCommands.clear();
     ok("node", "fence", "n2", "--action=off");
-    assertEquals(new Command.FenceNow("n2", "off"), heard(Command.FenceNow.class));
+    assertEquals(new Command.FenceNow("n2", "off"), onlyCommand(Command.FenceNow.class));
     refused(64, "fence", "node", "n2", "--action=kick");
     refused(105, "fence", "node", "n9");
     Reply.Refused lost = new Reply.Refused(Reply.Kind.NO_LEADER, "the leader was lost");
@@ -239,9 +239,9 @@ Fencing History:
   @Test
   void fenceConfirmRequiresForce() {
     assertTrue(refused(107, "fence", "confirm", "n3").contains("--force"));
-    assertTrue(cluster.heard.isEmpty());
+    assertTrue(cluster.receivedCommands.isEmpty());
     ok("fence", "confirm", "n3", "--force");
-    assertEquals(new Command.ConfirmDown("n3"), heard(Command.ConfirmDown.class));
+    assertEquals(new Command.ConfirmDown("n3"), onlyCommand(Command.ConfirmDown.class));
   }
 
   @Test
@@ -261,11 +261,13 @@ Fencing History:
     assertEquals("T\trevoked\n", ok("ticket", "list"));
     ok("ticket", "grant", "T");
     assertEquals(
-        new Command.Happen(new Event.TicketChanged("T", true, null)), heard(Command.Happen.class));
-    cluster.heard.clear();
+        new Command.Happen(new Event.TicketChanged("T", true, null)),
+        onlyCommand(Command.Happen.class));
+    cluster.receivedCommands.clear();
     ok("ticket", "standby", "T");
     assertEquals(
-        new Command.Happen(new Event.TicketChanged("T", null, true)), heard(Command.Happen.class));
+        new Command.Happen(new Event.TicketChanged("T", null, true)),
+        onlyCommand(Command.Happen.class));
     assertTrue(refused(105, "ticket", "revoke", "U").contains("'U'"));
     ok("ticket", "revoke", "U", "--force");
   }

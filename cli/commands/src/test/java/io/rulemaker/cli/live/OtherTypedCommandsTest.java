@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class OtherTypedCommandsTest extends LiveConnectionTest {
   private static final Path COMMANDS = Path.of("src/test/resources/typed-commands.txt");
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   static Stream<String> commands() throws IOException {
     return Files.readAllLines(COMMANDS).stream().filter(line -> line.matches("[+!] .+"));
@@ -31,8 +31,8 @@ class OtherTypedCommandsTest extends LiveConnectionTest {
   @ParameterizedTest
   @MethodSource("commands")
   void executesCommandOrSuggestsAlternative(String line) throws IOException {
-    Path primitive = folder.resolve("PRIMITIVE");
-    Path whole = folder.resolve("CIB");
+    Path primitive = directory.resolve("PRIMITIVE");
+    Path whole = directory.resolve("CIB");
     Files.writeString(
         primitive,
         "<primitive id='fresh' class='ocf' provider='heartbeat' type='Dummy'/>",

@@ -77,6 +77,6 @@ class OutputFormatsTest extends LiveConnectionTest {
   void rejectsUnsupportedFormatBeforeChangingAnything(String command) {
     refused(64, command.split(" "));
     assertEquals("", output);
-    assertEquals(List.of(), cluster.heard);
+    assertEquals(List.of(), cluster.receivedCommands);
   }
 }

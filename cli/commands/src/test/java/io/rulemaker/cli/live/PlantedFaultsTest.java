@@ -28,10 +28,10 @@ class PlantedFaultsTest extends LiveConnectionTest {
       location web-here web 100: n1
       """;
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private void begin(String fault) throws Exception {
-    Path file = folder.resolve("planted.crm");
+    Path file = directory.resolve("planted.crm");
     Files.writeString(file, SOUND + fault);
     cluster.begin(file, List.of("n1", "n2", "n3"));
     cluster.carriesOut = true;
@@ -53,9 +53,10 @@ class PlantedFaultsTest extends LiveConnectionTest {
    *
    * @param kind the kind of impact, as named in the report
    */
-  private void isMended(String loss, String kind, String harm, String remedy) throws Exception {
+  private void assertRemedied(String loss, String kind, String impact, String remedy)
+      throws Exception {
     JsonNode found = forecast(loss);
-    assertEquals(harm, found.path(kind).toString(), found.toString());
+    assertEquals(impact, found.path(kind).toString(), found.toString());
     assertEquals(remedy, found.path("remedy").asText());
     ok(remedy.split(" "));
     assertEquals("[]", forecast(loss).path(kind).toString());
@@ -64,14 +65,14 @@ class PlantedFaultsTest extends LiveConnectionTest {
   @Test
   void detectsAndFixesForgottenBan() throws Exception {
     begin("location cli-ban-web-on-n2 web -inf: n2\nlocation cli-ban-web-on-n3 web -inf: n3\n");
-    isMended("node n1 loses power", "stopped", "[\"web\"]", "resource clear web");
+    assertRemedied("node n1 loses power", "stopped", "[\"web\"]", "resource clear web");
   }
 
   @Test
   void detectsAndFixesNodeNotCoveredByFenceDevice() throws Exception {
     begin("");
     ok("resource", "param", "power", "pcmk_host_list=n2,n3");
-    isMended(
+    assertRemedied(
         "node n1 loses power",
         "unfenceable",
         "[\"n1\"]",
@@ -88,7 +89,7 @@ class PlantedFaultsTest extends LiveConnectionTest {
         clone all-files files
         order lock-first inf: locks all-files
         """);
-    isMended(
+    assertRemedied(
         "resource lock fails once",
         "restarted",
         "[\"files\"]",
@@ -103,7 +104,7 @@ class PlantedFaultsTest extends LiveConnectionTest {
             + "primitive log %s/log op monitor interval=10s\n".formatted(disk)
             + "location a data 100: n1\nlocation b log 100: n1\n"
             + "location c data 50: n3\nlocation d log 50: n2\n");
-    isMended(
+    assertRemedied(
         "node n1 loses power",
         "multipleActive",
         "[\"data\",\"log\"]",

@@ -44,9 +44,9 @@ class PreviewTest extends LiveConnectionTest {
     ok(ONLY_ON_N1);
     assertTrue(ok("explain", "--live", "new", "n1").contains("n1."), output);
     cluster.policies = List.of(NEVER_ON_N1);
-    String said = ok("explain", "--live", "new", "n1");
-    assertTrue(said.contains("new does not run on n1"), said);
-    assertTrue(said.contains("nothing new on n1"), said);
+    String outputText = ok("explain", "--live", "new", "n1");
+    assertTrue(outputText.contains("new does not run on n1"), outputText);
+    assertTrue(outputText.contains("nothing new on n1"), outputText);
     assertFalse(startsOnN1(ok("simulate", "--live-check", "-R")), output);
   }
 

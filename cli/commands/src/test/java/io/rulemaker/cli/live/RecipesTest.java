@@ -50,7 +50,7 @@ class RecipesTest extends LiveConnectionTest {
 </cib>
 """;
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @BeforeEach
   void anEmptyCluster() {
@@ -61,8 +61,8 @@ class RecipesTest extends LiveConnectionTest {
   /** Returns the contents of each application's {@code application.yml}, by application name. */
   private static Map<String, JsonNode> applications() throws IOException {
     Map<String, JsonNode> found = new TreeMap<>();
-    try (Stream<Path> folders = Files.list(CATALOGUE)) {
-      for (Path one : folders.filter(Files::isDirectory).toList()) {
+    try (Stream<Path> directories = Files.list(CATALOGUE)) {
+      for (Path one : directories.filter(Files::isDirectory).toList()) {
         Path description = one.resolve("application.yml");
         found.put(one.getFileName().toString(), new YAMLMapper().readTree(description.toFile()));
       }
@@ -90,8 +90,8 @@ class RecipesTest extends LiveConnectionTest {
           .properties()
           .forEach(value -> words.add(value.getKey() + "=" + value.getValue().asText()));
       words.add("--yes");
-      String said = ok(words.toArray(String[]::new));
-      assertFalse(said.contains("password=secret"), said);
+      String outputText = ok(words.toArray(String[]::new));
+      assertFalse(outputText.contains("password=secret"), outputText);
       ok("configure", "verify");
       application.getValue().path("active").fieldNames().forEachRemaining(this::runsSomewhere);
     }
@@ -108,7 +108,7 @@ class RecipesTest extends LiveConnectionTest {
     assertTrue(why.contains("--yes"), why);
     assertTrue(output.contains("params ip=10.0.0.100 cidr_netmask=24"), output);
     assertTrue(output.contains("Start      web-server"), output);
-    assertEquals(List.of(), cluster.heard);
+    assertEquals(List.of(), cluster.receivedCommands);
   }
 
   @Test
@@ -137,12 +137,12 @@ class RecipesTest extends LiveConnectionTest {
       assertTrue(why.contains(each[1]), why);
       assertEquals(each[0].contains("\n") ? 2 : 1, why.lines().count(), why);
     }
-    assertEquals(List.of(), cluster.heard);
+    assertEquals(List.of(), cluster.receivedCommands);
   }
 
   @Test
   void appliesCustomRecipeFile() throws IOException {
-    Path own = folder.resolve("own.yml");
+    Path own = directory.resolve("own.yml");
     Files.writeString(
         own,
         """

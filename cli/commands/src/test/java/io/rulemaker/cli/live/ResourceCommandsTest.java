@@ -69,7 +69,7 @@ class ResourceCommandsTest extends LiveConnectionTest {
             .contains(
                 "<rsc_location id=\"cli-prefer-web\" rsc=\"web\" role=\"Started\" node=\"n2\""
                     + " score=\"INFINITY\"/>"));
-    Command.ChangeConfiguration change = heard(Command.ChangeConfiguration.class);
+    Command.ChangeConfiguration change = onlyCommand(Command.ChangeConfiguration.class);
     assertEquals("0.5", change.expected());
     assertTrue(change.origin().startsWith("rulemaker on n1 by "), change.origin());
   }
@@ -115,7 +115,7 @@ class ResourceCommandsTest extends LiveConnectionTest {
     assertEquals(
         "rulemaker: node [n9] is not configured; configured nodes: [n1, n2, n3]\n",
         refused(105, "resource", "ban", "web", "n9"));
-    assertTrue(cluster.heard.isEmpty());
+    assertTrue(cluster.receivedCommands.isEmpty());
   }
 
   @Test
@@ -167,7 +167,7 @@ class ResourceCommandsTest extends LiveConnectionTest {
   @Test
   void doesNotSendNoOpChange() {
     assertTrue(ok("resource", "param", "vip", "ip=10.0.0.1").contains("Nothing to change"));
-    assertTrue(cluster.heard.isEmpty());
+    assertTrue(cluster.receivedCommands.isEmpty());
   }
 
   @Test
@@ -181,7 +181,7 @@ class ResourceCommandsTest extends LiveConnectionTest {
           }
         };
     ok("resource", "move", "web", "n2");
-    assertEquals(2, cluster.heard.size());
+    assertEquals(2, cluster.receivedCommands.size());
     assertTrue(section("constraints").contains("cli-prefer-web"));
   }
 
@@ -189,7 +189,7 @@ class ResourceCommandsTest extends LiveConnectionTest {
   void givesUpAfterRepeatedConflicts() {
     cluster.meanwhile = cluster::touch;
     assertTrue(refused(75, "resource", "move", "web", "n2").contains("holds meanwhile"));
-    assertEquals(10, cluster.heard.size());
+    assertEquals(10, cluster.receivedCommands.size());
   }
 
   @Test
@@ -204,9 +204,9 @@ class ResourceCommandsTest extends LiveConnectionTest {
   void rejectsChangeThatIntroducesErrorsUnlessForced() {
     String error = refused(78, "resource", "meta", "db", "is-managed=maybe");
     assertTrue(error.contains("nothing was changed") && error.contains("[maybe]"), error);
-    assertTrue(cluster.heard.isEmpty());
+    assertTrue(cluster.receivedCommands.isEmpty());
     ok("resource", "meta", "db", "is-managed=maybe", "--force");
-    assertEquals(1, cluster.heard.size());
+    assertEquals(1, cluster.receivedCommands.size());
     // The error now exists already, so it does not block other changes.
     ok("resource", "stop", "web");
   }
@@ -215,17 +215,18 @@ class ResourceCommandsTest extends LiveConnectionTest {
   void dryRunShowsActionsAndSendsNothing() {
     String shown = ok("resource", "move", "web", "n2", "--dry-run");
     assertTrue(shown.contains("Move       vip"), shown);
-    assertTrue(cluster.heard.isEmpty());
+    assertTrue(cluster.receivedCommands.isEmpty());
   }
 
   @Test
   void restartStopsResourceAndRestoresTargetRole() {
     cluster.carriesOut = true;
     ok("resource", "meta", "web", "target-role=Started");
-    cluster.heard.clear();
+    cluster.receivedCommands.clear();
     ok("resource", "restart", "vip");
-    assertEquals(2, cluster.heard.size());
-    Command.ChangeConfiguration stop = (Command.ChangeConfiguration) cluster.heard.get(0);
+    assertEquals(2, cluster.receivedCommands.size());
+    Command.ChangeConfiguration stop =
+        (Command.ChangeConfiguration) cluster.receivedCommands.get(0);
     assertEquals("Requested stop of vip", stop.what());
     assertEquals("target-role=Started\n", ok("resource", "meta", "web"));
     assertEquals("", ok("resource", "meta", "vip"));
@@ -264,12 +265,12 @@ class ResourceCommandsTest extends LiveConnectionTest {
     ok("resource", "cleanup", "db", "n2");
     assertEquals(
         new Command.Happen(new Event.HistoryCleared("db", "n2", true)),
-        heard(Command.Happen.class));
-    cluster.heard.clear();
+        onlyCommand(Command.Happen.class));
+    cluster.receivedCommands.clear();
     ok("resource", "refresh");
     assertEquals(
         new Command.Happen(new Event.HistoryCleared(null, null, false)),
-        heard(Command.Happen.class));
+        onlyCommand(Command.Happen.class));
     refused(105, "resource", "cleanup", "nothing");
     refused(105, "resource", "cleanup", "db", "n9");
   }

@@ -137,7 +137,8 @@ class StatusHintsTest extends LiveConnectionTest {
     assertTrue(output.contains("No quorum without n2 or the witness"), output);
     cluster.links.clear();
     cluster.cib = FakeCluster.read(FakeCluster.DOCUMENT);
-    assertFalse(ok("status").contains(command), "the word for one of three does not help");
+    assertFalse(
+        ok("status").contains(command), "a confirmation for one of three nodes is not enough");
     assertTrue(output.contains("No quorum without n2, n3"), output);
   }
 

@@ -35,7 +35,7 @@ class SurvivalWarningsTest extends LiveConnectionTest {
     ok("node", "standby", "n2", "--dry-run");
     assertTrue(errors.contains("would stop if node n1 loses power"), errors);
     ok("resource", "stop", "web", "--dry-run");
-    assertEquals("", errors, "who stops a service does not want it to survive");
+    assertEquals("", errors, "a deliberately stopped service needs no survival warning");
   }
 
   /** The number of networks that connect the members comes from the leader. */

@@ -63,12 +63,12 @@ class TypedCommandsTest extends LiveConnectionTest {
 
   @ParameterizedTest
   @MethodSource("rows")
-  void everyDocumentedCommandBehavesAsDescribed(String typed, String said) {
+  void everyDocumentedCommandBehavesAsDescribed(String typed, String outputText) {
     Matcher commands = CODE.matcher(typed);
     while (commands.find()) {
       String command = commands.group(1);
       int code = run(command.split(" "));
-      if (said.startsWith("not supported")) {
+      if (outputText.startsWith("not supported")) {
         assertEquals(64, code, command + ": " + errors + output);
         assertEquals(1, errors.lines().count(), errors);
         assertTrue(errors.contains("'rulemaker ") || errors.contains("systemctl "), errors);
@@ -162,13 +162,13 @@ class TypedCommandsTest extends LiveConnectionTest {
    * clients' changes.
    */
   @Test
-  void partialUpdatesKeepUnspecifiedSettings(@TempDir Path folder) throws IOException {
+  void partialUpdatesKeepUnspecifiedSettings(@TempDir Path directory) throws IOException {
     ok("cibadmin", "-M", "-X", "<primitive id=\"vip\" description=\"x\"/>");
     assertTrue(section("resources").contains("value=\"10.0.0.1\""));
     assertTrue(section("resources").contains("type=\"IPaddr2\" description=\"x\""));
     refused(105, "cibadmin", "-M", "-X", "<primitive id=\"nix\" description=\"x\"/>");
-    String before = folder.resolve("before.xml").toString();
-    String after = folder.resolve("after.xml").toString();
+    String before = directory.resolve("before.xml").toString();
+    String after = directory.resolve("after.xml").toString();
     ok("pcs", "cluster", "cib", before);
     ok("pcs", "cluster", "cib", after);
     ok("pcs", "-f", after, "property", "set", "maintenance-mode=true");
@@ -185,11 +185,11 @@ class TypedCommandsTest extends LiveConnectionTest {
    * only one of the two files.
    */
   @Test
-  void rejectsBaseWithDifferentScope(@TempDir Path folder) throws IOException {
-    Path all = Files.writeString(folder.resolve("all"), FakeCluster.DOCUMENT);
-    Path part = Files.writeString(folder.resolve("part"), "<constraints/>");
-    Path text = Files.writeString(folder.resolve("text"), "primitive a Dummy");
-    Path none = Files.writeString(folder.resolve("none"), "<cib><configuration/></cib>");
+  void rejectsBaseWithDifferentScope(@TempDir Path directory) throws IOException {
+    Path all = Files.writeString(directory.resolve("all"), FakeCluster.DOCUMENT);
+    Path part = Files.writeString(directory.resolve("part"), "<constraints/>");
+    Path text = Files.writeString(directory.resolve("text"), "primitive a Dummy");
+    Path none = Files.writeString(directory.resolve("none"), "<cib><configuration/></cib>");
     refused(64, "configure", "replace", part.toString(), "--base", all.toString());
     refused(64, "configure", "replace", text.toString(), "--base", all.toString());
     refused(64, "configure", "load", "--merge", text.toString());
@@ -197,7 +197,7 @@ class TypedCommandsTest extends LiveConnectionTest {
         refused(78, "configure", "replace", none.toString(), "--base", all.toString())
             .contains("remove all"));
     refused(64, "configure", "replace", part.toString(), "--scope", "resources");
-    assertTrue(cluster.heard.isEmpty());
+    assertTrue(cluster.receivedCommands.isEmpty());
     ok("pcs", "cluster", "cib-push", none.toString().replace("none", "part"), "scope=constraints");
     assertFalse(section("constraints").contains("id="));
     assertTrue(section("resources").contains("vip"));
@@ -207,11 +207,12 @@ class TypedCommandsTest extends LiveConnectionTest {
    * Inline XML may contain passwords, so it must appear neither in the output nor in the history.
    */
   @Test
-  void doesNotEchoInlineXml(@TempDir Path folder) throws IOException {
+  void doesNotEchoInlineXml(@TempDir Path directory) throws IOException {
     ok("configure", "load", "--merge", "<primitive id=\"vip\" description=\"secret\"/>");
     assertFalse(
-        (output + errors + heard(Command.ChangeConfiguration.class).what()).contains("secret"));
-    Path file = Files.writeString(folder.resolve("cib.xml"), FakeCluster.DOCUMENT);
+        (output + errors + onlyCommand(Command.ChangeConfiguration.class).what())
+            .contains("secret"));
+    Path file = Files.writeString(directory.resolve("cib.xml"), FakeCluster.DOCUMENT);
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-rw----"));
     ok("-f", file.toString(), "property", "set", "a=b");
     assertEquals("rw-rw----", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
@@ -264,9 +265,10 @@ class TypedCommandsTest extends LiveConnectionTest {
     cluster.cib = FakeCluster.read(WELL.replaceAll("<primitive id=\"f\".*", ""));
     ok("configure", "primitive", "web", "ocf:heartbeat:apache", "op", "monitor", "interval=20s");
     assertTrue(section("resources").contains("id=\"web\""));
-    String said = ok("explain", "--live", "web");
-    assertTrue(said.contains("fencing is enabled but no fence device is configured"), said);
-    assertTrue(!said.contains("is-managed"), said);
+    String outputText = ok("explain", "--live", "web");
+    assertTrue(
+        outputText.contains("fencing is enabled but no fence device is configured"), outputText);
+    assertTrue(!outputText.contains("is-managed"), outputText);
   }
 
   @Test
@@ -278,22 +280,22 @@ class TypedCommandsTest extends LiveConnectionTest {
   }
 
   @Test
-  void pushesFileChangesAsSingleChange(@TempDir Path folder) throws IOException {
-    String file = folder.resolve("cib.xml").toString();
+  void pushesFileChangesAsSingleChange(@TempDir Path directory) throws IOException {
+    String file = directory.resolve("cib.xml").toString();
     ok("pcs", "cluster", "cib", file);
     ok("pcs", "-f", file, "resource", "create", "a", "ocf:heartbeat:Dummy");
     ok("-f", file, "resource", "create", "b", "ocf:heartbeat:Dummy", "--group", "g");
     ok("-f", file, "constraint", "colocation", "add", "a", "with", "b");
-    assertTrue(cluster.heard.isEmpty(), "the running cluster was changed");
+    assertTrue(cluster.receivedCommands.isEmpty(), "the running cluster was changed");
     assertTrue(ok("-f", file, "status").contains("a\t(ocf:heartbeat:Dummy):\t Stopped"));
     ok("pcs", "cluster", "cib-push", file);
-    assertEquals(1, cluster.heard.size());
+    assertEquals(1, cluster.receivedCommands.size());
     assertTrue(section("constraints").contains("colocation-a-b-INFINITY"));
   }
 
   @Test
   void crmShellCommitsBatchedCommandsAsSingleChange() {
-    String said =
+    String outputText =
         typed(
             """
             configure
@@ -306,22 +308,24 @@ class TypedCommandsTest extends LiveConnectionTest {
             resource
             stop g
             """);
-    assertEquals(2, cluster.heard.size(), said);
-    assertTrue(section("resources").contains("value=\"x y\""), said);
-    assertTrue(section("resources").contains("target-role"), said);
+    assertEquals(2, cluster.receivedCommands.size(), outputText);
+    assertTrue(section("resources").contains("value=\"x y\""), outputText);
+    assertTrue(section("resources").contains("target-role"), outputText);
   }
 
   @Test
   void runsCommandAtCurrentLevel() {
-    String said = typed("resource\nstatus vip\nup\nconfigure\nproperty a=b\nshow changed\nend\n");
-    assertTrue(said.contains("resource vip is running on: n1"), said);
-    assertTrue(said.contains("property cib-bootstrap-options: stonith-enabled=false"), said);
+    String outputText =
+        typed("resource\nstatus vip\nup\nconfigure\nproperty a=b\nshow changed\nend\n");
+    assertTrue(outputText.contains("resource vip is running on: n1"), outputText);
+    assertTrue(
+        outputText.contains("property cib-bootstrap-options: stonith-enabled=false"), outputText);
     assertTrue(section("crm_config").contains("name=\"a\" value=\"b\""), "leaving commits");
   }
 
   @Test
   void supportsShadowCib() {
-    String said =
+    String outputText =
         typed(
             """
             cib new drbd
@@ -334,9 +338,9 @@ class TypedCommandsTest extends LiveConnectionTest {
             cib use live
             configure show d
             """);
-    assertTrue(said.contains("clone ms_d d"), said);
-    assertTrue(said.contains("'d' not found"), said);
-    assertTrue(cluster.heard.isEmpty(), said);
+    assertTrue(outputText.contains("clone ms_d d"), outputText);
+    assertTrue(outputText.contains("'d' not found"), outputText);
+    assertTrue(cluster.receivedCommands.isEmpty(), outputText);
     typed("cib new x\nconfigure group g db\ncib commit x\n");
     assertTrue(section("resources").contains("<group id=\"g\">"));
   }
@@ -345,17 +349,17 @@ class TypedCommandsTest extends LiveConnectionTest {
   @Test
   void validatesOnlyOnCommit() {
     String begin = "configure\nprimitive a ocf:heartbeat:Dummy\n";
-    String said = typed(begin + "monitor a 30s\ncommit\n");
-    assertFalse(said.contains("<primitive id=\"a\">: no monitor"), said);
-    said = typed("configure\nlocation l a 5: n1\nproperty stonith-enabled=maybe\ncommit\n");
-    assertTrue(said.contains("nothing was changed: error: <crm_config>"), said);
+    String outputText = typed(begin + "monitor a 30s\ncommit\n");
+    assertFalse(outputText.contains("<primitive id=\"a\">: no monitor"), outputText);
+    outputText = typed("configure\nlocation l a 5: n1\nproperty stonith-enabled=maybe\ncommit\n");
+    assertTrue(outputText.contains("nothing was changed: error: <crm_config>"), outputText);
     assertFalse(section("constraints").contains("id=\"l\""));
   }
 
   @Test
   void doesNotSendUncommittedChanges() {
     typed("configure\nprimitive a ocf:heartbeat:Dummy\nnonsense a\ncommit\n");
-    assertTrue(cluster.heard.isEmpty());
+    assertTrue(cluster.receivedCommands.isEmpty());
   }
 
   private String typed(String text) {

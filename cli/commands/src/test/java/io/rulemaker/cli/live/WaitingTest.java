@@ -30,7 +30,7 @@ class WaitingTest extends LiveConnectionTest {
     cluster.failing.add("new_start_0@n1=5");
     cluster.failing.add("new_start_0@n2=5");
     cluster.failing.add("new_start_0@n3=5");
-    String said =
+    String output =
         refused(
             1,
             "configure",
@@ -41,10 +41,10 @@ class WaitingTest extends LiveConnectionTest {
             "monitor",
             "interval=10s",
             "--wait");
-    assertTrue(said.contains("but new is not running: start on n"), said);
-    assertTrue(said.contains(", n2 failed with 'Not installed'"), said);
-    assertEquals(said.indexOf("failed with"), said.lastIndexOf("failed with"), said);
-    assertEquals(1, said.lines().count());
+    assertTrue(output.contains("but new is not running: start on n"), output);
+    assertTrue(output.contains(", n2 failed with 'Not installed'"), output);
+    assertEquals(output.indexOf("failed with"), output.lastIndexOf("failed with"), output);
+    assertEquals(1, output.lines().count());
   }
 
   @Test
@@ -59,11 +59,11 @@ class WaitingTest extends LiveConnectionTest {
   @Test
   void reportsWhatBlocksRequest() {
     ok("configure", "location", "never", "web", "-inf:", "n2");
-    String said = refused(1, "resource", "move", "web", "n2", "--wait");
-    assertTrue(said.contains("web is not on n2: it is banned by 'never'"), said);
+    String output = refused(1, "resource", "move", "web", "n2", "--wait");
+    assertTrue(output.contains("web is not on n2: it is banned by 'never'"), output);
     ok("property", "set", "maintenance-mode=true");
-    said = refused(1, "resource", "stop", "web", "--wait");
-    assertTrue(said.contains("web should be stopped but is running on [n1]"), said);
+    output = refused(1, "resource", "stop", "web", "--wait");
+    assertTrue(output.contains("web should be stopped but is running on [n1]"), output);
   }
 
   @Test
@@ -71,8 +71,8 @@ class WaitingTest extends LiveConnectionTest {
     cluster.failing.add("c_start_0@n2=1");
     ok("configure", "primitive", "c", "ocf:heartbeat:Dummy", "meta", "target-role=Stopped");
     ok("configure", "clone", "cs", "c");
-    String said = refused(1, "resource", "start", "cs", "--wait");
-    assertTrue(said.contains("cs is only partially running, on [n"), said);
-    assertTrue(said.contains("start on n2 failed with 'Error occurred'"), said);
+    String output = refused(1, "resource", "start", "cs", "--wait");
+    assertTrue(output.contains("cs is only partially running, on [n"), output);
+    assertTrue(output.contains("start on n2 failed with 'Error occurred'"), output);
   }
 }

@@ -111,7 +111,7 @@ class DecisionDeadlineTest {
     MemberInput next = answer(2, null);
     assertEquals(2, next instanceof Decided made ? made.requestId() : -1, next.toString());
     never.countDown();
-    assertEquals(null, answers.poll(300, TimeUnit.MILLISECONDS), "what it comes to is not heard");
+    assertEquals(null, answers.poll(300, TimeUnit.MILLISECONDS), "the result is not received");
   }
 
   @Test

@@ -39,7 +39,7 @@ class ExecutorServiceTest {
 
   private static final long TIMEOUT_MS = 90_000;
 
-  @TempDir Path folder;
+  @TempDir Path directory;
   private final Map<String, TestNode> nodes = new TreeMap<>();
   private DummyResource dummy;
 
@@ -61,12 +61,12 @@ class ExecutorServiceTest {
     if (brokers) {
       String jars =
           System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
-      broker = new LocalBroker(Files.createDirectories(folder.resolve("broker")), jars);
+      broker = new LocalBroker(Files.createDirectories(directory.resolve("broker")), jars);
     }
     for (String name : List.of("v1", "v2", "x1", "x2")) {
-      nodes.put(name, new TestNode(name, Files.createDirectories(folder.resolve(name))));
+      nodes.put(name, new TestNode(name, Files.createDirectories(directory.resolve(name))));
     }
-    dummy = new DummyResource(folder, nodes.keySet());
+    dummy = new DummyResource(directory, nodes.keySet());
     TestNode first = nodes.get("v1");
     List<String> init = new ArrayList<>(List.of("cluster", "init", "demo"));
     for (String member : List.of("v1", "v2")) {
@@ -138,7 +138,7 @@ class ExecutorServiceTest {
     TestNode spare = hostIsLostWhileALeaderIsFrozen(host);
     TestNode member = leaderIsLost(spare);
     returns(host, member);
-    brokersAreAwayForAWhile(member);
+    simulateBrokerOutage(member);
     leaves(spare, host);
   }
 
@@ -207,7 +207,7 @@ class ExecutorServiceTest {
     await("all is done", () -> settled(next) && connected(next, spare.name));
     assertTrue(frozen.logged().contains("Stepped down as leader"), frozen::logged);
     assertEquals(List.of(spare.name), dummy.places());
-    assertEquals(started, starts(spare), "nothing was started anew");
+    assertEquals(started, starts(spare), "no resource was restarted");
     return spare;
   }
 
@@ -231,17 +231,17 @@ class ExecutorServiceTest {
   }
 
   /** Verifies that during a broker outage resources keep running and no node is considered lost. */
-  private void brokersAreAwayForAWhile(TestNode member) throws Exception {
+  private void simulateBrokerOutage(TestNode member) throws Exception {
     List<String> before = dummy.places();
     String started = starts(nodes.get(before.get(0)));
     broker.close();
     await("the member is cut off", () -> member.state() != null && !leads(member));
-    assertEquals(before, dummy.places(), "what runs goes on without brokers");
+    assertEquals(before, dummy.places(), "resources keep running without brokers");
     broker.start();
     await("the member leads again", () -> leads(member) && settled(member));
     await("both are connected", () -> connected(member, "x1") && connected(member, "x2"));
     assertEquals(before, dummy.places());
-    assertEquals(started, starts(nodes.get(before.get(0))), "nothing was started anew");
+    assertEquals(started, starts(nodes.get(before.get(0))), "no resource was restarted");
   }
 
   private void await(String what, BooleanSupplier condition) throws InterruptedException {
@@ -253,7 +253,9 @@ class ExecutorServiceTest {
             "not reached: "
                 + what
                 + "\n"
-                + nodes.values().stream().map(TestNode::told).collect(Collectors.joining("\n")));
+                + nodes.values().stream()
+                    .map(TestNode::diagnostics)
+                    .collect(Collectors.joining("\n")));
       }
       Thread.sleep(50);
     }

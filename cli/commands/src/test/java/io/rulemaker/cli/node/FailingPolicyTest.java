@@ -34,12 +34,12 @@ class FailingPolicyTest {
       end
       """;
 
-  @TempDir Path folder;
+  @TempDir Path directory;
   private TestNode node;
 
   @BeforeEach
   void start() throws Exception {
-    node = new TestNode("p1", folder);
+    node = new TestNode("p1", directory);
     Files.writeString(node.initAlone().resolve("memory.drl"), POLICY);
     node.start();
   }
@@ -92,7 +92,7 @@ class FailingPolicyTest {
     await("they decide again", known -> known.setAside().isEmpty() && good.equals(known.good()));
   }
 
-  private List<String> inForce() {
+  private List<String> activePolicies() {
     Reply.State state = node.state();
     return state == null
         ? List.of()
@@ -104,21 +104,21 @@ class FailingPolicyTest {
   @Test
   void configuredAndFilePoliciesStayActiveAcrossRestart() throws Exception {
     String files = await("the policies decide", known -> known.good() != null).good();
-    Path loaded = folder.resolve("disk.drl");
+    Path loaded = directory.resolve("disk.drl");
     Files.writeString(loaded, POLICY.replace("memory", "disk"));
     node.run("policy", "load", loaded.toString(), "--socket", node.socket().toString());
     String both = await("it decides", known -> !files.equals(known.good())).good();
-    assertEquals(List.of("disk.drl", "memory.drl"), inForce());
+    assertEquals(List.of("disk.drl", "memory.drl"), activePolicies());
 
     node.askToEnd();
     assertEquals(0, node.awaitShutdown(), node::logged);
     node.start();
     await("it is back", known -> both.equals(known.good()));
-    assertEquals(List.of("disk.drl", "memory.drl"), inForce());
+    assertEquals(List.of("disk.drl", "memory.drl"), activePolicies());
 
     node.run("policy", "remove", "disk.drl", "--socket", node.socket().toString());
     await("it is gone", known -> files.equals(known.good()));
-    assertEquals(List.of("memory.drl"), inForce());
+    assertEquals(List.of("memory.drl"), activePolicies());
   }
 
   @Test
@@ -131,6 +131,6 @@ class FailingPolicyTest {
     }
     assertTrue(node.logged().contains("[" + file + "] is owned by ["), node::logged);
     assertEquals(good, PolicyRecord.of(node.state().cib()).good());
-    assertEquals(List.of("memory.drl"), inForce());
+    assertEquals(List.of("memory.drl"), activePolicies());
   }
 }

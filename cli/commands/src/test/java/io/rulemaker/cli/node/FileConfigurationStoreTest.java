@@ -28,16 +28,16 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests that stored documents are durable, and that corrupt ones are detected and skipped. */
 class FileConfigurationStoreTest {
   @TempDir Path parent;
-  private Path folder;
+  private Path directory;
   private final List<String> warnings = new ArrayList<>();
 
   @BeforeEach
   void folder() {
-    folder = parent.resolve("data").resolve("cib");
+    directory = parent.resolve("data").resolve("cib");
   }
 
   private FileConfigurationStore store() {
-    return new FileConfigurationStore(new LocalDirectory(folder), warnings::add);
+    return new FileConfigurationStore(new LocalDirectory(directory), warnings::add);
   }
 
   private static MemberDocument document(long promised, long epoch) {
@@ -55,7 +55,7 @@ class FileConfigurationStoreTest {
   }
 
   private Path newest() throws IOException {
-    try (Stream<Path> files = Files.list(folder)) {
+    try (Stream<Path> files = Files.list(directory)) {
       return files
           .max(
               Comparator.comparingLong(
@@ -93,7 +93,8 @@ class FileConfigurationStoreTest {
   @Test
   void restrictsPermissionsToOwner() throws Exception {
     store().store(document(64, 1));
-    assertEquals("rwx------", PosixFilePermissions.toString(Files.getPosixFilePermissions(folder)));
+    assertEquals(
+        "rwx------", PosixFilePermissions.toString(Files.getPosixFilePermissions(directory)));
     assertEquals(
         "rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(newest())));
   }
@@ -104,7 +105,7 @@ class FileConfigurationStoreTest {
     for (int i = 1; i <= 130; i++) {
       store.store(document(64, i));
     }
-    try (Stream<Path> files = Files.list(folder)) {
+    try (Stream<Path> files = Files.list(directory)) {
       assertEquals(FileConfigurationStore.RETAINED_VERSIONS, files.count());
     }
     assertEquals("130", epoch(store().load().orElseThrow()));
@@ -119,7 +120,7 @@ class FileConfigurationStoreTest {
       Files.write(newest(), Arrays.copyOf(content, length));
       MemberDocument loaded = store().load().orElseThrow();
       assertEquals("1", epoch(loaded), "cut to " + length);
-      assertEquals(129, loaded.promised(), "what was promised must not be forgotten");
+      assertEquals(129, loaded.promised(), "the vote must be persisted");
     }
     assertTrue(warnings.get(0).contains(newest().toString()), warnings.get(0));
   }
@@ -151,23 +152,23 @@ class FileConfigurationStoreTest {
     store().store(document(64, 1));
     Files.writeString(newest(), "nonsense");
     StoreException refused = assertThrows(StoreException.class, () -> store().load());
-    assertTrue(refused.getMessage().contains(folder.toString()), refused.getMessage());
+    assertTrue(refused.getMessage().contains(directory.toString()), refused.getMessage());
   }
 
   @Test
   void ignoresPartiallyWrittenFile() throws Exception {
     store().store(document(64, 1));
-    Files.writeString(folder.resolve("unfinished"), "half");
+    Files.writeString(directory.resolve("unfinished"), "half");
     assertEquals("1", epoch(store().load().orElseThrow()));
     store().store(document(64, 2));
     assertEquals("2", epoch(store().load().orElseThrow()));
-    assertFalse(Files.exists(folder.resolve("unfinished")));
+    assertFalse(Files.exists(directory.resolve("unfinished")));
   }
 
   @Test
   void reportsWriteFailureInOneLine() throws Exception {
-    Files.createDirectories(folder.getParent());
-    Files.writeString(folder, "a file where the folder should be");
+    Files.createDirectories(directory.getParent());
+    Files.writeString(directory, "a file where the folder should be");
     StoreException refused =
         assertThrows(StoreException.class, () -> store().store(document(64, 1)));
     assertEquals(1, refused.getMessage().lines().count());
@@ -191,8 +192,8 @@ class FileConfigurationStoreTest {
   void losesNoAcknowledgedWriteWhenWriterIsKilled() throws Exception {
     long last = 0;
     for (int round = 0; round < 5; round++) {
-      Path said = parent.resolve("said-" + round);
-      Files.createFile(said);
+      Path output = parent.resolve("said-" + round);
+      Files.createFile(output);
       Process writer =
           new ProcessBuilder(
                   Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -200,18 +201,18 @@ class FileConfigurationStoreTest {
                   "-cp",
                   System.getProperty("java.class.path"),
                   Writer.class.getName(),
-                  folder.toString(),
+                  directory.toString(),
                   Long.toString(last + 1))
-              .redirectOutput(said.toFile())
+              .redirectOutput(output.toFile())
               .redirectError(ProcessBuilder.Redirect.INHERIT)
               .start();
-      while (Files.size(said) < 64 + 37 * round) {
+      while (Files.size(output) < 64 + 37 * round) {
         assertTrue(writer.isAlive());
         Thread.sleep(1);
       }
       writer.destroyForcibly();
       assertTrue(writer.waitFor(60, TimeUnit.SECONDS));
-      String lines = Files.readString(said);
+      String lines = Files.readString(output);
       String whole = lines.substring(0, lines.lastIndexOf('\n'));
       last = Long.parseLong(whole.substring(whole.lastIndexOf('\n') + 1));
 

@@ -29,13 +29,13 @@ import org.junit.jupiter.api.io.TempDir;
 /** Regression tests with one input of each kind that used to crash or hang the service. */
 @Timeout(300)
 class HostileInputsTest {
-  @TempDir Path folder;
+  @TempDir Path directory;
   private TestNode node;
   private Path policies;
 
   @BeforeEach
   void start() throws Exception {
-    node = new TestNode("node1", folder);
+    node = new TestNode("node1", directory);
     policies = node.initAlone();
     node.start();
     settled();

@@ -19,13 +19,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that scheduler inputs are saved as files that {@code simulate} can read. */
 class InputSeriesTest {
-  @TempDir Path folder;
+  @TempDir Path directory;
   private int limit = -1;
 
   private void keep(String series, int... epochs) {
-    try (InputSeries keeper = new InputSeries(folder, (kept, at) -> {})) {
+    try (InputSeries inputSeries = new InputSeries(directory, (stored, at) -> {})) {
       for (int epoch : epochs) {
-        keeper.keep(input(series, epoch));
+        inputSeries.keep(input(series, epoch));
       }
     }
   }
@@ -36,7 +36,7 @@ class InputSeriesTest {
   }
 
   private String epoch(String file) throws Exception {
-    return CibReader.read(folder.resolve(file)).get("epoch");
+    return CibReader.read(directory.resolve(file)).get("epoch");
   }
 
   @Test
@@ -60,7 +60,7 @@ class InputSeriesTest {
     keep("pe-input", 5, 6);
     keep("pe-input", 7);
     assertEquals("7", epoch("pe-input-2.bz2"));
-    Files.delete(folder.resolve("pe-input.last")); // simulates a power failure
+    Files.delete(directory.resolve("pe-input.last")); // simulates a power failure
     keep("pe-input", 8);
     assertEquals("8", epoch("pe-input-3.bz2"));
   }
@@ -71,21 +71,21 @@ class InputSeriesTest {
     keep("pe-warn", 1, 2, 3);
     assertEquals("3", epoch("pe-warn-0.bz2"));
     assertEquals("2", epoch("pe-warn-1.bz2"));
-    assertFalse(Files.exists(folder.resolve("pe-warn-2.bz2")));
+    assertFalse(Files.exists(directory.resolve("pe-warn-2.bz2")));
   }
 
   @Test
   void savesNothingIfLimitIsZero() {
     limit = 0;
     keep("pe-input", 1);
-    assertFalse(Files.exists(folder.resolve("pe-input-0.bz2")));
+    assertFalse(Files.exists(directory.resolve("pe-input-0.bz2")));
   }
 
   @Test
   void toleratesUnwritableDirectory() throws Exception {
-    Path file = Files.writeString(folder.resolve("occupied"), "");
-    try (InputSeries keeper = new InputSeries(file, (kept, at) -> {})) {
-      keeper.keep(input("pe-input", 1));
+    Path file = Files.writeString(directory.resolve("occupied"), "");
+    try (InputSeries inputSeries = new InputSeries(file, (stored, at) -> {})) {
+      inputSeries.keep(input("pe-input", 1));
     }
     assertTrue(Files.isRegularFile(file));
   }
@@ -94,7 +94,7 @@ class InputSeriesTest {
   void simulateAndExplainReadSavedInputAtDecisionTime() throws Exception {
     Path cib =
         Files.writeString(
-            folder.resolve("cib.xml"),
+            directory.resolve("cib.xml"),
             """
             <cib validate-with="pacemaker-4.0" execution-date="1735689600" have-quorum="1">
               <configuration><crm_config><cluster_property_set id="o">
@@ -109,10 +109,10 @@ class InputSeriesTest {
                 expected="member"/></status>
             </cib>
             """);
-    try (InputSeries keeper = new InputSeries(folder, (kept, at) -> {})) {
-      keeper.keep(new MemberOutput.SaveInput(1, "pe-error", -1, CibReader.read(cib)));
+    try (InputSeries inputSeries = new InputSeries(directory, (stored, at) -> {})) {
+      inputSeries.keep(new MemberOutput.SaveInput(1, "pe-error", -1, CibReader.read(cib)));
     }
-    String file = folder.resolve("pe-error-0.bz2").toString();
+    String file = directory.resolve("pe-error-0.bz2").toString();
     String simulated = run("simulate", "-S", "-x", file);
     assertTrue(simulated.contains("execution date of: 2025-01-01 00:00:00Z"), simulated);
     assertTrue(simulated.contains("start on n1"), simulated);

@@ -46,7 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 class NodeServiceTest {
   private static final long TIMEOUT_MS = 90_000;
 
-  @TempDir Path folder;
+  @TempDir Path directory;
   private final List<TestNode> nodes = new ArrayList<>();
   private DummyResource dummy;
   private int httpsPort;
@@ -56,10 +56,10 @@ class NodeServiceTest {
     assumeTrue(Files.isExecutable(DummyResource.AGENT), "resource-agents is not installed");
     assumeTrue("root".equals(System.getProperty("user.name")), "agents need root");
     List<String> names = List.of("s1", "s2", "s3");
-    dummy = new DummyResource(folder, names);
+    dummy = new DummyResource(directory, names);
     List<String> members = new ArrayList<>();
     for (String name : names) {
-      Path home = Files.createDirectories(folder.resolve(name));
+      Path home = Files.createDirectories(directory.resolve(name));
       nodes.add(new TestNode(name, home));
       members.add(name + "=127.0.0.1:" + FreePorts.one());
     }
@@ -93,9 +93,9 @@ class NodeServiceTest {
     Path certificate = node.config().resolveSibling("https.pem");
     ServerCertificate.make(certificate, List.of("localhost"));
     Files.writeString(
-        folder.resolve("trust.pem"), ServerCertificate.read(certificate).certificateChainPem());
+        directory.resolve("trust.pem"), ServerCertificate.read(certificate).certificateChainPem());
     String token = User.newToken();
-    SecretFile.write(folder.resolve("token"), token);
+    SecretFile.write(directory.resolve("token"), token);
     User operator = User.make("alice", UserRole.OPERATOR, token);
     UsersFile.write(node.config().resolveSibling("users"), List.of(operator));
   }
@@ -104,9 +104,9 @@ class NodeServiceTest {
     try (RemoteMember member =
         new RemoteMember(
             "https://localhost:" + httpsPort,
-            folder.resolve("trust.pem"),
+            directory.resolve("trust.pem"),
             "alice",
-            folder.resolve("token"))) {
+            directory.resolve("token"))) {
       return member.ask(command);
     }
   }
@@ -133,7 +133,7 @@ class NodeServiceTest {
 
     TestNode leader = node(nodes.get(0).state().leader());
     TestNode watcher = without(leader).get(0);
-    Path recording = folder.resolve("recording.jsonl.gz");
+    Path recording = directory.resolve("recording.jsonl.gz");
     Process recorder = watcher.begin("record", "--out", recording.toString());
     await("the recording begins", () -> isWritten(recording));
     leader.run(
@@ -157,7 +157,7 @@ class NodeServiceTest {
     assertEquals(1, dummy.places().size(), "it came back without starting anything twice");
 
     recorder.destroy();
-    assertTrue(recorder.waitFor(30, TimeUnit.SECONDS), "the recorder ends");
+    assertTrue(recorder.waitFor(30, TimeUnit.SECONDS), "the recorder terminates");
     assertEquals(0, recorder.exitValue(), watcher::logged);
     watcher.run("replay", recording.toString());
     assertTrue(watcher.logged().contains("match the recording"), watcher::logged);
@@ -183,7 +183,7 @@ class NodeServiceTest {
         "target-role=Stopped",
         "--socket",
         "" + asked.socket());
-    Path archive = folder.resolve("report.tar.gz");
+    Path archive = directory.resolve("report.tar.gz");
     asked.run("report", "--socket", "" + asked.socket(), archive.toString());
     Set<String> names = new TreeSet<>();
     ArchiveReader.read(
@@ -227,7 +227,7 @@ class NodeServiceTest {
             "not reached: "
                 + what
                 + "\n"
-                + nodes.stream().map(TestNode::told).collect(Collectors.joining("\n")));
+                + nodes.stream().map(TestNode::diagnostics).collect(Collectors.joining("\n")));
       }
       Thread.sleep(50);
     }

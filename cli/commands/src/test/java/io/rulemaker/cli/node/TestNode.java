@@ -22,12 +22,12 @@ import java.util.concurrent.TimeUnit;
 /** A node service running in a separate process. */
 final class TestNode {
   final String name;
-  private final Path folder;
+  private final Path directory;
   private Process process;
 
-  TestNode(String name, Path folder) {
+  TestNode(String name, Path directory) {
     this.name = name;
-    this.folder = folder;
+    this.directory = directory;
   }
 
   /**
@@ -54,15 +54,15 @@ final class TestNode {
   }
 
   Path socket() {
-    return folder.resolve("node.sock");
+    return directory.resolve("node.sock");
   }
 
   Path config() {
-    return folder.resolve("etc").resolve("node.yaml");
+    return directory.resolve("etc").resolve("node.yaml");
   }
 
   Path data() {
-    return folder.resolve("data");
+    return directory.resolve("data");
   }
 
   private static String java() {
@@ -86,10 +86,11 @@ final class TestNode {
 
   /** Runs a command in this process, which is faster than starting a new one. */
   void run(String... arguments) throws IOException {
-    StringWriter said = new StringWriter();
-    PrintWriter out = new PrintWriter(said);
+    StringWriter output = new StringWriter();
+    PrintWriter out = new PrintWriter(output);
     int exitCode = Main.run(arguments, new Console(out, out));
-    Files.writeString(log(), said.toString(), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+    Files.writeString(
+        log(), output.toString(), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     assertEquals(0, exitCode, () -> String.join(" ", arguments) + "\n" + logged());
   }
 
@@ -154,11 +155,11 @@ final class TestNode {
   }
 
   private Path log() {
-    return folder.resolve("log");
+    return directory.resolve("log");
   }
 
   /** Returns the node's log and state, for the message of a failed test. */
-  String told() {
+  String diagnostics() {
     Reply.State state = runs() ? state() : null;
     return logged()
         + "\nnow: "

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 /** Controls a headless Chromium through the DevTools protocol. */
 final class Browser implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final int PATIENCE_MS = 20_000;
+  private static final int TIMEOUT_MS = 20_000;
 
   /** Script errors and content security policy violations reported by the browser. */
   final List<String> complaints = new CopyOnWriteArrayList<>();
@@ -41,7 +41,7 @@ final class Browser implements AutoCloseable {
   /** Returns whether Chromium is installed. */
   static boolean isInstalled() {
     return Stream.of(System.getenv("PATH").split(":"))
-        .anyMatch(folder -> Files.isExecutable(Path.of(folder, "chromium")));
+        .anyMatch(directory -> Files.isExecutable(Path.of(directory, "chromium")));
   }
 
   /** Starts Chromium with a dedicated profile directory. */
@@ -65,7 +65,7 @@ final class Browser implements AutoCloseable {
         HttpClient.newHttpClient()
             .newWebSocketBuilder()
             .buildAsync(page(), new Listener())
-            .get(PATIENCE_MS, TimeUnit.MILLISECONDS);
+            .get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
     for (String domain : List.of("Page", "Runtime", "Network", "Log")) {
       call(domain + ".enable", Map.of());
     }
@@ -76,12 +76,12 @@ final class Browser implements AutoCloseable {
    * ready.
    */
   private URI page() throws Exception {
-    BufferedReader said =
+    BufferedReader output =
         new BufferedReader(new InputStreamReader(process.getErrorStream(), StandardCharsets.UTF_8));
-    for (String line = said.readLine(); line != null; line = said.readLine()) {
+    for (String line = output.readLine(); line != null; line = output.readLine()) {
       if (line.startsWith("DevTools listening on ws://")) {
         String host = line.split("/")[2];
-        Thread rest = new Thread(() -> said.lines().forEach(more -> {}), "chromium-says");
+        Thread rest = new Thread(() -> output.lines().forEach(more -> {}), "chromium-says");
         rest.setDaemon(true);
         rest.start();
         HttpRequest list = HttpRequest.newBuilder(URI.create("http://" + host + "/json")).build();
@@ -103,8 +103,8 @@ final class Browser implements AutoCloseable {
     answers.put(number, answer);
     ObjectNode question = JSON.createObjectNode().put("id", number).put("method", method);
     question.set("params", JSON.valueToTree(parameters));
-    socket.sendText(question.toString(), true).get(PATIENCE_MS, TimeUnit.MILLISECONDS);
-    return answer.get(PATIENCE_MS, TimeUnit.MILLISECONDS);
+    socket.sendText(question.toString(), true).get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
+    return answer.get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
   }
 
   /** Opens a page with the given Authorization header. */
@@ -124,7 +124,7 @@ final class Browser implements AutoCloseable {
 
   /** Waits until an expression is true. */
   void await(String condition) throws Exception {
-    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(PATIENCE_MS);
+    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MS);
     while (!value("Boolean(" + condition + ")").asBoolean()) {
       if (System.nanoTime() > deadline) {
         throw new AssertionError(
@@ -158,7 +158,7 @@ final class Browser implements AutoCloseable {
   }
 
   /** Sets the viewport size and the preferred color scheme. */
-  void look(int width, int height, boolean dark) throws Exception {
+  void setViewport(int width, int height, boolean dark) throws Exception {
     call(
         "Emulation.setDeviceMetricsOverride",
         Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", width < 600));
@@ -192,7 +192,7 @@ final class Browser implements AutoCloseable {
       text.append(part);
       if (last) {
         try {
-          heard(JSON.readTree(text.toString()));
+          onMessage(JSON.readTree(text.toString()));
         } catch (IOException e) {
           throw new IllegalStateException(e);
         }
@@ -202,7 +202,7 @@ final class Browser implements AutoCloseable {
       return null;
     }
 
-    private void heard(JsonNode message) {
+    private void onMessage(JsonNode message) {
       String method = message.path("method").asText();
       if (message.has("id")) {
         answers.remove(message.get("id").asInt()).complete(message.path("result"));

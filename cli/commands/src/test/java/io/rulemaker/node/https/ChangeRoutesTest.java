@@ -41,7 +41,7 @@ class ChangeRoutesTest extends HttpsTest {
       throws Exception {
     String actual = call(status, path, json).get("detail").asText();
     assertTrue(actual.contains(detail), actual);
-    assertEquals(List.of(), cluster.heard);
+    assertEquals(List.of(), cluster.receivedCommands);
   }
 
   private static String policy(String name, String text) throws Exception {
@@ -53,7 +53,8 @@ class ChangeRoutesTest extends HttpsTest {
   void appliesChangeAndRecordsItsAuthor() throws Exception {
     call(200, "/resources/move?dryRun=false", "{'resource':'web','node':'n2'}");
     assertTrue(cluster.text().contains("cli-prefer-web"), cluster.text());
-    Command.ChangeConfiguration change = (Command.ChangeConfiguration) cluster.heard.get(0);
+    Command.ChangeConfiguration change =
+        (Command.ChangeConfiguration) cluster.receivedCommands.get(0);
     assertTrue(change.origin().contains("alice over https"), change.origin());
     call(200, "/configuration/undo", "{}");
     assertFalse(cluster.text().contains("cli-prefer-web"), cluster.text());
@@ -112,7 +113,7 @@ class ChangeRoutesTest extends HttpsTest {
     assertEquals("[\"n1\"]", fence.get("fenced").toString(), fence.toString());
     assertTrue(fence.at("/effects/0/downtimeSeconds").asInt() >= 5, fence.toString());
     predict("/nodes/standby", "{'nodes':['n1'],'untilRestart':true}");
-    assertEquals(List.of(), cluster.heard);
+    assertEquals(List.of(), cluster.receivedCommands);
   }
 
   @Test
@@ -131,7 +132,7 @@ class ChangeRoutesTest extends HttpsTest {
   void confirmsNodeDownOnlyIfForced() throws Exception {
     assertRejected(409, "split brain", "/nodes/confirm-down", "{'node':'n3'}");
     call(200, "/nodes/confirm-down?force=true", "{'node':'n3'}");
-    assertEquals(List.of(new Command.ConfirmDown("n3")), cluster.heard);
+    assertEquals(List.of(new Command.ConfirmDown("n3")), cluster.receivedCommands);
   }
 
   @Test
@@ -187,6 +188,6 @@ class ChangeRoutesTest extends HttpsTest {
                   .POST(BodyPublishers.ofString("{}")));
       assertEquals(attack.getValue(), response.statusCode());
     }
-    assertEquals(List.of(), cluster.heard);
+    assertEquals(List.of(), cluster.receivedCommands);
   }
 }

@@ -39,9 +39,9 @@ class ConsolePictures extends HttpsTest {
         Path.of("src/test/resources/io/rulemaker/node/https/shop.crm"), List.of("n1", "n2", "n3"));
     cluster.account = outage();
     cluster.playLosses();
-    try (Browser browser = new Browser(folder.resolve("profile"))) {
+    try (Browser browser = new Browser(directory.resolve("profile"))) {
       String home = "https://localhost:" + address().getPort() + "/";
-      browser.look(1280, 800, false);
+      browser.setViewport(1280, 800, false);
       browser.open(home, basic("alice", alicesToken));
       browser.await("document.querySelector('.node')");
       for (List<String> page : PAGES) {
@@ -51,10 +51,10 @@ class ConsolePictures extends HttpsTest {
         browser.await("!/Simulating|Loading/.test(document.body.innerText)");
         browser.value("document.querySelector('main details')?.setAttribute('open', '')");
         for (boolean dark : new boolean[] {false, true}) {
-          browser.look(1280, 800, dark);
+          browser.setViewport(1280, 800, dark);
           browser.picture(pictures.resolve(page.get(0) + (dark ? "-dark" : "") + ".png"));
         }
-        browser.look(390, 800, false);
+        browser.setViewport(390, 800, false);
         browser.picture(pictures.resolve(page.get(0) + "-phone.png"));
       }
     }
@@ -68,7 +68,7 @@ class ConsolePictures extends HttpsTest {
         ScenarioReader.read(Path.of("../../scenarios/apache-vip/power-off.yaml")),
         new ReplayListener() {
           @Override
-          public void heard(long timeMs, Message message) {
+          public void onMessage(long timeMs, Message message) {
             builder.take(beginMs + timeMs, message);
           }
         });

@@ -88,17 +88,17 @@ class ConsoleTest extends HttpsTest {
     browser.click(".group > a", "web");
     browser.await("document.querySelector('.why .score.chosen b').innerText.includes('n2')");
     browser.await("document.querySelector('.why').innerText.includes('offline')");
-    assertTrue(cluster.heard.isEmpty(), cluster.heard.toString());
+    assertTrue(cluster.receivedCommands.isEmpty(), cluster.receivedCommands.toString());
   }
 
   @Test
   void rendersReplayAsStandalonePage() throws Exception {
-    Path page = folder.resolve("replay.html");
-    StringWriter said = new StringWriter();
-    Console console = new Console(new PrintWriter(said), new PrintWriter(said));
+    Path page = directory.resolve("replay.html");
+    StringWriter output = new StringWriter();
+    Console console = new Console(new PrintWriter(output), new PrintWriter(output));
     String scenario = "../../scenarios/apache-vip/power-off.yaml";
     String[] command = {"replay", "--html", page.toString(), scenario};
-    assertEquals(0, Main.run(command, console), said.toString());
+    assertEquals(0, Main.run(command, console), output.toString());
     browser.open(page.toUri().toString(), basic("alice", alicesToken));
     browser.await("document.querySelector('.lanes .gap')?.innerText === '2.0 s'");
   }
@@ -181,7 +181,7 @@ class ConsoleTest extends HttpsTest {
     for (String command : List.of("configure show", "node standby n1 --wait", "fence node n1 n2")) {
       assertTrue(dryRunError(command).startsWith("The console does not support"), command);
     }
-    assertEquals(List.of(), cluster.heard);
+    assertEquals(List.of(), cluster.receivedCommands);
   }
 
   @Test
@@ -200,7 +200,7 @@ class ConsoleTest extends HttpsTest {
     browser.click(".group > a", "web");
     browser.click("dialog a.button", "n2");
     browser.await("document.querySelector('dialog .steps li')");
-    assertTrue(cluster.heard.isEmpty(), "the preview changed the cluster");
+    assertTrue(cluster.receivedCommands.isEmpty(), "the preview changed the cluster");
     browser.click("dialog button", "Apply");
     browser.await("document.querySelectorAll('.node')[1].innerText.includes('apache')");
     assertFalse(node("n1").contains("apache"), node("n1"));
@@ -255,7 +255,7 @@ class ConsoleTest extends HttpsTest {
   @Test
   void pagesFitPhoneWidth() throws Exception {
     cluster.playLosses();
-    browser.look(390, 800, false);
+    browser.setViewport(390, 800, false);
     try {
       open("alice", alicesToken);
       for (String page : List.of("", "failures", "incidents", "timeline", "policies", "recipes")) {
@@ -265,7 +265,7 @@ class ConsoleTest extends HttpsTest {
         assertTrue(width <= 390, "page [" + page + "] is [" + width + "] wide");
       }
     } finally {
-      browser.look(1280, 800, false);
+      browser.setViewport(1280, 800, false);
     }
   }
 
@@ -308,7 +308,7 @@ class ConsoleTest extends HttpsTest {
     browser.click(".problem a", "Keep the change");
     browser.click("dialog button", "Apply");
     browser.await("!document.querySelector('dialog').open");
-    assertEquals(List.of(new Command.ConfirmChange()), cluster.heard);
+    assertEquals(List.of(new Command.ConfirmChange()), cluster.receivedCommands);
   }
 
   /** Returns the time in milliseconds that the page takes to render the result of a script. */
@@ -349,7 +349,7 @@ class ConsoleTest extends HttpsTest {
       text.append("primitive r%d ocf:heartbeat:Dummy op monitor interval=10s\n".formatted(i));
       text.append("location l%d r%d 100: n%d\n".formatted(i, i, i % 64 + 1));
     }
-    Path file = folder.resolve("large.crm");
+    Path file = directory.resolve("large.crm");
     Files.writeString(file, text);
     cluster.begin(file, nodes);
     long begin = System.nanoTime();

@@ -24,7 +24,8 @@ class HttpsAccessTest extends HttpsTest {
   @Test
   void attributesConfigurationChangeToOperator() throws Exception {
     assertEquals(ExitCodes.OK, run("alice", alicesToken, "node", "standby", "n2"), errors);
-    Command.ChangeConfiguration change = (Command.ChangeConfiguration) cluster.heard.get(0);
+    Command.ChangeConfiguration change =
+        (Command.ChangeConfiguration) cluster.receivedCommands.get(0);
     assertTrue(change.origin().startsWith("alice over https ("), change.origin());
     assertEquals(ExitCodes.OK, run("alice", alicesToken, "status"), errors);
     assertTrue(output.contains("Node n2: standby"), output);
@@ -41,7 +42,7 @@ class HttpsAccessTest extends HttpsTest {
         ExitCodes.DENIED,
         run("vera", verasToken, "status"),
         "the whole configuration holds parameters");
-    assertTrue(cluster.heard.isEmpty(), cluster.heard.toString());
+    assertTrue(cluster.receivedCommands.isEmpty(), cluster.receivedCommands.toString());
   }
 
   @Test
@@ -57,7 +58,7 @@ class HttpsAccessTest extends HttpsTest {
     assertEquals(401, send(request("/").header("Authorization", "Bearer x")).statusCode());
     assertEquals(ExitCodes.DENIED, run("alice", verasToken, "node", "standby", "n2"));
     assertTrue(errors.contains("unknown user or invalid token"), errors);
-    assertTrue(cluster.heard.isEmpty(), cluster.heard.toString());
+    assertTrue(cluster.receivedCommands.isEmpty(), cluster.receivedCommands.toString());
   }
 
   @Test
@@ -115,20 +116,20 @@ class HttpsAccessTest extends HttpsTest {
                     "https://evil.example")
                 .POST(BodyPublishers.ofString(question)))
             .statusCode());
-    assertTrue(cluster.heard.isEmpty(), cluster.heard.toString());
+    assertTrue(cluster.receivedCommands.isEmpty(), cluster.receivedCommands.toString());
     assertEquals(
         200,
         send(request("/ask")
                 .headers("Authorization", operator, "Content-Type", "application/json")
                 .POST(BodyPublishers.ofString(question)))
             .statusCode());
-    assertEquals(List.of(new Command.ConfirmDown("n3")), cluster.heard);
+    assertEquals(List.of(new Command.ConfirmDown("n3")), cluster.receivedCommands);
   }
 
   @Test
   void reloadsRenewedCertificateAndIgnoresCorruptOne() throws Exception {
     assertEquals(200, statusOf("vera", verasToken));
-    Path renewed = folder.resolve("renewed.pem");
+    Path renewed = directory.resolve("renewed.pem");
     ServerCertificate.make(renewed, List.of("localhost"));
     for (String content : List.of(Files.readString(renewed), "corrupt")) {
       SecretFile.write(certificate(), content);
@@ -179,7 +180,7 @@ class HttpsAccessTest extends HttpsTest {
     assertEquals(
         ExitCodes.USAGE,
         run("alice", alicesToken, "status", "--server", "http://localhost:" + port));
-    Path other = folder.resolve("other.pem");
+    Path other = directory.resolve("other.pem");
     ServerCertificate.make(other, List.of("localhost"));
     assertEquals(
         ExitCodes.NOT_CONNECTED, run("alice", alicesToken, "status", "--trust", other.toString()));

@@ -93,7 +93,7 @@ class HttpsHarmTest extends HttpsTest {
       }
     }
     assertEquals(200, get("/api/v1/status").statusCode());
-    assertTrue(cluster.heard.isEmpty(), cluster.heard.toString());
+    assertTrue(cluster.receivedCommands.isEmpty(), cluster.receivedCommands.toString());
   }
 
   @Test

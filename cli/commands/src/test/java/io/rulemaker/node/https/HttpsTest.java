@@ -38,7 +38,7 @@ abstract class HttpsTest {
   @TempDir static Path shop;
   static SSLContext trust;
 
-  @TempDir Path folder;
+  @TempDir Path directory;
   final FakeCluster cluster = new FakeCluster();
   final String alicesToken = User.newToken();
   final String verasToken = User.newToken();
@@ -66,11 +66,11 @@ abstract class HttpsTest {
   }
 
   Path certificate() {
-    return folder.resolve("https.pem");
+    return directory.resolve("https.pem");
   }
 
   Path users() {
-    return folder.resolve("users");
+    return directory.resolve("users");
   }
 
   @BeforeEach
@@ -137,7 +137,7 @@ abstract class HttpsTest {
 
   /** Runs a command as a user, and returns its exit code. */
   int run(String user, String token, String... args) throws IOException {
-    Path tokenFile = folder.resolve("token");
+    Path tokenFile = directory.resolve("token");
     SecretFile.write(tokenFile, token + "\n");
     List<String> words = new ArrayList<>(Arrays.asList(args));
     words.addAll(List.of("--user", user, "--token-file", tokenFile.toString()));

@@ -183,7 +183,8 @@ location connected vip rule -inf: not_defined pingd or pingd lte 0
       }
     }
     Command webhook = new Command.Happen(new AttributeChanged("n1", "alert-celsius", "41"));
-    assertEquals(List.of(webhook, webhook), cluster.heard, "the versioned path and its alias");
+    assertEquals(
+        List.of(webhook, webhook), cluster.receivedCommands, "the versioned path and its alias");
   }
 
   @Test
@@ -195,7 +196,7 @@ location connected vip rule -inf: not_defined pingd or pingd lte 0
       HttpResponse<String> response = call(change, "?dryRun=true&force=true", change.example());
       assertEquals(200, response.statusCode(), response + ": " + response.body());
       assertTrue(Exchange.JSON.readTree(response.body()).get("undo").isNull(), response.body());
-      assertEquals(List.of(), cluster.heard, change.path());
+      assertEquals(List.of(), cluster.receivedCommands, change.path());
     }
     assertEquals(before, cluster.text());
   }
@@ -212,7 +213,7 @@ location connected vip rule -inf: not_defined pingd or pingd lte 0
     new Integration("alert", Integration.Kind.WEBHOOK, true, Map.of())
         .putInto(cluster.cib.child("configuration"));
     cluster.playLosses();
-    cluster.heard.clear();
+    cluster.receivedCommands.clear();
   }
 
   private JsonNode requestSchema(Operation operation) {
@@ -236,7 +237,7 @@ location connected vip rule -inf: not_defined pingd or pingd lte 0
         assertTrue(error.contains("'" + required.asText() + "' is required"), error);
       }
     }
-    assertEquals(List.of(), cluster.heard);
+    assertEquals(List.of(), cluster.receivedCommands);
   }
 
   @Test
@@ -258,7 +259,7 @@ location connected vip rule -inf: not_defined pingd or pingd lte 0
   /** Requests every documented path with every method. */
   @Test
   void viewerCannotMakeChangesOrSeeParameters() throws Exception {
-    Path file = folder.resolve("hidden.crm");
+    Path file = directory.resolve("hidden.crm");
     Files.writeString(file, HIDDEN);
     cluster.begin(file, List.of("n1", "n2", "n3"));
     cluster.playLosses();
@@ -285,7 +286,7 @@ location connected vip rule -inf: not_defined pingd or pingd lte 0
         }
       }
     }
-    assertEquals(List.of(), cluster.heard);
+    assertEquals(List.of(), cluster.receivedCommands);
     assertEquals(before, cluster.text());
   }
 

@@ -69,7 +69,7 @@ class PrometheusTest extends HttpsTest {
 
   private Process start() throws IOException {
     port = FreePorts.one();
-    Path configuration = folder.resolve("prometheus.yml");
+    Path configuration = directory.resolve("prometheus.yml");
     Files.writeString(
         configuration,
         CONFIGURATION.formatted(
@@ -77,16 +77,16 @@ class PrometheusTest extends HttpsTest {
     return new ProcessBuilder(
             PROGRAM.toString(),
             "--config.file=" + configuration,
-            "--storage.tsdb.path=" + folder.resolve("data"),
+            "--storage.tsdb.path=" + directory.resolve("data"),
             "--web.listen-address=127.0.0.1:" + port)
         .redirectErrorStream(true)
-        .redirectOutput(folder.resolve("log").toFile())
+        .redirectOutput(directory.resolve("log").toFile())
         .start();
   }
 
   private String log() {
     try {
-      return Files.readString(folder.resolve("log"));
+      return Files.readString(directory.resolve("log"));
     } catch (IOException e) {
       return e.toString();
     }

@@ -42,21 +42,22 @@ class AgentCheckTest {
       </parameters></resource-agent>
       """;
 
-  @TempDir Path folder;
+  @TempDir Path directory;
   private InstalledAgents agents;
 
   @BeforeEach
   void install() throws IOException {
-    Path ocf = Files.createDirectories(folder.resolve("ocf/resource.d/test"));
-    Path init = Files.createDirectories(folder.resolve("init.d"));
-    Path fence = Files.createDirectories(folder.resolve("sbin"));
-    program(ocf.resolve("x"), "echo $1 >> " + folder.resolve("calls") + "\n" + print(METADATA));
+    Path ocf = Files.createDirectories(directory.resolve("ocf/resource.d/test"));
+    Path init = Files.createDirectories(directory.resolve("init.d"));
+    Path fence = Files.createDirectories(directory.resolve("sbin"));
+    program(ocf.resolve("x"), "echo $1 >> " + directory.resolve("calls") + "\n" + print(METADATA));
     program(ocf.resolve("mute"), "exit 1\n");
     program(init.resolve("nmb"), "exit 0\n");
     program(fence.resolve("fence_x"), print(FENCE_METADATA));
     agents =
         new InstalledAgents(
-            new AgentSettings(folder.resolve("ocf"), init, "systemctl", Map.of(), "3.19.0"), fence);
+            new AgentSettings(directory.resolve("ocf"), init, "systemctl", Map.of(), "3.19.0"),
+            fence);
   }
 
   @AfterEach
@@ -80,7 +81,7 @@ class AgentCheckTest {
         "configuration");
   }
 
-  private List<String> said(String before, String after) throws Exception {
+  private List<String> findingsFor(String before, String after) throws Exception {
     return AgentCheck.problems(agents, configuration(before), configuration(after)).stream()
         .map(Problem::message)
         .toList();
@@ -108,7 +109,7 @@ class AgentCheckTest {
             + primitive("u", "systemd:anything")
             + primitive("r", "ocf:pacemaker:remote", "server")
             + primitive("f", "stonith:fence_x", "ip", "pcmk_host_list");
-    assertEquals(List.of(), said("", inOrder));
+    assertEquals(List.of(), findingsFor("", inOrder));
   }
 
   @Test
@@ -124,7 +125,7 @@ class AgentCheckTest {
             "agent 'lsb:smb' of resource 'l' is not installed on this node",
             "agent 'stonith:fence_y' of resource 'f' is not installed on this node",
             "agent 'ocf:..:x' of resource 'way-out' is not installed on this node"),
-        said("", missing));
+        findingsFor("", missing));
   }
 
   @Test
@@ -133,30 +134,32 @@ class AgentCheckTest {
         List.of(
             "resource 'p' sets parameter 'ipp', which agent 'ocf:test:x' does not declare",
             "resource 'p' is missing parameter 'ip', which agent 'ocf:test:x' requires"),
-        said("", primitive("p", "ocf:test:x", "ipp")));
+        findingsFor("", primitive("p", "ocf:test:x", "ipp")));
     assertEquals(
         List.of("resource 'f' is missing parameter 'ip', which agent 'stonith:fence_x' requires"),
-        said("", primitive("f", "stonith:fence_x")));
+        findingsFor("", primitive("f", "stonith:fence_x")));
     assertEquals(
-        List.of(), said("", primitive("f", "stonith:fence_x", "ipaddr")), "by its old name");
+        List.of(), findingsFor("", primitive("f", "stonith:fence_x", "ipaddr")), "by its old name");
   }
 
   @Test
   void queriesEachAgentOnceAndSkipsUnchangedResources() throws Exception {
     String before = primitive("p", "ocf:test:x", "wrong");
-    assertEquals(List.of(), said(before, before));
-    assertTrue(Files.notExists(folder.resolve("calls")), "nothing new, nobody is asked");
+    assertEquals(List.of(), findingsFor(before, before));
+    assertTrue(
+        Files.notExists(directory.resolve("calls")), "no request is sent when nothing changed");
     String after = before + primitive("q", "ocf:test:x", "ip") + primitive("r", "ocf:test:x", "ip");
-    assertEquals(List.of(), said(before, after));
-    assertEquals("meta-data\n", Files.readString(folder.resolve("calls")));
+    assertEquals(List.of(), findingsFor(before, after));
+    assertEquals("meta-data\n", Files.readString(directory.resolve("calls")));
   }
 
   @Test
   void reportsAgentWithoutMetadata() throws Exception {
-    List<String> said = said("", primitive("p", "ocf:test:mute") + primitive("q", "ocf:test:mute"));
-    assertEquals(1, said.size(), said::toString);
+    List<String> output =
+        findingsFor("", primitive("p", "ocf:test:mute") + primitive("q", "ocf:test:mute"));
+    assertEquals(1, output.size(), output::toString);
     assertTrue(
-        said.get(0).startsWith("cannot read the metadata of agent 'ocf:test:mute': "),
-        said::toString);
+        output.get(0).startsWith("cannot read the metadata of agent 'ocf:test:mute': "),
+        output::toString);
   }
 }

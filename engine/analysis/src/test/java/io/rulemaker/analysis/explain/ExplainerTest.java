@@ -95,7 +95,7 @@ class ExplainerTest {
     return ExplanationText.of(explainer.resource(decision.cluster().resource(id)));
   }
 
-  private static void assertSays(List<String> lines, String expected) {
+  private static void assertMentions(List<String> lines, String expected) {
     assertTrue(
         lines.stream().anyMatch(line -> line.contains(expected)),
         () -> "expected [" + expected + "] in\n" + String.join("\n", lines));
@@ -104,31 +104,31 @@ class ExplainerTest {
   @Test
   void reportsScoreSourcesAndDecidingComparison() {
     List<String> why = resource("A");
-    assertSays(why, "will be restarted");
-    assertSays(why, "chose n1: its score 100 is higher than ");
-    assertSays(why, " on n2, mainly because of 'likes-n1'");
-    assertSays(why, "+100  likes-n1: a location constraint with no role");
-    assertSays(why, "stop on n1 [A_stop_0]: done, the resource failed and is being recovered");
+    assertMentions(why, "will be restarted");
+    assertMentions(why, "chose n1: its score 100 is higher than ");
+    assertMentions(why, " on n2, mainly because of 'likes-n1'");
+    assertMentions(why, "+100  likes-n1: a location constraint with no role");
+    assertMentions(why, "stop on n1 [A_stop_0]: done, the resource failed and is being recovered");
   }
 
   @Test
   void explainsRestartOfDependentResource() {
     List<String> why = resource("B");
-    assertSays(why, "now started on n1, will be restarted");
-    assertSays(why, "stop on n1 [B_stop_0]: done, the resource must restart: required A start");
-    assertSays(why, "start on n1 [B_start_0]: done, required A start; triggered by A_start_0");
+    assertMentions(why, "now started on n1, will be restarted");
+    assertMentions(why, "stop on n1 [B_stop_0]: done, the resource must restart: required A start");
+    assertMentions(why, "start on n1 [B_start_0]: done, required A start; triggered by A_start_0");
   }
 
   @Test
   void listsObstaclesToRunningOnAnotherNode() {
     List<String> obstacles =
         explainer.obstacles(decision.cluster().resource("C"), decision.cluster().nodes.named("n1"));
-    assertSays(obstacles, "not-n1");
+    assertMentions(obstacles, "not-n1");
     assertEquals(
         List.of(),
         explainer.obstacles(
             decision.cluster().resource("C"), decision.cluster().nodes.named("n2")));
-    assertSays(resource("C"), "now started on n2, no change");
+    assertMentions(resource("C"), "now started on n2, no change");
   }
 
   @Test
@@ -136,8 +136,9 @@ class ExplainerTest {
     List<ActionExplanation> stops = explainer.action("B_stop_0");
     assertEquals(1, stops.size());
     List<String> text = ExplanationText.of(stops.get(0));
-    assertSays(text, "before A_stop_0 on n1");
-    assertSays(ExplanationText.of(explainer.action("B_start_0").get(0)), "after  A_start_0 on n1");
+    assertMentions(text, "before A_stop_0 on n1");
+    assertMentions(
+        ExplanationText.of(explainer.action("B_start_0").get(0)), "after  A_start_0 on n1");
     assertEquals(List.of(), explainer.action("nothing_start_0"));
   }
 }

@@ -75,10 +75,10 @@ class IncidentTest {
     builder.runs(BEGIN_MS, Map.of("web", Set.of("s1"), "mail", Set.of("s2")));
     loss(60_000, "s1");
     decision(60_010, "s1 was lost");
-    FencingRequest order = new FencingRequest("s1", "off", 60_000, 0, 0);
-    builder.take(BEGIN_MS + 60_010, new Effect.FenceNode(null, 1, order));
+    FencingRequest action = new FencingRequest("s1", "off", 60_000, 0, 0);
+    builder.take(BEGIN_MS + 60_010, new Effect.FenceNode(null, 1, action));
     FencingResult done = new FencingResult(FencingResult.Outcome.DONE, "", "ipmi");
-    builder.take(BEGIN_MS + 64_010, new Event.FencingFinished(null, order, done));
+    builder.take(BEGIN_MS + 64_010, new Event.FencingFinished(null, action, done));
     operation(66_000, "start", "web", "s2", 0, 1_900);
     Incident incident = incidents().get(0);
     assertEquals(1, incidents().size());

@@ -55,8 +55,9 @@ class PcsRulesTest {
             "resource op defaults set update S meta timeout=2s",
             "resource defaults set update T meta priority=2",
             "resource defaults set delete db")) {
-      String said = assertThrows(EditException.class, () -> after(command)).getMessage();
-      assertTrue(said.matches("(operation|resource) defaults set \\[\\w+] not found; .*"), said);
+      String output = assertThrows(EditException.class, () -> after(command)).getMessage();
+      assertTrue(
+          output.matches("(operation|resource) defaults set \\[\\w+] not found; .*"), output);
     }
     assertThrows(EditException.class, () -> after("resource defaults set create id=S meta a=1"));
   }

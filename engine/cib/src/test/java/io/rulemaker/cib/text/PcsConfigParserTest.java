@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests parsing the {@code pcs config} output of several pcs versions, and a published script. */
 class PcsConfigParserTest {
-  private static final Path FOLDER = Path.of("src/test/resources/pcs");
+  private static final Path DIRECTORY = Path.of("src/test/resources/pcs");
 
   private static String read(String text) throws CibException {
     Element cib = ClusterReader.parse(text, "text", Status.NODES_UP);
@@ -29,8 +29,8 @@ class PcsConfigParserTest {
   @ParameterizedTest
   @ValueSource(strings = {"0.9", "0.11", "0.12", "script"})
   void parsesPcsOutputIntoEquivalentConfiguration(String name) throws IOException, CibException {
-    String expected = Files.readString(FOLDER.resolve(name + ".crm")).strip();
-    assertEquals(expected, read(Files.readString(FOLDER.resolve(name + ".txt"))));
+    String expected = Files.readString(DIRECTORY.resolve(name + ".crm")).strip();
+    assertEquals(expected, read(Files.readString(DIRECTORY.resolve(name + ".txt"))));
   }
 
   /**
@@ -38,9 +38,9 @@ class PcsConfigParserTest {
    */
   @Test
   void printsSameTextAsPcs() throws IOException, CibException {
-    Element cib = CibReader.read(FOLDER.resolve("0.11.xml"));
+    Element cib = CibReader.read(DIRECTORY.resolve("0.11.xml"));
     String printed = new PcsPrinter(cib.child("configuration")).all();
-    String pcs = Files.readString(FOLDER.resolve("0.11.txt"));
+    String pcs = Files.readString(DIRECTORY.resolve("0.11.txt"));
     assertEquals(
         pcs.substring(pcs.indexOf("Resources:"), pcs.indexOf("\nQuorum:")),
         printed.substring(printed.indexOf("Resources:")));

@@ -45,7 +45,8 @@ class AlertReaderTest {
             Map.of()),
         alert);
     assertTrue(alert.wants(event(Kind.NODE, null)));
-    assertFalse(alert.wants(event(Kind.ATTRIBUTE, "ping")), "attributes are for who asks for them");
+    assertFalse(
+        alert.wants(event(Kind.ATTRIBUTE, "ping")), "attributes are returned only on request");
   }
 
   @Test

@@ -14,16 +14,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ArchiveWriterTest {
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private List<String> left() throws IOException {
-    try (Stream<Path> files = Files.list(folder)) {
+    try (Stream<Path> files = Files.list(directory)) {
       return files.map(file -> file.getFileName().toString()).toList();
     }
   }
 
   private void write(boolean fails) throws IOException {
-    try (ArchiveWriter out = new ArchiveWriter(folder.resolve("report.tar.gz"))) {
+    try (ArchiveWriter out = new ArchiveWriter(directory.resolve("report.tar.gz"))) {
       out.add("log", 3, 0, new ByteArrayInputStream(new byte[] {1, 2, 3}));
       if (fails) {
         throw new IOException("the disk is full");

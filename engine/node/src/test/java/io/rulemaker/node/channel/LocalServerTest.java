@@ -34,13 +34,13 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(120)
 class LocalServerTest {
-  @TempDir Path folder;
+  @TempDir Path directory;
   private Path socket;
   private LocalServer server;
 
   @BeforeEach
   void listen() throws IOException {
-    socket = folder.resolve("s");
+    socket = directory.resolve("s");
     server =
         new LocalServer(
             socket,
@@ -109,10 +109,10 @@ class LocalServerTest {
 
   @Test
   void rejectsMalformedFrameAndDisconnects() throws IOException {
-    try (SocketChannel stranger = stranger()) {
-      stranger.write(ByteBuffer.wrap("nonsense\n".getBytes(StandardCharsets.UTF_8)));
+    try (SocketChannel unauthorized = stranger()) {
+      unauthorized.write(ByteBuffer.wrap("nonsense\n".getBytes(StandardCharsets.UTF_8)));
       String answer =
-          new String(Channels.newInputStream(stranger).readAllBytes(), StandardCharsets.UTF_8);
+          new String(Channels.newInputStream(unauthorized).readAllBytes(), StandardCharsets.UTF_8);
       assertTrue(answer.contains("INVALID"), answer);
     }
     answers();
@@ -120,13 +120,13 @@ class LocalServerTest {
 
   @Test
   void rejectsMessageThatIsNotCommand() throws IOException {
-    try (SocketChannel stranger = stranger()) {
+    try (SocketChannel unauthorized = stranger()) {
       String event =
           "{\"schema\":1,\"sender\":\"x\",\"number\":1,\"body\":"
               + "{\"is\":\"ShutdownRequested\",\"node\":\"n1\"}}\n";
-      stranger.write(ByteBuffer.wrap(event.getBytes(StandardCharsets.UTF_8)));
+      unauthorized.write(ByteBuffer.wrap(event.getBytes(StandardCharsets.UTF_8)));
       String answer =
-          new String(Channels.newInputStream(stranger).readAllBytes(), StandardCharsets.UTF_8);
+          new String(Channels.newInputStream(unauthorized).readAllBytes(), StandardCharsets.UTF_8);
       assertTrue(answer.contains("unexpected message type"), answer);
     }
     answers();
@@ -138,9 +138,9 @@ class LocalServerTest {
     for (int i = 0; i < 300; i++) {
       byte[] bytes = new byte[random.nextInt(500)];
       random.nextBytes(bytes);
-      try (SocketChannel stranger = stranger()) {
-        stranger.write(ByteBuffer.wrap(bytes));
-        stranger.write(ByteBuffer.wrap(new byte[] {'\n'}));
+      try (SocketChannel unauthorized = stranger()) {
+        unauthorized.write(ByteBuffer.wrap(bytes));
+        unauthorized.write(ByteBuffer.wrap(new byte[] {'\n'}));
       } catch (IOException e) {
         assertTrue(true, "cut off while writing is as good");
       }
@@ -150,7 +150,7 @@ class LocalServerTest {
 
   @Test
   void disconnectsClientThatSendsOversizedFrame() throws IOException {
-    try (SocketChannel stranger = stranger()) {
+    try (SocketChannel unauthorized = stranger()) {
       ByteBuffer chunk = ByteBuffer.allocate(1 << 20);
       assertThrows(
           IOException.class,
@@ -158,7 +158,7 @@ class LocalServerTest {
             for (int i = 0; i <= LiveClient.FRAME_LIMIT_BYTES >> 19; i++) {
               chunk.clear();
               while (chunk.hasRemaining()) {
-                stranger.write(chunk);
+                unauthorized.write(chunk);
               }
             }
           });
@@ -171,18 +171,18 @@ class LocalServerTest {
     List<SocketChannel> lazy = new ArrayList<>();
     try {
       for (int i = 0; i < 20; i++) { // each requests a large reply and never reads it
-        SocketChannel stranger = stranger();
-        lazy.add(stranger);
+        SocketChannel unauthorized = stranger();
+        lazy.add(unauthorized);
         String query = "{\"schema\":1,\"sender\":\"x\",\"number\":1,\"body\":{\"is\":\"Query\"}}\n";
-        stranger.write(ByteBuffer.wrap(query.getBytes(StandardCharsets.UTF_8)));
+        unauthorized.write(ByteBuffer.wrap(query.getBytes(StandardCharsets.UTF_8)));
       }
       SocketChannel half = stranger();
       lazy.add(half);
       half.write(ByteBuffer.wrap("{\"schema\":".getBytes(StandardCharsets.UTF_8)));
       answers();
     } finally {
-      for (SocketChannel stranger : lazy) {
-        stranger.close();
+      for (SocketChannel unauthorized : lazy) {
+        unauthorized.close();
       }
     }
     answers();
@@ -196,8 +196,8 @@ class LocalServerTest {
         many.add(stranger());
       }
     } finally {
-      for (SocketChannel stranger : many) {
-        stranger.close();
+      for (SocketChannel unauthorized : many) {
+        unauthorized.close();
       }
     }
     answersSoon();
@@ -245,16 +245,16 @@ class LocalServerTest {
 
   @Test
   void reportsMissingSocket() {
-    IOException nobody =
-        assertThrows(IOException.class, () -> LiveClient.connect(folder.resolve("none")));
-    assertTrue(nobody.getMessage().contains("no such socket"), nobody.getMessage());
+    IOException failure =
+        assertThrows(IOException.class, () -> LiveClient.connect(directory.resolve("none")));
+    assertTrue(failure.getMessage().contains("no such socket"), failure.getMessage());
   }
 
   @Test
   void replacesStaleSocketButNotActiveOne() throws IOException {
     assertThrows(
         IOException.class, () -> new LocalServer(socket, null, "n2", user -> (c, a) -> {}));
-    Path abandoned = folder.resolve("abandoned");
+    Path abandoned = directory.resolve("abandoned");
     try (java.nio.channels.ServerSocketChannel dead =
         java.nio.channels.ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
       dead.bind(UnixDomainSocketAddress.of(abandoned));

@@ -35,10 +35,10 @@ class NodeConfigReaderTest {
       policies: [policies]
       """;
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private Path file() {
-    return folder.resolve("node.yaml");
+    return directory.resolve("node.yaml");
   }
 
   private NodeConfig read(String text) throws IOException, ConfigException {
@@ -51,8 +51,8 @@ class NodeConfigReaderTest {
     assertEquals("s1", config.node());
     assertEquals(List.of("10.0.0.2:7800"), config.members().get("s2"));
     assertEquals(1500, config.lossDetectionMs());
-    assertEquals(List.of(folder.resolve("policies")), config.policies());
-    assertEquals(folder.resolve("cluster.key"), config.key());
+    assertEquals(List.of(directory.resolve("policies")), config.policies());
+    assertEquals(directory.resolve("cluster.key"), config.key());
     assertEquals(NodeConfig.DATA, config.data());
     assertEquals(LiveClient.SOCKET, config.socket());
   }
@@ -62,13 +62,13 @@ class NodeConfigReaderTest {
     assertNull(read(GOOD).http());
     HttpsSettings http = read(GOOD + "http:\n  listen: 0.0.0.0:7801\n").http();
     assertEquals(List.of("0.0.0.0:7801"), http.listen());
-    assertEquals(folder.resolve("https.pem"), http.certificate());
-    assertEquals(folder.resolve("users"), http.users());
+    assertEquals(directory.resolve("https.pem"), http.certificate());
+    assertEquals(directory.resolve("users"), http.users());
     HttpsSettings other =
         read(GOOD + "http: {listen: ['a:1', '[::1]:2'], certificate: /c, users: u}\n").http();
     assertEquals(List.of("a:1", "[::1]:2"), other.listen());
     assertEquals(Path.of("/c"), other.certificate());
-    assertEquals(folder.resolve("u"), other.users());
+    assertEquals(directory.resolve("u"), other.users());
   }
 
   @Test

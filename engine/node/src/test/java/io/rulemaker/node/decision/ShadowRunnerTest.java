@@ -60,34 +60,35 @@ id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member"><l
       then insertLogical( new NodeBan( $r, "%s", "full" ) ); end
       """;
 
-  @TempDir Path folder;
+  @TempDir Path directory;
   private final BlockingQueue<MemberInput> answers = new LinkedBlockingQueue<>();
 
   @Test
   void reportsDifferenceBetweenShadowAndActivePolicies() throws Exception {
-    List<PolicySource> inForce = List.of(new PolicySource("site.drl", BAN.formatted("n2")));
+    List<PolicySource> active = List.of(new PolicySource("site.drl", BAN.formatted("n2")));
     PolicySource shadow = new PolicySource("site.drl", BAN.formatted("n1"));
     try (LowPriorityProcesses idle = new LowPriorityProcesses();
         InputSeries inputs =
-            new InputSeries(folder, new ShadowRunner(idle, () -> inForce, answers::add)::decided)) {
+            new InputSeries(
+                directory, new ShadowRunner(idle, () -> active, answers::add)::decided)) {
       Element cib = CibReader.parse(CIB, "test");
       inputs.keep(new MemberOutput.SaveInput(6, "pe-input", -1, cib)); // no policies in shadow mode
       cib = cib.copy();
       ConfiguredPolicies.putShadow(cib.child("configuration"), shadow);
       inputs.keep(new MemberOutput.SaveInput(7, "pe-input", -1, cib));
-      MemberInput.ShadowDecided told =
+      MemberInput.ShadowDecided reported =
           (MemberInput.ShadowDecided) answers.poll(8, TimeUnit.MINUTES);
-      assertEquals(PolicyStore.nameOf(List.of(shadow)), told.policies());
-      assertEquals(7, told.decision());
+      assertEquals(PolicyStore.nameOf(List.of(shadow)), reported.policies());
+      assertEquals(7, reported.decision());
       assertEquals(
           List.of("- Start web ( n1 )", "+ Start web ( n2 )"),
-          told.difference().stream().map(line -> line.replaceAll(" +", " ")).toList());
+          reported.difference().stream().map(line -> line.replaceAll(" +", " ")).toList());
     }
   }
 
   @Test
   void reportsFailureToleranceUnderActivePolicies() throws Exception {
-    List<PolicySource> inForce = List.of(new PolicySource("site.drl", BAN.formatted("n2")));
+    List<PolicySource> active = List.of(new PolicySource("site.drl", BAN.formatted("n2")));
     TaskTimer soon =
         (delayMs, work) -> {
           new Thread(work).start();
@@ -96,23 +97,23 @@ id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member"><l
     try (LowPriorityProcesses idle = new LowPriorityProcesses();
         InputSeries inputs =
             new InputSeries(
-                folder,
+                directory,
                 new SurvivalRunner(
                         idle,
                         soon,
                         () -> RuntimeFacts.UNKNOWN,
                         (command, answer) -> answer.accept(new Reply.Done("")),
-                        () -> inForce,
+                        () -> active,
                         answers::add)
                     ::decided)) {
       Element cib = CibReader.parse(RUNNING, "test");
       inputs.keep(new MemberOutput.SaveInput(1, "pe-input", -1, cib));
-      MemberInput.SurvivalFound told =
+      MemberInput.SurvivalFound reported =
           (MemberInput.SurvivalFound) answers.poll(8, TimeUnit.MINUTES);
-      assertEquals("0.5", told.survival().version());
+      assertEquals("0.5", reported.survival().version());
       assertEquals(
           List.of("web"),
-          told.survival().forecasts().get(0).stopped().stream().toList(),
+          reported.survival().forecasts().get(0).stopped().stream().toList(),
           "it may not run on n2");
     }
   }

@@ -29,36 +29,35 @@ import org.junit.jupiter.api.io.TempDir;
 class TimelineRecorderTest {
   private static final long BEGIN_MS = 1_795_000_000_000L;
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private final FakeCluster cluster = new FakeCluster();
   private final Deque<Recording> lines = new ArrayDeque<>();
 
-  private final List<String> news = new CopyOnWriteArrayList<>();
+  private final List<String> notifications = new CopyOnWriteArrayList<>();
 
-  private final TimelineRecorder.Listener told =
+  private final TimelineRecorder.Listener listener =
       new TimelineRecorder.Listener() {
         @Override
-        public void happened(
-            long epoch, long step, Recording line, List<TimelineEvent> happenings) {
-          happenings.forEach(each -> news.add(epoch + "-" + step + " " + each.text()));
+        public void happened(long epoch, long step, Recording line, List<TimelineEvent> events) {
+          events.forEach(each -> notifications.add(epoch + "-" + step + " " + each.text()));
         }
 
         @Override
         public void ended(Incident incident) {
-          news.add(incident.account());
+          notifications.add(incident.account());
         }
       };
 
   private TimelineRecorder timelineRecorder() {
     return new TimelineRecorder(
-        folder.resolve("incidents"),
+        directory.resolve("incidents"),
         1_000,
         (command, answer) ->
             answer.accept(command instanceof Command.Record ? next() : cluster.ask(command)),
         PolicySet::builtIn,
         () -> BEGIN_MS + 100_000,
-        told);
+        listener);
   }
 
   private synchronized Reply next() {
@@ -117,7 +116,8 @@ class TimelineRecorderTest {
   private List<Incident> recorded(int reports) throws InterruptedException {
     try (TimelineRecorder timelineRecorder = timelineRecorder()) {
       timelineRecorder.start();
-      while (news.stream().filter(each -> each.startsWith("n1 was lost: ")).count() < reports) {
+      while (notifications.stream().filter(each -> each.startsWith("n1 was lost: ")).count()
+          < reports) {
         Thread.sleep(20);
       }
       return account(timelineRecorder, null).incidents();

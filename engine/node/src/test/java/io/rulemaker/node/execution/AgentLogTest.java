@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that agent output is logged to files. */
 class AgentLogTest {
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private OperationResult next;
 
@@ -29,7 +29,7 @@ class AgentLogTest {
   }
 
   private Path agents() {
-    return folder.resolve("agents");
+    return directory.resolve("agents");
   }
 
   private void run(AgentLog log, String task, long intervalMs, int exitCode, String output) {
@@ -58,7 +58,7 @@ class AgentLogTest {
           gone
         """,
         Files.readString(file),
-        "a monitor that says the same again says nothing");
+        "an unchanged monitor result is not reported");
     assertEquals(
         "rwx------", PosixFilePermissions.toString(Files.getPosixFilePermissions(agents())));
   }

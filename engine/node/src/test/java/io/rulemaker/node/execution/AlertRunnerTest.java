@@ -29,7 +29,7 @@ class AlertRunnerTest {
   private static final AlertEvent LOST =
       new AlertEvent(Kind.NODE, 1_500, Map.of("node", "s1", "nodeid", "1", "desc", "lost"));
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private static Alert alert(Path program, String recipient, Map<String, String> more) {
     return new Alert(
@@ -37,7 +37,7 @@ class AlertRunnerTest {
   }
 
   private Path program(String name, String text) throws IOException {
-    Path program = folder.resolve(name);
+    Path program = directory.resolve(name);
     Files.writeString(program, "#!/bin/sh\n" + text);
     return Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwx------"));
   }
@@ -63,9 +63,9 @@ class AlertRunnerTest {
   @Test
   void runsDistributionSampleAgent() throws IOException, InterruptedException {
     assumeTrue(Files.exists(SAMPLE), "[" + SAMPLE + "] is not installed");
-    Path agent = Files.copy(SAMPLE, folder.resolve("alert_file.sh"));
+    Path agent = Files.copy(SAMPLE, directory.resolve("alert_file.sh"));
     Files.setPosixFilePermissions(agent, PosixFilePermissions.fromString("rwx------"));
-    Path log = folder.resolve("alerts.log");
+    Path log = directory.resolve("alerts.log");
     try (AlertRunner runner =
         new AlertRunner(() -> List.of(alert(agent, log.toString(), Map.of())), "1")) {
       runner.dispatch(LOST);
@@ -77,14 +77,14 @@ class AlertRunnerTest {
 
   @Test
   void passesAlertVariablesAndConfiguredAttributes() throws IOException, InterruptedException {
-    Path out = folder.resolve("out");
+    Path out = directory.resolve("out");
     Path agent = program("tell", "env | sort > $0.$$ && mv $0.$$ " + out + "\n");
     try (AlertRunner runner =
         new AlertRunner(() -> List.of(alert(agent, "root", Map.of("mail", "x"))), "7")) {
       runner.dispatch(LOST);
       await(() -> Files.exists(out));
     }
-    List<String> told =
+    List<String> reported =
         lines(out).stream()
             .filter(line -> line.startsWith("CRM_alert_") || line.startsWith("mail"))
             .toList();
@@ -101,12 +101,12 @@ class AlertRunnerTest {
             "CRM_alert_timestamp_usec=500000",
             "CRM_alert_version=7",
             "mail=x"),
-        told);
+        reported);
   }
 
   @Test
   void skipsAgentForUnselectedEventKind() throws IOException, InterruptedException {
-    Path out = folder.resolve("out");
+    Path out = directory.resolve("out");
     Path agent = program("tell", "echo $CRM_alert_kind >> " + out + "\n");
     try (AlertRunner runner = new AlertRunner(() -> List.of(alert(agent, null, Map.of())), "1")) {
       runner.dispatch(new AlertEvent(Kind.FENCING, 0, Map.of()));
@@ -119,8 +119,8 @@ class AlertRunnerTest {
   @Test
   void limitsConcurrencyAndDeliversAllEvents() throws IOException, InterruptedException {
     int count = 12;
-    Path out = folder.resolve("out");
-    Path busy = Files.createDirectory(folder.resolve("busy"));
+    Path out = directory.resolve("out");
+    Path busy = Files.createDirectory(directory.resolve("busy"));
     Path agent =
         program(
             "tell",
@@ -139,15 +139,15 @@ class AlertRunnerTest {
       }
       await(() -> lines(out).size() == count);
     }
-    int most = lines(out).stream().mapToInt(line -> Integer.parseInt(line.strip())).max().orElse(0);
-    assertTrue(most <= AlertRunner.MAX_CONCURRENT_AGENTS, "at once: " + most);
+    int max = lines(out).stream().mapToInt(line -> Integer.parseInt(line.strip())).max().orElse(0);
+    assertTrue(max <= AlertRunner.MAX_CONCURRENT_AGENTS, "at once: " + max);
   }
 
   @Test
   void deliversNextEventAfterAgentFails() throws IOException, InterruptedException {
-    Path out = folder.resolve("out");
+    Path out = directory.resolve("out");
     Path agent = program("tell", "echo x >> " + out + "; echo no mail server >&2; exit 3\n");
-    Path missing = folder.resolve("missing");
+    Path missing = directory.resolve("missing");
     try (AlertRunner runner =
         new AlertRunner(
             () -> List.of(alert(missing, null, Map.of()), alert(agent, null, Map.of())), "1")) {

@@ -26,7 +26,7 @@ class CertificatesTest {
   private static String first;
   private static String second;
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @BeforeAll
   static void make() throws IOException {
@@ -37,7 +37,7 @@ class CertificatesTest {
   }
 
   private Path write(String text) throws IOException {
-    Path file = folder.resolve("https.pem");
+    Path file = directory.resolve("https.pem");
     SecretFile.write(file, text);
     return file;
   }
@@ -61,7 +61,7 @@ class CertificatesTest {
   private String run(String command) throws Exception {
     Process process =
         new ProcessBuilder("sh", "-ec", command)
-            .directory(folder.toFile())
+            .directory(directory.toFile())
             .redirectErrorStream(true)
             .start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -139,6 +139,6 @@ class CertificatesTest {
     assertTrue(!attempts.allowed("x"));
     nowNanos[0] += 100_000_000_000L;
     assertTrue(attempts.allowed("x"));
-    assertTrue(attempts.failed("x"), "all is forgotten");
+    assertTrue(attempts.failed("x"), "all state is cleared");
   }
 }

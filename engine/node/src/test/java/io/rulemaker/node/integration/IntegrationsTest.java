@@ -103,8 +103,8 @@ class IntegrationsTest {
 
   /** Handles a member's commands; integration state is replicated like any other attribute. */
   private synchronized void ask(Command command, Consumer<Reply> answers) {
-    if (command instanceof Command.Happen happen
-        && happen.event() instanceof AttributeChanged change) {
+    if (command instanceof Command.Happen injectEvent
+        && injectEvent.event() instanceof AttributeChanged change) {
       assertTrue(change.forAgents(), "no rule may read it");
       Element state = cluster.cib.getOrCreateChild("status").child("node_state");
       String block = StatusDocument.attributeBlockName(true);
@@ -125,7 +125,7 @@ class IntegrationsTest {
 
   private String next() throws InterruptedException {
     JsonNode json = received.poll(20, TimeUnit.SECONDS);
-    assertNotNull(json, "nothing was told");
+    assertNotNull(json, "nothing was reported");
     return json.path("id").asText() + " " + json.path("text").asText();
   }
 

@@ -149,22 +149,22 @@ class AccessGateTest {
   /** The leader authorizes the command, because only it is certain to have the current ACLs. */
   @Test
   void forwardsCommandWithUserNameAndGroups() throws Exception {
-    Command wish = new Command.Happen(new Event.AttributeChanged("n2", "ping", "1"));
-    ask("bob", wish);
-    ask("zoe", wish);
-    ask("root", wish);
+    Command request = new Command.Happen(new Event.AttributeChanged("n2", "ping", "1"));
+    ask("bob", request);
+    ask("zoe", request);
+    ask("root", request);
     assertEquals(
         List.of(
-            new Command.OnBehalfOf("bob", List.of(), wish),
-            new Command.OnBehalfOf("zoe", List.of("ops"), wish),
-            wish),
+            new Command.OnBehalfOf("bob", List.of(), request),
+            new Command.OnBehalfOf("zoe", List.of("ops"), request),
+            request),
         done);
   }
 
   @Test
   void rejectsCommandThatImpersonatesAnotherUser() throws Exception {
-    Command wish = new Command.FenceNow("n2", "off");
-    Command claim = new Command.OnBehalfOf("hacluster", List.of("ops"), wish);
+    Command request = new Command.FenceNow("n2", "off");
+    Command claim = new Command.OnBehalfOf("hacluster", List.of("ops"), request);
     assertDenied("another user", ask("bob", claim));
     assertDenied("another user", ask("root", claim));
   }

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
  * failures are handled.
  */
 class MemberLoopTest {
-  private static final MemberInput NEWS =
+  private static final MemberInput INPUT =
       new MemberInput.ViewChanged(new ClusterView(1, List.of("a")));
 
   private static Heartbeat beat(String... followers) {
@@ -49,16 +49,16 @@ class MemberLoopTest {
   void doesNotSendStaleHeartbeatAfterResponseToNewFollower() throws Exception {
     CountDownLatch thinks = new CountDownLatch(1);
     CountDownLatch keepaliveListener = new CountDownLatch(1);
-    CountDownLatch told = new CountDownLatch(1);
+    CountDownLatch notified = new CountDownLatch(1);
     CountDownLatch ended = new CountDownLatch(1);
     Participant leader =
         new Participant() {
-          private boolean begun;
+          private boolean started;
 
           @Override
           public List<MemberOutput> step(MemberInput input, long nowMs) {
-            if (!begun) {
-              begun = true;
+            if (!started) {
+              started = true;
               return List.of(new MemberOutput.Broadcast(beat("a")));
             }
             thinks.countDown();
@@ -76,14 +76,14 @@ class MemberLoopTest {
         output -> {
           if (output instanceof MemberOutput.Send send) {
             sent.add(((Heartbeat) send.message()).followers());
-            told.countDown();
+            notified.countDown();
           } else if (thinks.getCount() > 0) {
             return; // the first heartbeat
           } else {
             keepaliveListener.countDown();
             // Gives the other thread time to overtake, if it can.
             try {
-              told.await(500, TimeUnit.MILLISECONDS);
+              notified.await(500, TimeUnit.MILLISECONDS);
             } catch (InterruptedException e) {
               Thread.currentThread().interrupt();
             }
@@ -100,11 +100,11 @@ class MemberLoopTest {
             leads -> {},
             defect -> ended.countDown())) {
       loop.start();
-      loop.offer(NEWS);
-      loop.offer(NEWS);
+      loop.offer(INPUT);
+      loop.offer(INPUT);
       await(thinks);
       loop.heartbeatDuringStep();
-      await(told);
+      await(notified);
     }
     assertEquals(List.of(List.of("a"), List.of("a", "b")), sent);
     assertEquals(1, ended.getCount());
@@ -126,17 +126,17 @@ class MemberLoopTest {
             new MemberOutput.Perform(new Effect.PerformOperation(key, 1, "a", start)),
             new MemberOutput.Fence(new Effect.FenceNode(key, 1, off), null),
             new MemberOutput.AdvanceTerm(1));
-    List<String> heard = Collections.synchronizedList(new ArrayList<>());
+    List<String> received = Collections.synchronizedList(new ArrayList<>());
     CountDownLatch all = new CountDownLatch(4);
     List<Throwable> ends = new ArrayList<>();
     Participant member =
         new Participant() {
           @Override
           public List<MemberOutput> step(MemberInput input, long nowMs) {
-            if (input == NEWS) {
+            if (input == INPUT) {
               return pendingRequests;
             }
-            heard.add(input.toString().replaceAll("(?s)internal error \\[(.*?)\\].*", "$1"));
+            received.add(input.toString().replaceAll("(?s)internal error \\[(.*?)\\].*", "$1"));
             all.countDown();
             return List.of();
           }
@@ -151,20 +151,22 @@ class MemberLoopTest {
             member,
             () -> 0,
             (delayMs, task) -> () -> {},
-            wish -> {
+            command -> {
               throw new IllegalStateException("fails");
             },
             leads -> {},
             ends::add)) {
       loop.start();
-      loop.offer(NEWS);
+      loop.offer(INPUT);
       await(all);
     }
     assertEquals(List.of(), ends);
-    assertEquals("StoreFailed[writeId=7, reason=service-2", heard.get(0));
-    assertEquals("DecisionFailed[requestId=8, reason=service-3", heard.get(1));
-    assertTrue(heard.get(2).contains("OperationFinished") && heard.get(2).endsWith("service-4"));
-    assertTrue(heard.get(3).contains("FencingFinished") && heard.get(3).endsWith("service-5"));
+    assertEquals("StoreFailed[writeId=7, reason=service-2", received.get(0));
+    assertEquals("DecisionFailed[requestId=8, reason=service-3", received.get(1));
+    assertTrue(
+        received.get(2).contains("OperationFinished") && received.get(2).endsWith("service-4"));
+    assertTrue(
+        received.get(3).contains("FencingFinished") && received.get(3).endsWith("service-5"));
   }
 
   private static void await(CountDownLatch latch) {

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests that sd_notify messages arrive at the systemd socket. */
 @EnabledOnOs(OS.LINUX)
 class ServiceManagerTest {
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   /** The C library functions for the receiving side. */
   interface Receiver extends Library {
@@ -37,7 +37,7 @@ class ServiceManagerTest {
   @Timeout(60)
   void sendsReadyAndWatchdogNotifications(String name) {
     String socket =
-        name.startsWith("@") ? name + ProcessHandle.current().pid() : folder + "/" + name;
+        name.startsWith("@") ? name + ProcessHandle.current().pid() : directory + "/" + name;
     Receiver c = Native.load("c", Receiver.class);
     int descriptor = c.socket(1, 2, 0);
     byte[] address = ServiceManager.address(socket);
@@ -67,6 +67,6 @@ class ServiceManagerTest {
 
   @Test
   void toleratesMissingSocket() {
-    new ServiceManager(Map.of("NOTIFY_SOCKET", folder + "/none")).ready();
+    new ServiceManager(Map.of("NOTIFY_SOCKET", directory + "/none")).ready();
   }
 }

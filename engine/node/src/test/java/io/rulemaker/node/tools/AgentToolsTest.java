@@ -55,7 +55,7 @@ class AgentToolsTest {
 </instance_attributes></transient_attributes></node_state></status></cib>
 """;
 
-  @TempDir Path folder;
+  @TempDir Path directory;
   private final List<Command> commands = new CopyOnWriteArrayList<>();
   private final NodeTimers timers = new NodeTimers(1);
   private volatile int refusals;
@@ -71,8 +71,8 @@ class AgentToolsTest {
         new AttributeChanges(this::ask, timers, Runnable::run, Caller.local());
     tools =
         new AgentTools(
-            folder.resolve("tools"),
-            folder.resolve("pipes"),
+            directory.resolve("tools"),
+            directory.resolve("pipes"),
             new ToolCommands("n1", changes, this::ask, Runnable::run)::perform);
     tools.start();
   }
@@ -103,7 +103,7 @@ class AgentToolsTest {
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.environment().putAll(tools.environment());
     builder.environment().put("OCF_RESOURCE_INSTANCE", "db");
-    command.set(0, folder.resolve("tools").resolve(words[0]).toString());
+    command.set(0, directory.resolve("tools").resolve(words[0]).toString());
     Process process = builder.start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertTrue(process.waitFor(60, TimeUnit.SECONDS));
@@ -129,7 +129,7 @@ class AgentToolsTest {
   void doesNotSendCibFileChangeToCluster() throws Exception {
     ProcessBuilder builder =
         new ProcessBuilder(
-            folder.resolve("tools/cibadmin").toString(),
+            directory.resolve("tools/cibadmin").toString(),
             "-C",
             "-X",
             "<rsc_location id='l' rsc='dbs' node='n1' score='1'/>");

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
  * specification).
  */
 class ActionStepsTest {
-  private static final String AWAY = "location away db -inf: a\n";
+  private static final String BAN = "location away db -inf: a\n";
 
   private static void assertSteps(String expected, String resources, String... status) {
     assertEquals(expected, Steps.of(TWO_NODES + resources, status));
@@ -33,7 +33,7 @@ class ActionStepsTest {
 
   @Test
   void stopsMovingResourceBeforeStartingIt() {
-    assertSteps("stop db on a\nstart db on b\n", db("") + AWAY, "db on a");
+    assertSteps("stop db on a\nstart db on b\n", db("") + BAN, "db on a");
   }
 
   @Test
@@ -44,7 +44,7 @@ class ActionStepsTest {
         migrate_from db on b
         stop db on a
         """,
-        db("meta allow-migrate=true") + AWAY,
+        db("meta allow-migrate=true") + BAN,
         "db on a");
   }
 
@@ -86,7 +86,7 @@ class ActionStepsTest {
 
   @Test
   void blocksResourceAfterFailedStopWithoutFencing() {
-    assertSteps("", db("") + AWAY, "db stuck on a");
+    assertSteps("", db("") + BAN, "db stuck on a");
   }
 
   @Test
@@ -100,8 +100,8 @@ class ActionStepsTest {
 
   @Test
   void schedulesNoActionsForUnmanagedResource() {
-    assertSteps("", db("meta is-managed=false") + AWAY, "db on a");
-    assertSteps("", db("") + AWAY + "property maintenance-mode=true\n", "db on a");
+    assertSteps("", db("meta is-managed=false") + BAN, "db on a");
+    assertSteps("", db("") + BAN + "property maintenance-mode=true\n", "db on a");
   }
 
   @Test

@@ -60,10 +60,10 @@ class InstanceNotificationsTest {
     var events =
         new NotificationEvents.Set(event("b"), event("b-done"), event("a"), event("a-done"));
     new InstanceNotifications(cluster, Task.of(task), events, Map.of()).create(a);
-    String told = "";
+    String reported = "";
     for (String type : new String[] {"pre", "post"}) {
-      told += a.plan.keyed("A_" + type + "_notify_" + task + "_0") == null ? "" : " " + type;
+      reported += a.plan.keyed("A_" + type + "_notify_" + task + "_0") == null ? "" : " " + type;
     }
-    assertEquals(expected, told.strip());
+    assertEquals(expected, reported.strip());
   }
 }

@@ -22,16 +22,16 @@ import org.junit.jupiter.api.Test;
  * missing.
  */
 class CorpusReadingTest {
-  private static final Path FOLDER =
+  private static final Path DIRECTORY =
       Path.of(System.getProperty("rulemaker.cts", "../../../shared/cts-scheduler"), "xml");
 
   @Test
   void readsUpgradesAndUnpacksEveryRecordedCluster() throws Exception {
     assumeTrue(
-        Files.isDirectory(FOLDER),
+        Files.isDirectory(DIRECTORY),
         "no conformance corpus; set -Drulemaker.cts=DIR (see CONTRIBUTING.md)");
     List<Path> files;
-    try (Stream<Path> list = Files.list(FOLDER)) {
+    try (Stream<Path> list = Files.list(DIRECTORY)) {
       files = list.filter(file -> file.toString().endsWith(".xml")).sorted().toList();
     }
     List<String> failures = new ArrayList<>();

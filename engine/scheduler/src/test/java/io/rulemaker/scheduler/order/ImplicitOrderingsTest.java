@@ -23,16 +23,16 @@ class ImplicitOrderingsTest {
         .formatted(name, value);
   }
 
-  private static final String MOVE_AWAY =
+  private static final String BAN_TEMPLATE =
       "<rsc_location id='l' rsc='%s' node='node1' score='-INFINITY'/>";
 
   @Test
   void startsGroupMembersInOrderAndStopsThemInReverse() {
-    String away = MOVE_AWAY.formatted("g");
-    Decided ordered = Decided.of(group("", "A", "B"), away, "A", "B");
+    String ban = BAN_TEMPLATE.formatted("g");
+    Decided ordered = Decided.of(group("", "A", "B"), ban, "A", "B");
     assertEquals(List.of("B_stop_0", "g_stop_0"), ordered.inputs("A_stop_0"));
     assertTrue(ordered.inputs("B_start_0").contains("A_start_0"));
-    Decided unordered = Decided.of(group(meta("ordered", "false"), "A", "B"), away, "A", "B");
+    Decided unordered = Decided.of(group(meta("ordered", "false"), "A", "B"), ban, "A", "B");
     assertEquals(List.of("g_stop_0"), unordered.inputs("A_stop_0"));
     assertFalse(unordered.inputs("B_start_0").contains("A_start_0"));
   }
@@ -58,7 +58,7 @@ class ImplicitOrderingsTest {
   void migrationWaitsForSamePredecessorsAsStart() {
     String resources = primitive("A") + primitive("B", "allow-migrate", "true");
     String constraints =
-        "<rsc_order id='o' first='A' then='B' kind='Optional'/>" + MOVE_AWAY.formatted("B");
+        "<rsc_order id='o' first='A' then='B' kind='Optional'/>" + BAN_TEMPLATE.formatted("B");
     Decided decided = Decided.of(resources, constraints, "-A", "B");
     assertTrue(decided.inputs("B_migrate_to_0").contains("A_start_0"));
   }
@@ -67,7 +67,8 @@ class ImplicitOrderingsTest {
   void onlyMandatoryAntiColocationDelaysStartUntilOtherStops() {
     String apart = "<rsc_colocation id='c' rsc='B' with-rsc='A' score='%s'/>";
     String places =
-        MOVE_AWAY.formatted("A") + "<rsc_location id='m' rsc='B' node='node1' score='INFINITY'/>";
+        BAN_TEMPLATE.formatted("A")
+            + "<rsc_location id='m' rsc='B' node='node1' score='INFINITY'/>";
     String both = primitive("A") + primitive("B");
     Decided never = Decided.of(both, apart.formatted("-INFINITY") + places, "A", "-B");
     assertEquals(List.of("A_stop_0"), never.inputs("B_start_0"));

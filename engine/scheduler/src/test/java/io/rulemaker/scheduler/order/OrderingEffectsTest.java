@@ -48,10 +48,10 @@ class OrderingEffectsTest {
 
   @Test
   void restartsDependentWhenDependencyMoves() {
-    String away =
+    String ban =
         "<rsc_location id='l' rsc='A' node='node1' score='-INFINITY'/>"
             + "<rsc_location id='m' rsc='B' node='node1' score='INFINITY'/>";
-    Decided decided = Decided.of(primitive("A") + primitive("B"), A_THEN_B + away, "A", "B");
+    Decided decided = Decided.of(primitive("A") + primitive("B"), A_THEN_B + ban, "A", "B");
     assertEquals(
         List.of("A_start_0", "A_stop_0", "B_start_0", "B_stop_0"),
         decided.graph().stream().sorted().toList());
@@ -126,11 +126,11 @@ class OrderingEffectsTest {
 
   @Test
   void doesNotMigrateDependentIfDependencyCannotMigrate() {
-    String away =
+    String ban =
         "<rsc_location id='l' rsc='A' node='node1' score='-INFINITY'/>"
             + "<rsc_location id='m' rsc='B' node='node1' score='-INFINITY'/>";
     String resources = primitive("A") + primitive("B", "allow-migrate", "true");
-    Decided decided = Decided.of(resources, A_THEN_B + away, "A", "B");
+    Decided decided = Decided.of(resources, A_THEN_B + ban, "A", "B");
     assertFalse(decided.graph().contains("B_migrate_to_0"));
     assertEquals("unmigrateable A stop", decided.action("B_stop_0").reason());
   }

@@ -15,41 +15,46 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that placement records the reasons for its decisions. */
 class PlacementRecorderTest {
-  private final List<String> told = new ArrayList<>();
+  private final List<String> reported = new ArrayList<>();
 
   private final PlacementRecorder recorder =
       new PlacementRecorder() {
         @Override
         public void contributed(Resource resource, Node node, int score, String source) {
-          told.add(resource + " " + node + " +" + score + " " + source);
+          reported.add(resource + " " + node + " +" + score + " " + source);
         }
 
         @Override
         public void colocated(
-            Resource resource, Colocation by, Node node, int before, int after, boolean wish) {
-          String why = wish ? " by " + by.dependent() : " with " + by.primary();
-          told.add(resource + " " + node + " " + before + ">" + after + why);
+            Resource resource,
+            Colocation by,
+            Node node,
+            int before,
+            int after,
+            boolean isPreference) {
+          String why = isPreference ? " by " + by.dependent() : " with " + by.primary();
+          reported.add(resource + " " + node + " " + before + ">" + after + why);
         }
 
         @Override
         public void setAside(Resource resource, Colocation by) {
-          told.add(resource + " without " + by.id());
+          reported.add(resource + " without " + by.id());
         }
 
         @Override
         public void chosen(Resource resource, Node node, Node over, Criterion by) {
-          told.add(resource + " on " + node + " over " + over + " " + by);
+          reported.add(resource + " on " + node + " over " + over + " " + by);
         }
       };
 
   private List<String> run(PlacementRun run) {
     run.recordedBy(recorder).run();
-    return told;
+    return reported;
   }
 
-  private void assertTold(String... lines) {
+  private void assertRecorded(String... lines) {
     for (String line : lines) {
-      assertTrue(told.contains(line), line + " in " + told);
+      assertTrue(reported.contains(line), line + " in " + reported);
     }
   }
 
@@ -62,7 +67,7 @@ class PlacementRecorderTest {
             .location("B", 2, 9)
             .colocation("B", "A", "INFINITY")
             .running(1, "A"));
-    assertTold(
+    assertRecorded(
         "A node2 +7 loc-A-2",
         "A node1 +4 stickiness",
         "A node2 7>16 by B",
@@ -82,12 +87,12 @@ class PlacementRecorderTest {
             "A on node1 over node2 NAME",
             "B on node2 over node1 FEWER_RESOURCES",
             "C on node2 over node1 CURRENT_NODE"),
-        told);
+        reported);
   }
 
   @Test
   void recordsSkippedColocation() {
     run(new PlacementRun(1).resources(primitive("A"), primitive("B")).colocation("B", "A", -5));
-    assertTold("B without B-A", "B on node1 over null ONLY_NODE");
+    assertRecorded("B without B-A", "B on node1 over null ONLY_NODE");
   }
 }

@@ -160,7 +160,7 @@ class TransitionRunTest {
     TransitionRun transition = transition(UNLIMITED);
     transition.begin();
     transition.abort(Score.INFINITY);
-    assertTrue(!transition.isComplete(), "the first one is under way");
+    assertTrue(!transition.isComplete(), "the first one is in progress");
     transition.confirm(1);
     assertEquals(List.of(), ids(transition.begin()));
     assertTrue(transition.isComplete());

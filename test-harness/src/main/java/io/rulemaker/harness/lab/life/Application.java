@@ -99,8 +99,8 @@ public record Application(String name, String configuration, ApplicationDescript
   public record Change(String resource, String parameter, String from, String to) {}
 
   /** Reads an application. */
-  public static Application read(Path folder, Recipes recipes) throws LabException {
-    Path description = folder.resolve(DESCRIPTION);
+  public static Application read(Path directory, Recipes recipes) throws LabException {
+    Path description = directory.resolve(DESCRIPTION);
     try {
       ApplicationDescriptor about =
           new ObjectMapper(new YAMLFactory())
@@ -109,13 +109,13 @@ public record Application(String name, String configuration, ApplicationDescript
         throw new LabException(
             "[" + description + "] needs [active], [moves], [fault], [change] and [check]");
       }
-      String name = folder.getFileName().toString();
+      String name = directory.getFileName().toString();
       return new Application(name, recipes.configuration(name, about.recipe()), about);
     } catch (JsonProcessingException e) {
       int line = e.getLocation() == null ? 1 : e.getLocation().getLineNr();
       throw new LabException(description + ":" + line + ": " + e.getOriginalMessage(), e);
     } catch (IOException e) {
-      throw new LabException("cannot read an application in [" + folder + "]: " + e, e);
+      throw new LabException("cannot read an application in [" + directory + "]: " + e, e);
     }
   }
 

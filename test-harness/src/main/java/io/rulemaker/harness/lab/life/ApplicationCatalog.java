@@ -23,16 +23,16 @@ public record ApplicationCatalog(String base, List<Application> applications) {
   private static final long LIMIT_MS = 60_000;
 
   /** Reads all applications in a directory. */
-  public static ApplicationCatalog read(Path folder, Application.Recipes recipes)
+  public static ApplicationCatalog read(Path directory, Application.Recipes recipes)
       throws LabException {
-    try (Stream<Path> files = Files.list(folder)) {
+    try (Stream<Path> files = Files.list(directory)) {
       List<Application> all = new ArrayList<>();
       for (Path one : files.filter(Files::isDirectory).sorted().toList()) {
         all.add(Application.read(one, recipes));
       }
-      return new ApplicationCatalog(Files.readString(folder.resolve("cluster.crm")), all);
+      return new ApplicationCatalog(Files.readString(directory.resolve("cluster.crm")), all);
     } catch (IOException e) {
-      throw new LabException("cannot read the catalog [" + folder + "]: " + e, e);
+      throw new LabException("cannot read the catalog [" + directory + "]: " + e, e);
     }
   }
 
@@ -67,13 +67,13 @@ public record ApplicationCatalog(String base, List<Application> applications) {
     try (WebCluster cluster = WebCluster.start(plan, stack, 100)) {
       stack.load(cluster.lab(), cluster.anyHost(), base);
       for (Application application : chosen) {
-        Evidence kept = new Evidence(cluster, evidence);
+        Evidence collector = new Evidence(cluster, evidence);
         try {
           cluster.awaitAllConverged(LIMIT_MS);
-          results.add(new Life(cluster, application, progress, kept).run());
+          results.add(new Life(cluster, application, progress, collector).run());
         } catch (LabException e) {
           progress.accept("aborted at " + application.name() + ": " + e.getMessage());
-          progress.accept(kept.keep(application.name()));
+          progress.accept(collector.keep(application.name()));
           break;
         }
       }

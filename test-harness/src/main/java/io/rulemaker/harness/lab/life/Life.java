@@ -25,7 +25,7 @@ public final class Life {
   /** How long the expected state must persist, in ms. */
   private static final long STABLE_PERIOD_MS = 1_000;
 
-  private static final long LOOK_MS = 100;
+  private static final long POLL_INTERVAL_MS = 100;
 
   /** How long to wait for the expected state before running the repair command, in ms. */
   private static final long REPAIR_DELAY_MS = 10_000;
@@ -134,7 +134,7 @@ public final class Life {
       if (!repaired && now > begin + REPAIR_DELAY_MS) {
         repaired = repair();
       }
-      Lab.pause(LOOK_MS);
+      Lab.pause(POLL_INTERVAL_MS);
     }
   }
 

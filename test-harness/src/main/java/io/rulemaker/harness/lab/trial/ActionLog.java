@@ -110,11 +110,11 @@ public final class ActionLog {
       if (same != null) {
         twice.add(call + " duplicates an earlier action: " + same);
       }
-      String life = call.host() + " " + call.boot() + " " + call.resource();
+      String lifetimeKey = call.host() + " " + call.boot() + " " + call.resource();
       if (call.task().equals("stop")) {
-        started.remove(life);
+        started.remove(lifetimeKey);
       } else if (call.task().equals("start")) {
-        Call before = started.put(life, call);
+        Call before = started.put(lifetimeKey, call);
         if (before != null && same == null) {
           twice.add(call + " was started and not stopped: " + before);
         }

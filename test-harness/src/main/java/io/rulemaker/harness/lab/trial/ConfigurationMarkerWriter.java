@@ -13,24 +13,24 @@ import java.util.Random;
 final class ConfigurationMarkerWriter implements AutoCloseable {
   private final Lab lab;
   private final ClusterStack stack;
-  private final Random chance;
+  private final Random random;
   private final Thread thread;
   private volatile boolean closed;
   private volatile long acknowledged;
   private volatile int accepted;
   private volatile int refused;
 
-  ConfigurationMarkerWriter(Lab lab, ClusterStack stack, long first, Random chance) {
+  ConfigurationMarkerWriter(Lab lab, ClusterStack stack, long first, Random random) {
     this.lab = lab;
     this.stack = stack;
-    this.chance = chance;
+    this.random = random;
     thread = new Thread(() -> write(first), "mark-writer");
     thread.start();
   }
 
   private void write(long first) {
     for (long value = first; !closed; value++) {
-      LabHost host = lab.plan().hosts().get(chance.nextInt(lab.plan().hosts().size()));
+      LabHost host = lab.plan().hosts().get(random.nextInt(lab.plan().hosts().size()));
       try {
         if (stack.mark(lab, host.name(), String.valueOf(value))) {
           acknowledged = value;

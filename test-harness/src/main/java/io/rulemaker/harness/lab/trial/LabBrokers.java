@@ -17,12 +17,12 @@ import java.util.stream.IntStream;
 final class LabBrokers implements AutoCloseable {
   private static final int PORT = 9092;
 
-  private final Path folder;
+  private final Path directory;
   private final List<LocalBroker> brokers = new ArrayList<>();
   private int first;
 
-  private LabBrokers(Path folder) {
-    this.folder = folder;
+  private LabBrokers(Path directory) {
+    this.directory = directory;
   }
 
   static LabBrokers start(Lab lab, String classPath, int count) throws LabException {
@@ -32,7 +32,7 @@ final class LabBrokers implements AutoCloseable {
           int[] ports = IntStream.range(PORT, PORT + 2 * count).toArray();
           for (BrokerSettings each :
               BrokerSettings.together(count, lab.plan().clientAddress(), ports)) {
-            Path own = Files.createDirectory(all.folder.resolve(each.address()));
+            Path own = Files.createDirectory(all.directory.resolve(each.address()));
             List<String> inside = lab.inside(Lab.CLIENT, List.of());
             all.brokers.add(new LocalBroker(own, classPath, inside, each));
           }
@@ -95,9 +95,9 @@ final class LabBrokers implements AutoCloseable {
   public void close() throws LabException {
     kill(brokers.size());
     try {
-      PrivateFiles.delete(folder);
+      PrivateFiles.delete(directory);
     } catch (IOException e) {
-      throw new LabException("cannot remove [" + folder + "]: " + e.getMessage(), e);
+      throw new LabException("cannot remove [" + directory + "]: " + e.getMessage(), e);
     }
   }
 }

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /** Runs the witness for a two-member lab on the client. */
 public final class LabWitness implements AutoCloseable {
-  private final Path folder;
+  private final Path directory;
   private final List<String> command;
   private final String address;
   private Process process;
@@ -22,8 +22,8 @@ public final class LabWitness implements AutoCloseable {
   /** Creates and starts the witness. */
   public LabWitness(Lab lab) throws LabException {
     try {
-      this.folder = Files.createTempDirectory("rulemaker-witness");
-      Path keyFile = folder.resolve("witness.key");
+      this.directory = Files.createTempDirectory("rulemaker-witness");
+      Path keyFile = directory.resolve("witness.key");
       ClusterKey.generate(keyFile);
       this.address =
           lab.plan().clientAddress()
@@ -34,7 +34,7 @@ public final class LabWitness implements AutoCloseable {
     } catch (IOException | LinkException e) {
       throw new LabException("cannot prepare a witness: " + e.getMessage(), e);
     }
-    List<String> program = Stream.of("witness", "run", "--data", folder.toString()).toList();
+    List<String> program = Stream.of("witness", "run", "--data", directory.toString()).toList();
     this.command =
         lab.inside(
             Lab.CLIENT, Stream.concat(lab.plan().program().stream(), program.stream()).toList());
@@ -49,7 +49,7 @@ public final class LabWitness implements AutoCloseable {
   /** Starts or restarts the witness process. */
   void start() throws LabException {
     try {
-      Path log = folder.resolve("log");
+      Path log = directory.resolve("log");
       process =
           new ProcessBuilder(command)
               .redirectErrorStream(true)
@@ -68,9 +68,9 @@ public final class LabWitness implements AutoCloseable {
   public void close() throws LabException {
     process.destroyForcibly().onExit().join();
     try {
-      PrivateFiles.delete(folder);
+      PrivateFiles.delete(directory);
     } catch (IOException e) {
-      throw new LabException("cannot remove [" + folder + "]: " + e.getMessage(), e);
+      throw new LabException("cannot remove [" + directory + "]: " + e.getMessage(), e);
     }
   }
 }

@@ -13,10 +13,10 @@ import java.util.function.Consumer;
  * Measures the HTTP outage that a client sees after a failure of the active node.
  *
  * @param report receives a line for each run
- * @param chance randomizes the time of each fault within one second, so that faults do not always
+ * @param random randomizes the time of each fault within one second, so that faults do not always
  *     hit the same phase of the cluster's timers
  */
-public record OutageBenchmark(WebCluster cluster, Consumer<String> report, Random chance) {
+public record OutageBenchmark(WebCluster cluster, Consumer<String> report, Random random) {
   private static final int POLL_MS = 10;
   private static final long LIMIT_MS = 60_000;
 
@@ -49,11 +49,12 @@ public record OutageBenchmark(WebCluster cluster, Consumer<String> report, Rando
   }
 
   /** An action applied to the active node, to cause or to clear an outage. */
-  private interface Deed {
+  private interface NodeAction {
     void perform(String active) throws LabException;
   }
 
-  private DurationStatistics measure(int runs, Deed injector, Deed remedy) throws LabException {
+  private DurationStatistics measure(int runs, NodeAction injector, NodeAction remedy)
+      throws LabException {
     List<Long> outages = new ArrayList<>();
     try (WebMonitor web = new WebMonitor(cluster.lab(), cluster.address(), POLL_MS);
         AddressMonitor addresses = new AddressMonitor(cluster.lab(), cluster.address())) {
@@ -61,7 +62,7 @@ public record OutageBenchmark(WebCluster cluster, Consumer<String> report, Rando
       WebCluster.await("the page is served", LIMIT_MS, () -> web.pageSince(begin).isPresent());
       for (int run = 1; run <= runs; run++) {
         cluster.awaitConverged(LIMIT_MS);
-        Lab.pause(500 + chance.nextInt(1000));
+        Lab.pause(500 + random.nextInt(1000));
         Outage outage = once(web, addresses, injector, remedy);
         outages.add(outage.milliseconds());
         report.accept("  run " + run + ": " + outage.milliseconds() + " ms, then " + outage.page());
@@ -73,7 +74,8 @@ public record OutageBenchmark(WebCluster cluster, Consumer<String> report, Rando
     return new DurationStatistics(outages);
   }
 
-  private Outage once(WebMonitor web, AddressMonitor addresses, Deed injector, Deed remedy)
+  private Outage once(
+      WebMonitor web, AddressMonitor addresses, NodeAction injector, NodeAction remedy)
       throws LabException {
     List<String> holders = addresses.holders();
     if (holders.size() != 1) {

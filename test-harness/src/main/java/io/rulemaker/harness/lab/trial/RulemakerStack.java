@@ -35,7 +35,7 @@ public final class RulemakerStack implements ClusterStack {
   private static final int PORT = 7800;
   private static final long RESPONSE_TIMEOUT_MS = 15_000;
   private static final int ATTEMPTS = 5;
-  private static final long LOOK_MS = 1_000;
+  private static final long POLL_INTERVAL_MS = 1_000;
   private static final String MARKER_PROPERTY = "lab-mark";
   private static final String LOG = "/var/log/rulemaker/service.log";
 
@@ -164,11 +164,11 @@ public final class RulemakerStack implements ClusterStack {
       running = LabBrokers.start(lab, brokerClassPath, brokers);
     }
     witness = witnessEnabled ? new LabWitness(lab) : null;
-    try (TemporaryDirectory folder = new TemporaryDirectory()) {
-      Path shared = folder.file("cluster.key");
+    try (TemporaryDirectory directory = new TemporaryDirectory()) {
+      Path shared = directory.file("cluster.key");
       ClusterKey.generate(shared);
       for (LabHost host : lab.plan().hosts()) {
-        Path key = host.executor() ? folder.file(host.name()) : shared;
+        Path key = host.executor() ? directory.file(host.name()) : shared;
         if (host.executor()) {
           ClusterKey.read(shared).issue(host.name(), key);
         }
@@ -232,7 +232,7 @@ public final class RulemakerStack implements ClusterStack {
 
   /** Returns the state reported by a host's service; empty if it does not respond in time. */
   public Optional<Reply.State> state(Lab lab, String host) throws LabException {
-    return ask(lab, host, new Command.Query(), LOOK_MS)
+    return ask(lab, host, new Command.Query(), POLL_INTERVAL_MS)
         .filter(Reply.State.class::isInstance)
         .map(Reply.State.class::cast);
   }

@@ -11,40 +11,40 @@ import java.util.function.Predicate;
 
 /** The faults injected by the cluster safety tests. */
 public enum SafetyFault {
-  KILL_LEADER(scene -> scene.lab().faults().killService(scene.leader())),
-  KILL_ACTIVE(scene -> scene.lab().faults().killService(scene.active())),
+  KILL_LEADER(context -> context.lab().faults().killService(context.leader())),
+  KILL_ACTIVE(context -> context.lab().faults().killService(context.active())),
   KILL_ACTIVE_THEN_LEADER(
-      scene -> {
-        scene.lab().faults().killService(scene.active());
-        if (!scene.leader().equals(scene.active())) {
-          Lab.pause(scene.chance().nextInt(1500));
+      context -> {
+        context.lab().faults().killService(context.active());
+        if (!context.leader().equals(context.active())) {
+          Lab.pause(context.random().nextInt(1500));
           // The leader may already have been fenced as a result of the first kill.
-          if (scene.lab().isOn(scene.leader())) {
-            scene.lab().faults().killService(scene.leader());
+          if (context.lab().isOn(context.leader())) {
+            context.lab().faults().killService(context.leader());
           }
         }
       }),
-  FREEZE_ACTIVE(scene -> scene.lab().faults().freeze(scene.active())) {
+  FREEZE_ACTIVE(context -> context.lab().faults().freeze(context.active())) {
     @Override
-    void clearFault(FaultContext scene, long struck) throws LabException {
-      Lab.pause(Math.max(0, struck + FREEZE_MS - System.currentTimeMillis()));
+    void clearFault(FaultContext context, long injectedAt) throws LabException {
+      Lab.pause(Math.max(0, injectedAt + FREEZE_MS - System.currentTimeMillis()));
       // The host has probably been fenced and rebooted by now, in which case no frozen process
       // remains.
-      if (scene.lab().isOn(scene.active())) {
-        scene.lab().faults().thaw(scene.active());
+      if (context.lab().isOn(context.active())) {
+        context.lab().faults().thaw(context.active());
       }
     }
   },
-  FREEZE_LEADER_SERVICE(scene -> scene.lab().faults().freezeService(scene.leader())) {
+  FREEZE_LEADER_SERVICE(context -> context.lab().faults().freezeService(context.leader())) {
     @Override
-    void clearFault(FaultContext scene, long struck) throws LabException {
-      thawService(scene, scene.leader(), struck);
+    void clearFault(FaultContext context, long injectedAt) throws LabException {
+      thawService(context, context.leader(), injectedAt);
     }
   },
-  FREEZE_ACTIVE_SERVICE(scene -> scene.lab().faults().freezeService(scene.active())) {
+  FREEZE_ACTIVE_SERVICE(context -> context.lab().faults().freezeService(context.active())) {
     @Override
-    void clearFault(FaultContext scene, long struck) throws LabException {
-      thawService(scene, scene.active(), struck);
+    void clearFault(FaultContext context, long injectedAt) throws LabException {
+      thawService(context, context.active(), injectedAt);
     }
 
     @Override
@@ -57,18 +57,18 @@ public enum SafetyFault {
    * address.
    */
   HANGING_STOP(
-      scene -> {
+      context -> {
         for (String agent : WebConfiguration.AGENTS) {
-          scene.lab().faults().agent(scene.active(), agent, "stop", "hang");
+          context.lab().faults().agent(context.active(), agent, "stop", "hang");
         }
-        scene.lab().network().partition(List.of(scene.active()));
+        context.lab().network().partition(List.of(context.active()));
       },
       stack -> !stack.hasWitness()) {
     @Override
-    void clearFault(FaultContext scene, long struck) throws LabException {
-      scene.lab().powerOn(scene.active());
+    void clearFault(FaultContext context, long injectedAt) throws LabException {
+      context.lab().powerOn(context.active());
       for (String agent : WebConfiguration.AGENTS) {
-        scene.lab().faults().agent(scene.active(), agent, "stop", "ok");
+        context.lab().faults().agent(context.active(), agent, "stop", "ok");
       }
     }
 
@@ -78,10 +78,10 @@ public enum SafetyFault {
     }
   },
   KILL_BROKER(
-      scene -> {
-        scene.stack().killBrokers(scene.stack().brokers());
-        Lab.pause(scene.chance().nextInt(SafetyFault.BROKER_DOWNTIME_MS));
-        scene.stack().startBrokers();
+      context -> {
+        context.stack().killBrokers(context.stack().brokers());
+        Lab.pause(context.random().nextInt(SafetyFault.BROKER_DOWNTIME_MS));
+        context.stack().startBrokers();
       },
       stack -> stack.brokers() > 0) {
     @Override
@@ -89,20 +89,21 @@ public enum SafetyFault {
       return true; // The cluster cannot converge while the brokers are down.
     }
   },
-  KILL_ONE_OF_THREE_BROKERS(scene -> scene.stack().killBrokers(1), stack -> stack.brokers() == 3) {
+  KILL_ONE_OF_THREE_BROKERS(
+      context -> context.stack().killBrokers(1), stack -> stack.brokers() == 3) {
     @Override
-    void clearFault(FaultContext scene, long struck) throws LabException {
-      scene.stack().startBrokers();
+    void clearFault(FaultContext context, long injectedAt) throws LabException {
+      context.stack().startBrokers();
     }
   },
   /** Kills two brokers, usually for long enough that no-quorum-policy takes effect. */
   KILL_TWO_OF_THREE_BROKERS(
-      scene -> {
-        scene.stack().killBrokers(2);
+      context -> {
+        context.stack().killBrokers(2);
         Lab.pause(
             SafetyFault.BROKER_DOWNTIME_MS
-                + scene.chance().nextInt(2 * SafetyFault.BROKER_DOWNTIME_MS));
-        scene.stack().startBrokers();
+                + context.random().nextInt(2 * SafetyFault.BROKER_DOWNTIME_MS));
+        context.stack().startBrokers();
       },
       stack -> stack.brokers() == 3) {
     @Override
@@ -110,9 +111,9 @@ public enum SafetyFault {
       return true;
     }
   },
-  PARTITION(scene -> scene.lab().network().partition(List.of(scene.randomHost()))),
+  PARTITION(context -> context.lab().network().partition(List.of(context.randomHost()))),
   PARTITION_OF_ACTIVE(
-      scene -> scene.lab().network().partition(List.of(scene.active())),
+      context -> context.lab().network().partition(List.of(context.active())),
       // With a witness, the isolated host may win its vote and keep the service.
       stack -> !stack.hasWitness()) {
     @Override
@@ -121,41 +122,42 @@ public enum SafetyFault {
     }
   },
   ONE_WAY_PARTITION(
-      scene -> {
-        String mute = scene.randomHost();
-        for (String other : scene.all()) {
-          if (!other.equals(mute)) {
-            scene.lab().network().cutOneWay(mute, other);
+      context -> {
+        String mutedHost = context.randomHost();
+        for (String other : context.all()) {
+          if (!other.equals(mutedHost)) {
+            context.lab().network().cutOneWay(mutedHost, other);
           }
         }
       }),
   /** Disconnects the active host from both the other host and the witness. */
-  UNPLUG_ACTIVE(scene -> scene.lab().network().unplug(scene.active()), ClusterStack::hasWitness) {
+  UNPLUG_ACTIVE(
+      context -> context.lab().network().unplug(context.active()), ClusterStack::hasWitness) {
     @Override
     boolean takesHostDown() {
       return true;
     }
   },
   LOSE_WITNESS(
-      scene -> {
-        scene.stack().witness().destroyForcibly();
+      context -> {
+        context.stack().witness().destroyForcibly();
         Lab.pause(SafetyFault.WITNESS_DOWNTIME_MS);
       },
       ClusterStack::hasWitness) {
     @Override
-    void clearFault(FaultContext scene, long struck) throws LabException {
-      scene.stack().startWitness();
+    void clearFault(FaultContext context, long injectedAt) throws LabException {
+      context.stack().startWitness();
     }
 
     @Override
-    List<String> anomalies(FaultContext scene, FaultObservations course) {
-      return checkUnaffected(course);
+    List<String> anomalies(FaultContext context, FaultObservations observations) {
+      return checkUnaffected(observations);
     }
   },
   /** Delays the witness's responses by up to half a second and powers off the active host. */
   SLOW_WITNESS_AND_POWER_LOSS(
-      scene -> {
-        long pid = scene.stack().witness().pid();
+      context -> {
+        long pid = context.stack().witness().pid();
         // The script always finishes by resuming the witness, even if this program dies.
         String slow =
             "for i in $(seq 70); do kill -STOP $0; sleep 0.5; kill -CONT $0; sleep 0.1; done";
@@ -164,26 +166,26 @@ public enum SafetyFault {
         } catch (IOException e) {
           throw new LabException("cannot slow the witness down: " + e.getMessage(), e);
         }
-        scene.lab().powerOff(scene.active());
+        context.lab().powerOff(context.active());
       },
       ClusterStack::hasWitness),
-  POWER_LOSS_OF_ACTIVE(scene -> scene.lab().powerOff(scene.active())),
-  POWER_LOSS_OF_LEADER(scene -> scene.lab().powerOff(scene.leader())),
-  POWER_OFF_EXECUTOR(scene -> scene.lab().powerOff(scene.active())) {
+  POWER_LOSS_OF_ACTIVE(context -> context.lab().powerOff(context.active())),
+  POWER_LOSS_OF_LEADER(context -> context.lab().powerOff(context.leader())),
+  POWER_OFF_EXECUTOR(context -> context.lab().powerOff(context.active())) {
     @Override
     public boolean needsExecutors() {
       return true;
     }
 
     @Override
-    List<String> anomalies(FaultContext scene, FaultObservations course) {
+    List<String> anomalies(FaultContext context, FaultObservations observations) {
       // Skip the first power-off, which is the injected fault itself.
-      List<Long> fenced = course.powerOffTimes(scene.active()).stream().skip(1).toList();
-      Optional<AddressMonitor.OwnershipPeriod> next = course.taken().stream().findFirst();
+      List<Long> fenced = observations.powerOffTimes(context.active()).stream().skip(1).toList();
+      Optional<AddressMonitor.OwnershipPeriod> next = observations.taken().stream().findFirst();
       if (fenced.isEmpty()) {
-        return List.of(scene.active() + " was not fenced");
+        return List.of(context.active() + " was not fenced");
       }
-      if (next.isEmpty() || next.get().host().equals(scene.active())) {
+      if (next.isEmpty() || next.get().host().equals(context.active())) {
         return List.of("the address did not fail over");
       }
       return next.get().from() < fenced.get(0)
@@ -191,25 +193,25 @@ public enum SafetyFault {
           : List.of();
     }
   },
-  POWER_OFF_LEADER_OF_EXECUTOR(scene -> scene.lab().powerOff(scene.leader())) {
+  POWER_OFF_LEADER_OF_EXECUTOR(context -> context.lab().powerOff(context.leader())) {
     @Override
     public boolean needsExecutors() {
       return true;
     }
 
     @Override
-    List<String> anomalies(FaultContext scene, FaultObservations course) {
-      List<String> anomalies = checkUnaffected(course);
-      if (!course.powerOffTimes(scene.active()).isEmpty()) {
-        anomalies.add(scene.active() + " was fenced");
+    List<String> anomalies(FaultContext context, FaultObservations observations) {
+      List<String> anomalies = checkUnaffected(observations);
+      if (!observations.powerOffTimes(context.active()).isEmpty()) {
+        anomalies.add(context.active() + " was fenced");
       }
       return anomalies;
     }
   };
 
   /** Injects a fault into a cluster. */
-  private interface Deed {
-    void perform(FaultContext scene) throws LabException;
+  private interface Injector {
+    void perform(FaultContext context) throws LabException;
   }
 
   /**
@@ -221,9 +223,9 @@ public enum SafetyFault {
    * @param all all hosts
    */
   record FaultContext(
-      Lab lab, ClusterStack stack, String active, String leader, List<String> all, Random chance) {
+      Lab lab, ClusterStack stack, String active, String leader, List<String> all, Random random) {
     String randomHost() {
-      return all.get(chance.nextInt(all.size()));
+      return all.get(random.nextInt(all.size()));
     }
   }
 
@@ -253,26 +255,26 @@ public enum SafetyFault {
   private static final int BROKER_DOWNTIME_MS = 6_000;
   private static final int WITNESS_DOWNTIME_MS = 5_000;
 
-  private final Deed injector;
+  private final Injector injector;
   private final Predicate<ClusterStack> suits;
 
-  SafetyFault(Deed injector) {
+  SafetyFault(Injector injector) {
     this(injector, stack -> true);
   }
 
-  SafetyFault(Deed injector, Predicate<ClusterStack> suits) {
+  SafetyFault(Injector injector, Predicate<ClusterStack> suits) {
     this.injector = injector;
     this.suits = suits;
   }
 
   /** Returns the violations for a service that should not have been affected. */
-  private static List<String> checkUnaffected(FaultObservations course) {
+  private static List<String> checkUnaffected(FaultObservations observations) {
     List<String> anomalies = new ArrayList<>();
-    if (!course.taken().isEmpty()) {
-      anomalies.add("the address was reassigned: " + course.taken());
+    if (!observations.taken().isEmpty()) {
+      anomalies.add("the address was reassigned: " + observations.taken());
     }
-    if (course.outageMs() > MAX_RESPONSE_GAP_MS) {
-      anomalies.add("no page for " + course.outageMs() + " ms");
+    if (observations.outageMs() > MAX_RESPONSE_GAP_MS) {
+      anomalies.add("no page for " + observations.outageMs() + " ms");
     }
     return anomalies;
   }
@@ -281,12 +283,12 @@ public enum SafetyFault {
    * Waits until the freeze period has elapsed, then resumes the service unless its host was fenced
    * in the meantime.
    */
-  private static void thawService(FaultContext scene, String host, long struck)
+  private static void thawService(FaultContext context, String host, long injectedAt)
       throws LabException {
-    Lab.pause(Math.max(0, struck + FREEZE_MS - System.currentTimeMillis()));
-    if (scene.lab().isOn(host)) {
+    Lab.pause(Math.max(0, injectedAt + FREEZE_MS - System.currentTimeMillis()));
+    if (context.lab().isOn(host)) {
       // If the host was rebooted, the signal has no effect on the new service process.
-      scene.lab().attempt(host, "sh", "-c", "kill -CONT $(lab-service pid)");
+      context.lab().attempt(host, "sh", "-c", "kill -CONT $(lab-service pid)");
     }
   }
 
@@ -301,7 +303,7 @@ public enum SafetyFault {
   }
 
   /** Returns the violations specific to this fault, one line each. */
-  List<String> anomalies(FaultContext scene, FaultObservations course) {
+  List<String> anomalies(FaultContext context, FaultObservations observations) {
     return List.of();
   }
 
@@ -319,14 +321,14 @@ public enum SafetyFault {
   }
 
   /** Injects the fault. */
-  void injectFault(FaultContext scene) throws LabException {
-    injector.perform(scene);
+  void injectFault(FaultContext context) throws LabException {
+    injector.perform(context);
   }
 
   /**
    * Clears a persistent fault once it has lasted long enough.
    *
-   * @param struck when the fault was injected, in ms since the Unix epoch
+   * @param injectedAt when the fault was injected, in ms since the Unix epoch
    */
-  void clearFault(FaultContext scene, long struck) throws LabException {}
+  void clearFault(FaultContext context, long injectedAt) throws LabException {}
 }

@@ -25,7 +25,7 @@ public final class SafetyTestRun {
 
   private final WebCluster cluster;
   private final Consumer<String> report;
-  private final Random chance;
+  private final Random random;
   private final Evidence evidence;
   private long mark = 1;
 
@@ -90,10 +90,10 @@ public final class SafetyTestRun {
   private record Finding(long settledMs, boolean lost, int acknowledged, List<String> anomalies) {}
 
   public SafetyTestRun(
-      WebCluster cluster, Consumer<String> report, Random chance, Evidence evidence) {
+      WebCluster cluster, Consumer<String> report, Random random, Evidence evidence) {
     this.cluster = cluster;
     this.report = report;
-    this.chance = chance;
+    this.random = random;
     this.evidence = evidence;
   }
 
@@ -192,31 +192,34 @@ public final class SafetyTestRun {
     String leader = cluster.stack().leader(lab, active);
     List<String> all = lab.plan().hosts().stream().map(LabHost::name).toList();
     ConfigurationMarkerWriter writer =
-        new ConfigurationMarkerWriter(lab, cluster.stack(), mark, chance);
+        new ConfigurationMarkerWriter(lab, cluster.stack(), mark, random);
     int switched = lab.powerLog().size();
-    long struck;
+    long injectedAt;
     long settled;
-    SafetyFault.FaultContext scene =
-        new SafetyFault.FaultContext(lab, cluster.stack(), active, leader, all, chance);
+    SafetyFault.FaultContext context =
+        new SafetyFault.FaultContext(lab, cluster.stack(), active, leader, all, random);
     try (writer) {
-      Lab.pause(chance.nextInt(2000));
-      struck = System.currentTimeMillis();
-      fault.injectFault(scene);
-      long from = fault.isTimedFromFaultEnd() ? System.currentTimeMillis() : struck;
+      Lab.pause(random.nextInt(2000));
+      injectedAt = System.currentTimeMillis();
+      fault.injectFault(context);
+      long from = fault.isTimedFromFaultEnd() ? System.currentTimeMillis() : injectedAt;
       settled = awaitService(web, addresses, from, fault.takesHostDown()) - from;
-      fault.clearFault(scene, struck);
+      fault.clearFault(context, injectedAt);
       repair(all);
     }
     awaitRepaired(all);
     mark = Math.max(mark, writer.acknowledged()) + 1000;
-    long since = struck;
-    SafetyFault.FaultObservations course =
+    long since = injectedAt;
+    SafetyFault.FaultObservations observations =
         new SafetyFault.FaultObservations(
             lab.powerLog().stream().skip(switched).toList(),
             addresses.history().stream().filter(holding -> holding.from() >= since).toList(),
             web.longestOutage(since).map(WebMonitor.Outage::milliseconds).orElse(Long.MAX_VALUE));
     return new Finding(
-        settled, isLost(writer.acknowledged()), writer.accepted(), fault.anomalies(scene, course));
+        settled,
+        isLost(writer.acknowledged()),
+        writer.accepted(),
+        fault.anomalies(context, observations));
   }
 
   /** Restores power, network and the cluster service on every host. */
@@ -262,22 +265,22 @@ public final class SafetyTestRun {
   /**
    * Waits until exactly one host holds the address and serves the page steadily.
    *
-   * @param afterFault whether a host must have acquired the address after {@code struck}
+   * @param afterFault whether a host must have acquired the address after {@code injectedAt}
    * @return the time at which steady service began, or the time of the timeout, in ms since the
    *     epoch
    */
   private static long awaitService(
-      WebMonitor web, AddressMonitor addresses, long struck, boolean afterFault)
+      WebMonitor web, AddressMonitor addresses, long injectedAt, boolean afterFault)
       throws LabException {
     long since = 0;
-    long now = struck;
-    while (now - struck < LIMIT_MS) {
+    long now = injectedAt;
+    while (now - injectedAt < LIMIT_MS) {
       now = System.currentTimeMillis();
       boolean served =
           addresses.holders().size() == 1
               && (!afterFault
-                  || addresses.history().stream().anyMatch(taken -> taken.from() >= struck))
-              && web.pageSince(Math.max(struck, now - RECENT_RESPONSE_WINDOW_MS)).isPresent();
+                  || addresses.history().stream().anyMatch(taken -> taken.from() >= injectedAt))
+              && web.pageSince(Math.max(injectedAt, now - RECENT_RESPONSE_WINDOW_MS)).isPresent();
       since = !served ? 0 : since == 0 ? now : since;
       // An outage takes a moment to show, so a response that predates the fault must not count as
       // recovery.

@@ -106,9 +106,9 @@ class AdoptLabTest {
 
   private void adopt(String host, String... options) throws LabException {
     String command = "rulemaker cluster adopt " + String.join(" ", options);
-    String said =
+    String output =
         lab.attempt(host, "sh", "-c", command + " 2>&1; echo ended with $?").output().strip();
-    assertTrue(said.endsWith("ended with 0"), host + ": " + command + ":\n" + said);
+    assertTrue(output.endsWith("ended with 0"), host + ": " + command + ":\n" + output);
   }
 
   @Test

@@ -30,9 +30,9 @@ final class BareHosts {
 
   /** Returns the package file with the given name pattern and file extension. */
   static Path packaged(String name, String kind) throws IOException {
-    Path folder = Path.of("..", "target", "packages");
-    assumeTrue(Files.isDirectory(folder), "there is no package: run ./package");
-    try (Stream<Path> files = Files.list(folder)) {
+    Path directory = Path.of("..", "target", "packages");
+    assumeTrue(Files.isDirectory(directory), "there is no package: run ./package");
+    try (Stream<Path> files = Files.list(directory)) {
       return files
           .filter(file -> file.getFileName().toString().matches(name + "\\." + kind))
           .findFirst()
@@ -50,7 +50,7 @@ final class BareHosts {
             new LabPlan(name + process, hosts, DISK_MEGABYTES, List.of("/bin/false"), process));
     String hidden =
         Stream.of(System.getProperty("java.home"), Path.of("..").toRealPath().toString())
-            .map(folder -> "mount -t tmpfs none " + folder)
+            .map(directory -> "mount -t tmpfs none " + directory)
             .collect(Collectors.joining("; "));
     try {
       for (LabHost host : hosts) {

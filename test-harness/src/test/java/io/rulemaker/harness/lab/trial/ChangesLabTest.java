@@ -57,8 +57,8 @@ class ChangesLabTest {
     return found;
   }
 
-  private static boolean isMounted(String host, String folder) throws LabException {
-    return cluster.lab().attempt(host, "mountpoint", "-q", folder).succeeded();
+  private static boolean isMounted(String host, String directory) throws LabException {
+    return cluster.lab().attempt(host, "mountpoint", "-q", directory).succeeded();
   }
 
   private static void change(String... words) throws LabException {

@@ -10,8 +10,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Verifies that earlier diagnostics are never overwritten. */
 class EvidenceTest {
   @Test
-  void neverReusesExistingDirectory(@TempDir Path folder) throws Exception {
-    Path all = folder.resolve("all");
+  void neverReusesExistingDirectory(@TempDir Path directory) throws Exception {
+    Path all = directory.resolve("all");
     assertEquals(all.resolve("stuck-1"), Evidence.nextUnusedPath(all, "stuck"));
     Files.createDirectories(all.resolve("stuck-1"));
     Files.createDirectories(all.resolve("stuck-2"));

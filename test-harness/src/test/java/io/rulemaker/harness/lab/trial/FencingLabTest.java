@@ -185,12 +185,12 @@ class FencingLabTest {
     cluster.lab().powerOff("node1");
     cluster.await("fencing failed", () -> fencing("node1", "failed") != null);
     assertEquals(0, startedElsewhere());
-    long mended = System.currentTimeMillis();
+    long repairedAtMs = System.currentTimeMillis();
     for (String host : new String[] {"node2", "node3"}) {
       cluster.lab().faults().fenceAgent(host, "off", "ok");
     }
     cluster.await("it runs elsewhere", () -> startedElsewhere() > 0);
-    assertTrue(startedElsewhere() >= mended);
+    assertTrue(startedElsewhere() >= repairedAtMs);
   }
 
   @Test

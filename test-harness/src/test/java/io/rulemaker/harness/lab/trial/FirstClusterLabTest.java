@@ -130,13 +130,13 @@ class FirstClusterLabTest {
   private void measure(String what, List<Typed> commands) throws LabException {
     try (WebMonitor client =
         new WebMonitor(lab, "10.0.0.100", 10, WebMonitor.LONG_REQUEST_TIMEOUT_MS)) {
-      Typist typist = new Typist(lab);
+      Typist terminal = new Typist(lab);
       long begin = System.currentTimeMillis();
       long page = 0;
       int typed = 0;
       for (Typed command : commands) {
         long start = System.currentTimeMillis();
-        typist.type(command);
+        terminal.type(command);
         System.out.printf(
             "%6.1f s  %s# %s%n",
             (System.currentTimeMillis() - start) / 1e3, command.host(), command.text());

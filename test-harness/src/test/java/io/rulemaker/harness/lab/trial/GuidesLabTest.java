@@ -105,7 +105,7 @@ class GuidesLabTest {
   private void follow(List<Typed> commands, String testedHost) throws LabException {
     try (AddressMonitor watch = new AddressMonitor(lab, ADDRESS)) {
       int powerEvents = lab.powerLog().size();
-      Typist typist = new Typist(lab);
+      Typist terminal = new Typist(lab);
       String previous = "";
       for (Typed command : commands) {
         if (command.text().startsWith("rulemaker status")
@@ -114,7 +114,7 @@ class GuidesLabTest {
             awaitRejoined(host.name());
           } // The guide instructs the reader to repeat the command until all hosts are online.
         }
-        typist.type(command);
+        terminal.type(command);
         previous = command.text();
       }
       assertTrue(

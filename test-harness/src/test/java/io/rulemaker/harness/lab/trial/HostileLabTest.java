@@ -153,8 +153,8 @@ class HostileLabTest {
   /** Runs a command that must be rejected and returns its one-line error. */
   private static String refused(String host, String... words) throws LabException {
     try {
-      String said = cluster.command(host, words);
-      throw new AssertionError(String.join(" ", words) + " was accepted: " + said);
+      String output = cluster.command(host, words);
+      throw new AssertionError(String.join(" ", words) + " was accepted: " + output);
     } catch (LabException e) {
       return e.getMessage();
     }

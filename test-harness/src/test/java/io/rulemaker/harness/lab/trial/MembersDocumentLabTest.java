@@ -41,7 +41,7 @@ class MembersDocumentLabTest {
       IntStream.rangeClosed(1, 4).mapToObj(i -> new LabHost("s" + i, "10.0.0." + i)).toList();
 
   private Lab lab;
-  private Typist typist;
+  private Typist terminal;
 
   @AfterEach
   void down() throws LabException {
@@ -54,7 +54,7 @@ class MembersDocumentLabTest {
   void changesMembersAndAddressesWithoutMovingService() throws LabException, IOException {
     Path packaged = BareHosts.packaged();
     lab = BareHosts.boot("members", hosts);
-    typist = new Typist(lab);
+    terminal = new Typist(lab);
     BareHosts.share(lab, packaged, "rulemaker.deb");
     for (LabHost host : hosts) {
       WebCluster.installWebServer(lab, host.name());
@@ -109,7 +109,7 @@ class MembersDocumentLabTest {
     List<Typed> commands = DocumentedCommands.of(DOCUMENT, "Change an address, or add a link");
     int last = commands.size() - 1;
     for (Typed command : commands.subList(0, last)) {
-      typist.type(command);
+      terminal.type(command);
       if (command.text().equals("rulemaker status")) {
         settle(3);
       }
@@ -118,7 +118,7 @@ class MembersDocumentLabTest {
       String link = host.address().replace("10.0.0.", "192.168.7.") + "/24";
       lab.run(host.name(), "ip", "address", "add", link, "dev", "eth0");
     }
-    typist.type(commands.get(last));
+    terminal.type(commands.get(last));
     type("s1# rulemaker property set maintenance-mode=true");
     for (LabHost host : hosts.subList(0, 3)) {
       lab.run(host.name(), "systemctl", "restart", "rulemaker");
@@ -140,7 +140,7 @@ class MembersDocumentLabTest {
       commands.addAll(DocumentedCommands.of(DOCUMENT, what[0]));
     }
     for (Typed command : commands) {
-      typist.type(command);
+      terminal.type(command);
     }
   }
 

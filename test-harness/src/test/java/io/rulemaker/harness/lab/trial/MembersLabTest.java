@@ -103,16 +103,16 @@ class MembersLabTest {
   private void replaceAll() throws LabException {
     String first = server();
     String idle = first.equals("node1") ? "node2" : "node1";
-    long begunMs = System.currentTimeMillis();
+    long startMs = System.currentTimeMillis();
     add(first, "node3");
     remove("node3", idle);
     add("node3", "node4");
-    assertUndisturbed(first, begunMs);
+    assertUndisturbed(first, startMs);
 
     remove("node4", first); // The service now has to move, once.
     String second = server();
     String dead = second.equals("node3") ? "node4" : "node3";
-    begunMs = System.currentTimeMillis();
+    startMs = System.currentTimeMillis();
     cluster.lab().powerOff(dead);
     cluster.settle();
     remove(second, dead, "--replace");
@@ -121,7 +121,7 @@ class MembersLabTest {
     // Reset the host to act as a new replacement machine.
     cluster.lab().run(dead, "rulemaker", "cluster", "destroy", "--yes");
     add(second, dead);
-    assertUndisturbed(second, begunMs);
+    assertUndisturbed(second, startMs);
 
     cluster.lab().powerOff(second);
     cluster.await("the new one serves", () -> server().equals(dead));

@@ -38,7 +38,7 @@ class PolicyLabTest {
       """;
 
   private static LiveCluster cluster;
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @BeforeAll
   static void up() throws LabException {
@@ -56,7 +56,7 @@ class PolicyLabTest {
   }
 
   private void load(String host, String banned, String... options) throws Exception {
-    Path file = Files.writeString(folder.resolve("site.drl"), NEVER.formatted(banned));
+    Path file = Files.writeString(directory.resolve("site.drl"), NEVER.formatted(banned));
     String option = options.length == 0 ? "--wait" : options[0];
     cluster.command(host, "policy", "load", file.toString(), option);
   }
@@ -116,7 +116,7 @@ class PolicyLabTest {
           host + " names the member",
           () -> cluster.command(host, "status").contains("Policies REJECTED by " + odd));
     }
-    Path file = Files.writeString(folder.resolve("site.drl"), NEVER.formatted(two));
+    Path file = Files.writeString(directory.resolve("site.drl"), NEVER.formatted(two));
     LabException refused =
         assertThrows(
             LabException.class, () -> cluster.command(one, "policy", "load", file.toString()));

@@ -37,7 +37,7 @@ class SurviveLabTest {
 
   /** A fault to inject into the cluster. */
   private interface Event {
-    void happen() throws LabException;
+    void injectFault() throws LabException;
   }
 
   @BeforeAll
@@ -80,23 +80,23 @@ class SurviveLabTest {
     String pairs = loss.contains(", and node") ? "--pairs" : "--all";
     String[] command = {"rulemaker", "survive", "--live", "--json", pairs};
     Lab lab = cluster.lab();
-    String said = lab.attempt(active(), command).output();
+    String output = lab.attempt(active(), command).output();
     try {
-      for (JsonNode each : new ObjectMapper().readTree(said.substring(said.indexOf("[ {")))) {
+      for (JsonNode each : new ObjectMapper().readTree(output.substring(output.indexOf("[ {")))) {
         if (each.path("failure").asText().equals(loss)) {
           return each;
         }
       }
     } catch (IOException | IndexOutOfBoundsException e) {
-      throw new LabException("this is no report: " + said, e);
+      throw new LabException("this is no report: " + output, e);
     }
-    throw new LabException("nothing is said of [" + loss + "]: " + said);
+    throw new LabException("nothing is said of [" + loss + "]: " + output);
   }
 
   private void compare(TestReporter reporter, String loss, Event event) throws LabException {
     JsonNode forecast = forecast(loss);
     long begin = System.currentTimeMillis();
-    event.happen();
+    event.injectFault();
     String what;
     boolean right;
     if (forecast.path("stopped").toString().contains('"' + SERVER + '"')) {
@@ -105,14 +105,15 @@ class SurviveLabTest {
       what = "stops; really " + (stopped ? "it does" : "it goes on");
       right = stopped;
     } else {
-      double said = forecast.path("downtimeSeconds").path(SERVER).asDouble();
+      double predictedSeconds = forecast.path("downtimeSeconds").path(SERVER).asDouble();
       cluster.await("the page is missed", () -> client.lost(begin) > 0);
       cluster.await("the page is back", () -> isSteady(System.currentTimeMillis() - STEADY_MS));
       cluster.settle();
       double measured =
           client.longestOutage(begin).map(WebMonitor.Outage::milliseconds).orElse(0L) / 1000.0;
-      what = "predicted downtime " + said + " s, measured " + measured + " s";
-      right = said + ROUNDED >= measured / 2 && said - ROUNDED <= measured * 2;
+      what = "predicted downtime " + predictedSeconds + " s, measured " + measured + " s";
+      right =
+          predictedSeconds + ROUNDED >= measured / 2 && predictedSeconds - ROUNDED <= measured * 2;
     }
     reporter.publishEntry(loss, what);
     if (!right) {
