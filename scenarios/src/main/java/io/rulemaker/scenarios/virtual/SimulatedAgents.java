@@ -68,11 +68,7 @@ public final class SimulatedAgents implements Executor {
       power.after(1, () -> whenDone.accept(missing));
       return;
     }
-    if (waiting.containsKey(request.resource())) {
-      waiting.get(request.resource()).add(() -> perform(request, whenDone));
-      return;
-    }
-    waiting.put(request.resource(), new ArrayList<>());
+
     try {
       watcher.called(machine, request);
     } catch (InvariantViolation violation) {
@@ -83,6 +79,15 @@ public final class SimulatedAgents implements Executor {
             throw violation;
           });
     }
+    run(request, whenDone);
+  }
+
+  private void run(OperationRequest request, Consumer<OperationResult> whenDone) {
+    if (waiting.containsKey(request.resource())) {
+      waiting.get(request.resource()).add(() -> run(request, whenDone));
+      return;
+    }
+    waiting.put(request.resource(), new ArrayList<>());
     boolean hangs = random.permille(faultRates.hangs);
     boolean fails = !hangs && random.permille(faultRates.failures);
     // even a failed operation may have taken effect
