@@ -48,6 +48,9 @@
             </goals>
             <configuration>
               <skip>false</skip>
+              <excludes>
+                <exclude>logback-test.xml</exclude>
+              </excludes>
             </configuration>
           </execution>
         </executions>

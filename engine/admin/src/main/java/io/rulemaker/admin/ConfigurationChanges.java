@@ -45,7 +45,9 @@ public final class ConfigurationChanges {
     return Change.edit(
         (edit, state) -> {
           new CrmshLoader(edit.result(), false).statement(statement);
-          return "Configured " + statement.get(0) + " " + statement.get(1);
+          // Viewers can read the description, so it names an ID but never a value.
+          String id = statement.get(1);
+          return "Configured " + statement.get(0) + (id.matches("[\\w.:-]+") ? " " + id : "");
         });
   }
 

@@ -2,11 +2,13 @@ package io.rulemaker.admin;
 
 import io.rulemaker.admin.analysis.PolicyComparison;
 import io.rulemaker.admin.change.Caller;
+import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.EffectivePolicies;
 import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.admin.status.ShadowReport;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.rules.PolicyException;
+import io.rulemaker.rules.PolicyFailure;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.rules.UserPolicies;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
@@ -98,10 +100,14 @@ public final class PolicyQueries {
     state.policies().stream()
         .filter(old -> candidates.stream().noneMatch(each -> each.file().equals(old.file())))
         .forEach(all::add);
-    return PolicyComparison.of(
-        EffectivePolicies.of(state.policies(), List.of()),
-        EffectivePolicies.of(all, List.of()),
-        savedInputs,
-        state.cib());
+    try {
+      return PolicyComparison.of(
+          EffectivePolicies.of(state.policies(), List.of()),
+          EffectivePolicies.of(all, List.of()),
+          savedInputs,
+          state.cib());
+    } catch (PolicyFailure e) {
+      throw new AdminException(AdminException.Kind.INVALID_CONFIGURATION, e.getMessage(), e);
+    }
   }
 }

@@ -16,8 +16,10 @@ import io.rulemaker.admin.change.ChangeOptions;
 import io.rulemaker.admin.change.ChangeResult;
 import io.rulemaker.admin.change.TicketAction;
 import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.membership.Command;
+import io.rulemaker.membership.Reply;
 import io.rulemaker.rules.PolicySource;
 import java.io.IOException;
 import java.util.List;
@@ -64,6 +66,58 @@ class AdminTest {
       assertNull(result.undo());
       assertEquals(List.of(), cluster.receivedCommands);
     }
+  }
+
+  @Test
+  void descriptionOfAChangeContainsNoValues() {
+    String xml =
+        "<primitive id='vault' class='ocf' provider='heartbeat' type='Dummy'>"
+            + "<instance_attributes id='a'><nvpair id='b' name='password' value='s3cret'/>"
+            + "</instance_attributes></primitive>";
+
+    ChangeResult result = operator.apply(ConfigurationChanges.define(List.of("xml", xml)), FORCED);
+
+    assertEquals(List.of("Configured xml"), result.messages());
+  }
+
+  @Test
+  void dryRunOfARestartDoesNotWaitForABusyCluster() {
+    LiveConnection busy =
+        command -> {
+          Reply.State idle = (Reply.State) cluster.ask(command);
+          return new Reply.State(
+              idle.node(),
+              idle.leader(),
+              idle.epoch(),
+              true,
+              idle.members(),
+              false,
+              idle.cib(),
+              List.of(),
+              List.of());
+        };
+
+    ChangeResult result =
+        new Admin(busy, Caller.local())
+            .apply(
+                ResourceChanges.restart("web", null), new ChangeOptions(true, false, false, 1, 0));
+
+    assertTrue(result.dryRun());
+  }
+
+  @Test
+  void comparisonReportsAPolicyThatFails() {
+    String failing =
+        "package site; import io.rulemaker.rules.fact.ConfiguredResource;"
+            + " import io.rulemaker.rules.demand.CapacityDemand;"
+            + " rule \"divides by zero\" when ConfiguredResource($id: id, $n: priority)"
+            + " then insertLogical(new CapacityDemand($id, \"memory\", 1 / ($n - $n))); end";
+    List<PolicySource> candidates = List.of(new PolicySource("site.drl", failing));
+
+    AdminException failure =
+        assertThrows(AdminException.class, () -> operator.policies().compare(candidates, null));
+
+    assertTrue(failure.getMessage().contains("divides by zero"), failure.getMessage());
   }
 
   @Test

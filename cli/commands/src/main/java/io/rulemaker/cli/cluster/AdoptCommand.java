@@ -4,6 +4,7 @@ import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
 
 import io.rulemaker.admin.Adoption;
 import io.rulemaker.admin.agent.InstalledAgents;
+import io.rulemaker.admin.change.ChangeOptions;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibWriter;
@@ -300,7 +301,8 @@ public final class AdoptCommand implements Callable<Integer> {
   private int switchBack() throws CommandFailure {
     Path saved = cluster.beside(HANDBACK_CIB_FILE);
     if (!Files.exists(saved)) {
-      session.apply(Adoption.freeze());
+      boolean dryRun = session.options().dryRun();
+      session.apply(Adoption.freeze(), new ChangeOptions(dryRun, false, true, TIMEOUT_SECONDS, 0));
       save(saved, session.admin().state().cib());
     }
     run("sh", "-c", rulemaker.formatted("disable --now"));

@@ -38,7 +38,7 @@ public class LiveSession {
   }
 
   /** Applies a change and prints its result. Text is printed step by step, before any wait. */
-  void apply(Change change, ChangeOptions options) {
+  public void apply(Change change, ChangeOptions options) {
     output.rejectXml();
     ChangeResult result =
         admin()

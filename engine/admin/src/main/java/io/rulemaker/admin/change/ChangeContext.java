@@ -185,7 +185,9 @@ public final class ChangeContext {
 
   /** Waits until the cluster has converged on a version, and fails unless it is as expected. */
   public void await(CibVersion version, ExpectedState expected) {
-    expected.require(ConvergenceWaiter.await(connection, version, options.timeoutSeconds()));
+    if (!options.dryRun()) {
+      expected.require(ConvergenceWaiter.await(connection, version, options.timeoutSeconds()));
+    }
   }
 
   /** Adds a message to the result. */

@@ -31,8 +31,11 @@ import java.util.function.Function;
  * admin API, which validates, authorizes, simulates and records the change.
  */
 record ChangeRoutes(Router router, Function<User, Admin> admins) {
-  /** How long a restart may take; the response must be sent before the connection's deadline. */
-  private static final int TIMEOUT_SECONDS = 60;
+  /**
+   * The limit for each of the two steps of a restart, which must end within the connection's
+   * deadline.
+   */
+  private static final int TIMEOUT_SECONDS = 40;
 
   /** Marks a field that must be present and not null. */
   @Retention(RetentionPolicy.RUNTIME)

@@ -84,8 +84,10 @@ record Exchange(
       if (names.stream().noneMatch(name -> parameter.matches(name + "=(true|false)"))) {
         throw new HttpError(
             BAD_REQUEST_400,
-            "Invalid query parameter '%s': expected one of %s with the value true or false."
-                .formatted(parameter, names));
+            names.isEmpty()
+                ? "Invalid query parameter '%s': this request takes none.".formatted(parameter)
+                : "Invalid query parameter '%s': expected one of %s with the value true or false."
+                    .formatted(parameter, names));
       }
     }
   }

@@ -121,7 +121,7 @@ final class Router extends Handler.Abstract {
     if (user == null) {
       route.endpoint().handle(exchange);
     } else if (user.role() == route.role() || user.role() == UserRole.OPERATOR) {
-      if (route.method().equals("POST")) {
+      if (route.method().equals("POST") || path.endsWith("/status")) {
         exchange.requireOnlyFlags(route.flags());
       }
       handleWithinQuota(route, exchange);
