@@ -121,6 +121,24 @@ class AdminTest {
   }
 
   @Test
+  void enablesFencingAndWatchdogsInOneChange() {
+    cluster.members(List.of("n1", "n2", "n3"));
+    Change withoutDevice = ConfigurationChanges.setProperties(Map.of("stonith-enabled", "true"));
+    assertEquals(
+        AdminException.Kind.INVALID_CONFIGURATION,
+        failure(() -> operator.apply(withoutDevice, ChangeOptions.DEFAULT)));
+
+    ChangeResult result =
+        operator.apply(
+            ConfigurationChanges.setProperties(
+                Map.of("stonith-enabled", "true", "stonith-watchdog-timeout", "10s")),
+            ChangeOptions.DEFAULT);
+
+    assertTrue(result.changed());
+    assertTrue(result.warnings().toString().contains("fence check"), result.toString());
+  }
+
+  @Test
   void dryRunPredictsEffects() {
     ChangeResult result = operator.apply(FencingChanges.fence("n1", null), DRY_RUN);
     assertEquals(List.of("n1"), result.prediction().fenced());

@@ -10,10 +10,13 @@ import io.rulemaker.admin.common.EffectivePolicies;
 import io.rulemaker.analysis.guard.OscillationDetector;
 import io.rulemaker.analysis.verify.ConfigurationVerifier;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.edit.ConfigurationEdit;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.rules.PolicyFailure;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Scheduler;
+import io.rulemaker.scheduler.config.ClusterProperties;
+import io.rulemaker.scheduler.config.WatchdogOptions;
 import io.rulemaker.scheduler.model.Problem;
 import io.rulemaker.scheduler.model.Problem.Severity;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
@@ -39,6 +42,14 @@ record ChangeValidator(Reply.State state, boolean force, Consumer<String> warnin
    */
   void validate(Element configuration, boolean thorough, boolean local) {
     Element changed = Cibs.upgraded(Cibs.with(state.cib(), configuration));
+    if (enablesWatchdogFencing(changed)) {
+      // The leader sets this property only after the change, when a member has armed its watchdog.
+      Element armed = new ConfigurationEdit(changed).property("have-watchdog", "true").result();
+      changed = Cibs.with(changed, armed);
+      warnings.accept(
+          "warning: watchdog fencing works only on members that have a watchdog in node.yaml;"
+              + " verify it with 'rulemaker fence check'");
+    }
     verify(changed);
     if (thorough && local) {
       try (InstalledAgents agents = InstalledAgents.standard()) {
@@ -49,6 +60,14 @@ record ChangeValidator(Reply.State state, boolean force, Consumer<String> warnin
     if (thorough && !force) {
       verifyPolicies(changed);
     }
+  }
+
+  private boolean enablesWatchdogFencing(Element changed) {
+    ClusterProperties before = ClusterProperties.of(state.cib(), Cibs.nowSeconds());
+    ClusterProperties after = ClusterProperties.of(changed, Cibs.nowSeconds());
+    return after.fencingEnabled()
+        && new WatchdogOptions(after::value).isEnabled()
+        && !new WatchdogOptions(before::value).isEnabled();
   }
 
   private void verify(Element changed) {
