@@ -182,7 +182,8 @@ class SafetyChecker implements Watcher {
     if (request.is(Task.START) || request.is(Task.MIGRATE_FROM)) {
       Set<String> nodes =
           lastStartedOn.computeIfAbsent(primitive(request), name -> new TreeSet<>());
-      if (!request.meta().containsKey("clone_max")) {
+      // A fence device may start elsewhere before its previous node is fenced.
+      if (!request.meta().containsKey("clone_max") && !request.agent().isFenceDevice()) {
         nodes.retainAll(mayRun.getOrDefault(request.resource(), Set.of()));
       }
       nodes.add(request.node());
