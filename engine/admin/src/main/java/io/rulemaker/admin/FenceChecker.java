@@ -9,6 +9,8 @@ import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.status.FenceVerificationHistory;
 import io.rulemaker.admin.status.SafetyWarning;
 import io.rulemaker.agents.process.ProcessRunner;
+import io.rulemaker.controller.PrivateAttributes;
+import io.rulemaker.controller.WatchdogPromise;
 import io.rulemaker.fencing.DeviceActions;
 import io.rulemaker.fencing.DeviceCheck;
 import io.rulemaker.fencing.FenceAgents;
@@ -59,7 +61,10 @@ final class FenceChecker {
         List<DeviceCheck.Answer> answers = check.ask(devices, node.name, node.online(), names);
         boolean verified =
             !coverage.isUnfenceable(node) && DeviceCheck.proves(devices, node.name, answers);
-        FenceCheck.NodeResult result = result(node, answers, verified, coverage, state.node());
+        FenceCheck.NodeResult result =
+            devices.devices().isEmpty()
+                ? watchdogResult(node.name, state)
+                : result(node, answers, verified, coverage, state.node());
         results.add(result);
         progress.accept(result);
         if (node.online() && !answers.isEmpty()) {
@@ -79,6 +84,18 @@ final class FenceChecker {
             .toList();
     boolean passed = warnings.isEmpty() && results.stream().allMatch(FenceCheck.NodeResult::passed);
     return new FenceCheck(passed, results, warnings);
+  }
+
+  /** Checks a node of a cluster that has no devices and relies on watchdogs alone. */
+  private static FenceCheck.NodeResult watchdogResult(String node, Reply.State state) {
+    boolean armed =
+        PrivateAttributes.byNode(state.cib(), WatchdogPromise.ATTRIBUTE).containsKey(node);
+    String finding =
+        armed
+            ? "its watchdog is armed; test it with 'rulemaker fence node " + node + "'"
+            : "NO WATCHDOG is armed: start the node with 'watchdog' in its node.yaml, or configure"
+                + " a fence device";
+    return new FenceCheck.NodeResult(node, armed, List.of(finding));
   }
 
   private static FenceCheck.NodeResult result(
