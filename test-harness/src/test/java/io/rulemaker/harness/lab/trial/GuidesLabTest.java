@@ -124,7 +124,18 @@ class GuidesLabTest {
 
       WebCluster.await("one active host", LIMIT_MS, () -> watch.holders().size() == 1);
       String active = watch.holders().get(0);
+      int beforeFailure = lab.powerLog().size();
       lab.network().unplug(active);
+      WebCluster.await(
+          active + " is reset or loses the address",
+          LIMIT_MS,
+          () ->
+              lab.powerLog().stream()
+                      .skip(beforeFailure)
+                      .anyMatch(event -> event.endsWith("on " + active))
+                  || watch.holders().stream().anyMatch(host -> !host.equals(active)));
+      // A reboot reconnects a lab host, which could then take the address back.
+      lab.powerOff(active);
       WebCluster.await(
           "the address on another host",
           LIMIT_MS,
