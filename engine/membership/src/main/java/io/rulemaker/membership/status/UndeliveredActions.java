@@ -13,10 +13,13 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Handles actions of an earlier leader that are recorded as pending but never reached their
- * executors. They never will, because the executors have accepted the new leader. The history of
- * such a resource is dropped, so that it is probed. However, an instance with an undelivered demote
- * still counts as promoted, because the promotion of another instance would not wait for the probe.
+ * Handles actions of an earlier leader that are recorded as pending. Those that have not reached
+ * their executors never will, because the executors have accepted the new leader. The history of
+ * such a resource is dropped, so that it is probed.
+ *
+ * <p>An instance with a pending demote counts as promoted, whether or not the action was delivered.
+ * The pending entry has replaced the record of the promotion, so an older monitor result could
+ * otherwise show the instance as unpromoted and allow a second promotion.
  */
 public final class UndeliveredActions {
   private UndeliveredActions() {}
@@ -50,12 +53,10 @@ public final class UndeliveredActions {
     List<Element> uncertain = new ArrayList<>();
     state.walk(
         element -> {
-          if (element.is("lrm_rsc_op")
-              && "-1".equals(element.get("op-status"))
-              && !known.test(element.get("transition-key", ""))) {
+          if (element.is("lrm_rsc_op") && "-1".equals(element.get("op-status"))) {
             if (Task.DEMOTE.toString().equals(element.get("operation"))) {
               rewriteAsPromotion(element);
-            } else {
+            } else if (!known.test(element.get("transition-key", ""))) {
               uncertain.add(element.parent());
             }
           }
