@@ -15,6 +15,7 @@ import io.rulemaker.controller.status.OperationRecord.Ending;
 import io.rulemaker.controller.status.ParameterDigest;
 import io.rulemaker.scheduler.status.ConfigurationChanges;
 import io.rulemaker.scheduler.transition.GraphAction;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -152,7 +153,7 @@ final class OperationHistoryWriter {
       boolean begun = beginning != null;
       Element before = begun && event.result().wasUndelivered() ? cib.takeSavedHistory(key) : null;
       if (before != null) {
-        takeBack(record, beginning, before);
+        restoreReplacedEntry(record, beginning, before);
         cib.statusChanged();
         return;
       }
@@ -167,14 +168,29 @@ final class OperationHistoryWriter {
 
   /**
    * Restores only the entry that the pending record replaced, so that failures cleared in the
-   * meantime do not reappear.
+   * meantime do not reappear. Results recorded in the meantime are renumbered to follow it.
    */
-  private static void takeBack(Element record, Element beginning, Element before) {
-    int index = record.children().indexOf(beginning);
-    beginning.detach();
-    before.children("lrm_rsc_op").stream()
-        .filter(entry -> beginning.id().equals(entry.id()))
-        .forEach(entry -> record.insert(index, entry.copy()));
+  private static void restoreReplacedEntry(Element record, Element pending, Element before) {
+    int index = record.children().indexOf(pending);
+    pending.detach();
+    List<Element> earlier = before.children("lrm_rsc_op");
+    Element restored =
+        earlier.stream().filter(entry -> pending.id().equals(entry.id())).findFirst().orElse(null);
+    if (restored == null) {
+      return;
+    }
+    List<String> earlierResults =
+        earlier.stream()
+            .filter(entry -> HistoryWriter.callId(entry) > 0)
+            .map(entry -> entry.get("transition-magic"))
+            .toList();
+    for (Element entry : record.children("lrm_rsc_op")) {
+      long callId = HistoryWriter.callId(entry);
+      if (callId > 0 && !earlierResults.contains(entry.get("transition-magic"))) {
+        entry.set("call-id", Long.toString(callId + Math.max(0, HistoryWriter.callId(restored))));
+      }
+    }
+    record.insert(index, restored.copy());
   }
 
   /** Records the result of an operation that does not belong to the transition. */

@@ -68,6 +68,43 @@ class CleanUpTest extends ControllerSteps {
   }
 
   @Test
+  void undeliveredMonitorDoesNotOverrideLaterResult() {
+    cluster(false);
+    answer(open.get(0), expected(open.get(0)));
+    answer(open.get(0), expected(open.get(0)));
+    PerformOperation start = open("start", "db");
+    run();
+    Element configuration = controller.cib().child("configuration").copy();
+    Element db = configuration.child("resources").child("primitive");
+    db.child("operations").child("op").set("timeout", "77s");
+    step(new Event.ConfigurationChanged(configuration, "the timeout was changed", "test"));
+
+    TransitionKey earlier = new TransitionKey(4, 1, 0, "an-earlier-leader");
+    step(
+        new Event.OperationFinished(
+            earlier, start.node(), start.request(), OperationResult.done(0)));
+    PerformOperation monitor = open("monitor", "db");
+    controller.step(
+        List.of(
+            new Event.OperationFinished(
+                monitor.key(), monitor.node(), monitor.request(), OperationResult.undelivered("")),
+            new Event.AttributeChanged(start.node(), "maintenance", "true")),
+        nowMs);
+
+    assertTrue(callId("db_monitor_10000", start) < callId("db_last_0", start), status());
+  }
+
+  private long callId(String entry, PerformOperation start) {
+    List<Element> entries = new ArrayList<>();
+    controller.cib().child("status").walk(entries::add);
+    return entries.stream()
+        .filter(each -> entry.equals(each.id()) && start.node().equals(each.get("on_node")))
+        .mapToLong(each -> Long.parseLong(each.get("call-id")))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  @Test
   void cleanupClearsFailuresAndReprobes() {
     cluster(false);
     answer(open.get(0), expected(open.get(0)));
