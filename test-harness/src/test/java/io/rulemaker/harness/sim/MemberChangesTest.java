@@ -196,6 +196,30 @@ class MemberChangesTest {
   }
 
   @Test
+  void doesNotWaitForFencingOfRemovedMemberThatJoinedOutdatedMinority() {
+    VirtualCluster cluster = start(List.of("n1", "n2", "n3", "n4", "n5"), false);
+    List<SimulatedMachine> minority = List.of(cluster.machine("n4"), cluster.machine("n5"));
+    List<SimulatedMachine> majority = THREE.stream().map(cluster::machine).toList();
+    minority.forEach(machine -> machine.setBroken(true));
+    cluster.pass(20_000);
+    remove(cluster, "n1", "n4");
+    majority.forEach(machine -> machine.setBroken(true));
+    restart(cluster, minority);
+
+    cluster.retire(cluster.machine("n4"));
+    cluster.setDecisionDuration(500); // the new leader first stores the list of active nodes
+    restart(cluster, majority);
+
+    assertEquals(1, cluster.actualState().nodesOf("p1").size());
+  }
+
+  private static void restart(VirtualCluster cluster, List<SimulatedMachine> machines) {
+    machines.forEach(machine -> machine.setBroken(false));
+    machines.forEach(cluster::boot);
+    cluster.pass(60_000);
+  }
+
+  @Test
   void replacesFailedMemberOfTwoNodeCluster() {
     VirtualCluster cluster = start(List.of("n1", "n2"), true);
     cluster.machine("n2").setBroken(true);

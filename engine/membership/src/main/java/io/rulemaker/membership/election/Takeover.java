@@ -177,12 +177,7 @@ public final class Takeover {
   private void findAbsentMembers() {
     for (StatusSnapshot source : sources) {
       for (NodeSnapshot copy : source.nodes()) {
-        boolean counts =
-            source == executorStatusCopy
-                || (view.isMember(copy.name())
-                    && !(isQuorate(executorStatusCopy)
-                        && isIrrelevant(quorum, document.cib(), source, copy.name())));
-        if (counts && !follows(copy.name())) {
+        if (isRelevant(source, copy) && !follows(copy.name())) {
           absent.merge(copy.name(), copy, Takeover::moreReliableCopy);
         }
       }
@@ -194,6 +189,17 @@ public final class Takeover {
           }
         });
     findRegisteredNodes();
+  }
+
+  /** Returns whether a source's entry for an absent node must be taken into account. */
+  private boolean isRelevant(StatusSnapshot source, NodeSnapshot copy) {
+    boolean irrelevant = isIrrelevant(quorum, document.cib(), source, copy.name());
+    if (view.isMember(copy.name())) {
+      return source == executorStatusCopy || !(isQuorate(executorStatusCopy) && irrelevant);
+    }
+    // A removed member may have joined a minority that did not know of its removal.
+    boolean removedMember = !Booleans.isTrue(copy.head().get("remote_node"));
+    return source == executorStatusCopy && !(removedMember && irrelevant);
   }
 
   /**
