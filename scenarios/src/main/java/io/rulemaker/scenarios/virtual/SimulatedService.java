@@ -323,10 +323,10 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
     switch (machine.cluster().simulatedPolicies().next(outputRequest.policies())) {
       case DECIDES ->
           scheduleDecisionResult(
-              machine.cluster().decisionMs(), outputRequest, () -> decided(outputRequest));
+              machine.cluster().beginDecision(), outputRequest, () -> decided(outputRequest));
       case FAILS ->
           scheduleDecisionResult(
-              machine.cluster().decisionMs(),
+              machine.cluster().beginDecision(),
               outputRequest,
               () -> new MemberInput.DecisionFailed(outputRequest.requestId(), "a rule failed"));
       case HANGS ->

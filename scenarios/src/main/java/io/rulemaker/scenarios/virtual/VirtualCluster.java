@@ -55,6 +55,7 @@ public final class VirtualCluster {
       () -> new SchedulerSession(scheduler())::decide;
 
   private long decisionMs;
+  private long outdatedDecisionEndMs;
   private long isolationTimeoutMs;
   private long lastPartitionedMs;
   private long lastStepMs;
@@ -309,8 +310,14 @@ public final class VirtualCluster {
     throw new IllegalArgumentException("there is no machine [" + name + "]");
   }
 
-  /** Returns how long a decision takes, in ms. */
-  public long decisionMs() {
+  /**
+   * Returns how long a decision that begins now takes, in ms. If it begins during a partition, the
+   * cluster acts as partitioned until it ends.
+   */
+  long beginDecision() {
+    if (isPartitioned()) {
+      outdatedDecisionEndMs = time.nowMs() + decisionMs;
+    }
     return decisionMs;
   }
 
@@ -363,11 +370,15 @@ public final class VirtualCluster {
    */
   public boolean next(long untilMs) {
     boolean more = time.next(untilMs);
-    if (network.isCut() || !areAllServicesRunning() || isTooSlow()) {
+    if (isPartitioned() || time.nowMs() < outdatedDecisionEndMs) {
       lastPartitionedMs = time.nowMs();
     }
     watcher.check();
     return more;
+  }
+
+  private boolean isPartitioned() {
+    return network.isCut() || !areAllServicesRunning() || isTooSlow();
   }
 
   private boolean areAllServicesRunning() {

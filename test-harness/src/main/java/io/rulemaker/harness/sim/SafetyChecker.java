@@ -182,8 +182,9 @@ class SafetyChecker implements Watcher {
     if (request.is(Task.START) || request.is(Task.MIGRATE_FROM)) {
       Set<String> nodes =
           lastStartedOn.computeIfAbsent(primitive(request), name -> new TreeSet<>());
-      // A fence device may start elsewhere before its previous node is fenced.
-      if (!request.meta().containsKey("clone_max") && !request.agent().isFenceDevice()) {
+      // A fence device or a connection may start elsewhere while its previous node is isolated.
+      boolean connection = request.agent().toString().equals("ocf:pacemaker:remote");
+      if (isSingleton(request) && !connection) {
         nodes.retainAll(mayRun.getOrDefault(request.resource(), Set.of()));
       }
       nodes.add(request.node());

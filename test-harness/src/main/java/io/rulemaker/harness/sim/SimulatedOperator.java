@@ -276,10 +276,19 @@ final class SimulatedOperator {
       ConfigurationEdit edit = new ConfigurationEdit(state.cib());
       change.make(edit);
       edit.property(marker, "1");
-      ask(
-          what + " as " + marker,
-          Command.ChangeConfiguration.of(state.cib(), edit.result(), what, "operator", 0),
-          (service, reply) -> answered(marker, service, reply));
+      SimulatedMachine asked =
+          ask(
+              what + " as " + marker,
+              Command.ChangeConfiguration.of(state.cib(), edit.result(), what, "operator", 0),
+              (service, reply) -> answered(marker, service, reply));
+      // The change may be stored and win later even if the member crashes before it responds.
+      if (asked != null
+          && asked.votes()
+          && asked.disk().durable() != null
+          && mayDiverge()
+          && !cluster.isFullyConnected()) {
+        recordIfSoleWriter(marker, asked);
+      }
     } catch (EditException e) {
       throw new IllegalStateException(e);
     }
@@ -288,10 +297,15 @@ final class SimulatedOperator {
   private void answered(String marker, SimulatedMachine asked, Reply reply) {
     if (reply instanceof Reply.Done) {
       acknowledged.add(marker);
-      if (cluster.quorum().twoNode() && !cluster.fences()) {
+      if (mayDiverge()) {
         trackIfUnreplicated(marker, asked);
       }
     }
+  }
+
+  /** Returns whether both sides of a partition are quorate and can accept changes. */
+  private boolean mayDiverge() {
+    return cluster.quorum().twoNode() && !cluster.fences();
   }
 
   /**
@@ -327,12 +341,13 @@ final class SimulatedOperator {
     ask(what, command, (machine, reply) -> then.accept(reply));
   }
 
-  /** Sends a command to a random running node. */
-  private void ask(String what, Command command, BiConsumer<SimulatedMachine, Reply> then) {
+  /** Sends a command to a random running node, and returns that node; null if none is running. */
+  private SimulatedMachine ask(
+      String what, Command command, BiConsumer<SimulatedMachine, Reply> then) {
     List<SimulatedMachine> serving =
         cluster.all().stream().filter(SimulatedMachine::serves).toList();
     if (serving.isEmpty()) {
-      return;
+      return null;
     }
     SimulatedMachine machine = random.pick(serving);
     cluster.trace().log("operator", () -> "asks " + machine.name() + ": " + what);
@@ -344,5 +359,6 @@ final class SimulatedOperator {
               cluster.trace().log("operator", () -> what + ": " + TraceFormatter.of(reply));
               then.accept(machine, reply);
             });
+    return machine;
   }
 }
