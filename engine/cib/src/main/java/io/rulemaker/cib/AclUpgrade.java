@@ -18,11 +18,11 @@ final class AclUpgrade {
     if (acls == null) {
       return;
     }
-    List<Element> former = List.copyOf(acls.children());
+    List<Element> legacy = List.copyOf(acls.children());
     acls.removeChildren(child -> true);
     List<Element> roles = new ArrayList<>();
     List<Element> targets = new ArrayList<>();
-    for (Element child : former) {
+    for (Element child : legacy) {
       if (child.is("acl_user")) {
         targets.add(target(child, roles));
       } else {
@@ -40,29 +40,27 @@ final class AclUpgrade {
   private static Element target(Element user, List<Element> roles) {
     Element target = new Element("acl_target").set("id", user.id());
     for (Element reference : user.children("role_ref")) {
-      target.add(new Element("role").set("id", reference.id()));
+      target.add("role", reference.id());
     }
     if (user.children().stream().anyMatch(child -> KINDS.contains(child.name()))) {
-      Element own = role(user, "auto-" + user.id());
-      roles.add(own);
-      target.add(new Element("role").set("id", own.id()));
+      Element generated = role(user, "auto-" + user.id());
+      roles.add(generated);
+      target.add("role", generated.id());
     }
     return target;
   }
 
-  private static Element role(Element former, String id) {
+  private static Element role(Element legacy, String id) {
     Element role = new Element("acl_role").set("id", id);
-    for (Element child : former.children()) {
-      if (!KINDS.contains(child.name())) {
-        continue;
+    for (Element child : legacy.children()) {
+      if (KINDS.contains(child.name())) {
+        role.add("acl_permission", child.id())
+            .set("kind", child.name())
+            .set("xpath", child.get("xpath"))
+            .set("reference", child.get("ref"))
+            .set("object-type", child.get("tag"))
+            .set("attribute", child.get("attribute"));
       }
-      role.add(new Element("acl_permission"))
-          .set("id", child.id())
-          .set("kind", child.name())
-          .set("xpath", child.get("xpath"))
-          .set("reference", child.get("ref"))
-          .set("object-type", child.get("tag"))
-          .set("attribute", child.get("attribute"));
     }
     return role;
   }

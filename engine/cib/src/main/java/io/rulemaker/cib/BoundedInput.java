@@ -18,21 +18,11 @@ final class BoundedInput extends FilterInputStream {
     }
   }
 
-  private final long maxBytes;
-  private final long maxTokenBytes;
   private long bytes;
-  private long run;
+  private long bytesSinceTagStart;
 
-  /**
-   * Wraps a stream.
-   *
-   * @param maxBytes the maximum total number of bytes
-   * @param maxTokenBytes the maximum number of consecutive bytes without a {@code <}
-   */
-  BoundedInput(InputStream in, long maxBytes, long maxTokenBytes) {
+  BoundedInput(InputStream in) {
     super(in);
-    this.maxBytes = maxBytes;
-    this.maxTokenBytes = maxTokenBytes;
   }
 
   @Override
@@ -48,19 +38,19 @@ final class BoundedInput extends FilterInputStream {
       return count;
     }
     bytes += count;
-    if (bytes > maxBytes) {
-      throw new InputTooLargeException("document larger than [" + maxBytes + "] bytes");
+    if (bytes > CibReader.MAX_BYTES) {
+      throw new InputTooLargeException("the document exceeds " + CibReader.MAX_BYTES + " bytes");
     }
     for (int i = offset + count - 1; i >= offset; i--) {
       if (buffer[i] == '<') {
-        run = offset + count - 1 - i;
+        bytesSinceTagStart = offset + count - 1 - i;
         return count;
       }
     }
-    run += count;
-    if (run > maxTokenBytes) {
+    bytesSinceTagStart += count;
+    if (bytesSinceTagStart > CibReader.MAX_TAG_BYTES) {
       throw new InputTooLargeException(
-          "a single tag or text longer than [" + maxTokenBytes + "] bytes");
+          "a single tag or text node exceeds " + CibReader.MAX_TAG_BYTES + " bytes");
     }
     return count;
   }

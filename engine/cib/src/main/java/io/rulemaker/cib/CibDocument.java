@@ -18,9 +18,7 @@ public final class CibDocument {
   public static final Set<String> SECTIONS =
       Set.of("op_defaults", "rsc_defaults", "crm_config", "nodes", "tags", "status");
 
-  /**
-   * The tag of the operation history, which makes up most of a large CIB and contains no sections.
-   */
+  /** The tag of the operation history, which is most of a large CIB and contains no sections. */
   private static final String HISTORY = "lrm";
 
   private final Element cib;
@@ -33,8 +31,7 @@ public final class CibDocument {
   }
 
   /**
-   * Returns one of the sections {@code op_defaults rsc_defaults crm_config nodes tags status} from
-   * anywhere in the CIB, or null unless there is exactly one (chapter 01 §1).
+   * Returns one of the {@link #SECTIONS}, or null unless it occurs exactly once (chapter 01 §1).
    */
   public Element section(String tag) {
     if (sections == null) {

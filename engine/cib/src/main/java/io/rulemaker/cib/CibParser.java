@@ -11,7 +11,7 @@ import javax.xml.stream.XMLStreamReader;
 
 /** Parses XML text into elements and converts every failure to a one-line error. */
 final class CibParser {
-  private static final String NO_CIB =
+  private static final String EXPECTED_FORMATS =
       "expected a CIB in XML, plain or compressed with gzip or bzip2";
 
   private final String name;
@@ -45,18 +45,13 @@ final class CibParser {
     } catch (XMLStreamException e) {
       throw malformed(e, reader);
     } catch (OutOfMemoryError e) {
-      // The parsed elements are garbage by now, so there is enough memory to go on.
-      throw new CibException(
-          "Document does not fit in the Java heap of ["
-              + (Runtime.getRuntime().maxMemory() >> 20)
-              + " MB] ("
-              + name
-              + "): check that this is a CIB, or raise -Xmx",
-          e);
+      // The parsed elements are garbage by now, so there is enough memory to report the error.
+      long heapMb = Runtime.getRuntime().maxMemory() >> 20;
+      String problem = "the document does not fit in the Java heap of " + heapMb + " MB";
+      throw new CibException(name + ": " + problem + "; check that it is a CIB, or raise -Xmx", e);
     } catch (RuntimeException e) {
       // The JDK parser throws runtime exceptions on some malformed input.
-      throw new CibException(
-          "Cannot parse XML [" + e.getClass().getSimpleName() + "] (" + name + "): " + NO_CIB, e);
+      throw notXml(null, "cannot parse the XML: " + e.getClass().getSimpleName(), e);
     }
   }
 
@@ -68,14 +63,19 @@ final class CibParser {
       switch (reader.next()) {
         case XMLStreamConstants.START_ELEMENT -> {
           Element element = element(reader);
-          if (root == null) {
-            root = requireRoot(element, reader);
-          } else {
+          if (root != null) {
             open.add(element);
+          } else if (element.is(rootTag)) {
+            root = element;
+          } else {
+            throw rejected(
+                reader,
+                "the root element is <%s>; expected <%s>".formatted(element.name(), rootTag));
           }
           open = element;
           if (++depth > CibReader.MAX_DEPTH) {
-            throw refused("elements nested deeper than", CibReader.MAX_DEPTH, reader);
+            throw rejected(
+                reader, "elements are nested deeper than " + CibReader.MAX_DEPTH + " levels");
           }
         }
         case XMLStreamConstants.END_ELEMENT -> {
@@ -84,10 +84,8 @@ final class CibParser {
           open = open.parent();
         }
         case XMLStreamConstants.DTD ->
-            throw new CibException(
-                "Document type declarations are not allowed ("
-                    + at(reader.getLocation())
-                    + "): remove the <!DOCTYPE …>");
+            throw rejected(
+                reader, "document type declarations are not allowed; remove <!DOCTYPE …>");
         default -> {
           // Text, comments and processing instructions are ignored in a CIB.
         }
@@ -98,7 +96,7 @@ final class CibParser {
 
   private Element element(XMLStreamReader reader) throws CibException {
     if (++elements > CibReader.MAX_ELEMENTS) {
-      throw refused("more elements than", CibReader.MAX_ELEMENTS, reader);
+      throw rejected(reader, "the document has more than " + CibReader.MAX_ELEMENTS + " elements");
     }
     int count = reader.getAttributeCount();
     String[] attributes = new String[2 * count];
@@ -109,44 +107,22 @@ final class CibParser {
     return new Element(reader.getLocalName(), attributes);
   }
 
-  private Element requireRoot(Element root, XMLStreamReader reader) throws CibException {
-    if (!root.is(rootTag)) {
-      throw new CibException(
-          "Root element is ["
-              + root.name()
-              + "] ("
-              + at(reader.getLocation())
-              + "): expected a complete document with root <"
-              + rootTag
-              + ">");
-    }
-    return root;
+  private CibException rejected(XMLStreamReader reader, String problem) {
+    return new CibException(at(reader.getLocation()) + ": " + problem);
   }
 
-  private CibException refused(String what, int limit, XMLStreamReader reader) {
-    return new CibException(
-        "Document has "
-            + what
-            + " ["
-            + limit
-            + "] ("
-            + at(reader.getLocation())
-            + "): check that this is a CIB");
+  private CibException notXml(Location location, String problem, Exception cause) {
+    return new CibException(at(location) + ": " + problem + "; " + EXPECTED_FORMATS, cause);
   }
 
-  /**
-   * Converts a parser exception to an error for the user.
-   *
-   * @param reader null if parsing failed before the reader was created
-   */
+  /** Converts a parser exception to an error for the user. The reader may be null. */
   private CibException malformed(XMLStreamException e, XMLStreamReader reader) {
     Location location = e.getLocation();
     if (location == null && reader != null) {
       location = reader.getLocation();
     }
     if (e.getNestedException() instanceof CharacterCodingException) {
-      return new CibException(
-          "Invalid bytes for the document's encoding (" + at(location) + "): " + NO_CIB, e);
+      return notXml(location, "invalid bytes for the document's encoding", e);
     }
     if (e.getNestedException() instanceof IOException io) {
       return CibReader.unreadable(name, io);
@@ -154,8 +130,7 @@ final class CibParser {
     String message = e.getMessage() == null ? "unreadable" : e.getMessage();
     int text = message.indexOf("Message: ");
     String why = text < 0 ? message : message.substring(text + "Message: ".length());
-    return new CibException(
-        "XML is malformed [" + oneLine(why) + "] (" + at(location) + "): " + NO_CIB, e);
+    return notXml(location, "malformed XML (" + oneLine(why) + ")", e);
   }
 
   private static String oneLine(String text) {

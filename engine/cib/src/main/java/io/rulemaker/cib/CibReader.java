@@ -15,7 +15,8 @@ import org.apache.commons.compress.compressors.gzip.GzipCompressorInputStream;
 
 /**
  * Reads CIB documents, either plain or compressed with gzip or bzip2. DTDs and external entities
- * are rejected, and depth, size and element count are limited.
+ * are rejected, and depth, size and element count are limited. The caller closes any stream that it
+ * passes. The {@code name} parameters identify the source in error messages.
  */
 public final class CibReader {
   /** The maximum document size, in bytes after decompression. */
@@ -47,61 +48,42 @@ public final class CibReader {
   /** Opens a file and passes it to a reader, converting I/O failures to one-line errors. */
   public static Element read(Path file, StreamReader reader) throws CibException {
     if (Files.isDirectory(file)) {
-      throw new CibException("Cannot read [" + file + "]: it is a directory: specify a CIB file");
+      throw new CibException("Cannot read '" + file + "': it is a directory; specify a CIB file");
     }
     // The stream from Files.newInputStream seeks to compute available(), which fails on a pipe.
     boolean pipe = Files.isReadable(file) && !Files.isRegularFile(file);
     try (InputStream in = pipe ? new FileInputStream(file.toFile()) : Files.newInputStream(file)) {
       return reader.read(in);
     } catch (NoSuchFileException e) {
-      throw new CibException("Cannot read [" + file + "]: no such file: check the name", e);
+      throw new CibException("Cannot read '" + file + "': no such file; check the name", e);
     } catch (AccessDeniedException e) {
       throw new CibException(
-          "Cannot read [" + file + "]: permission denied: run as a user with read access", e);
+          "Cannot read '" + file + "': permission denied; run as a user with read access", e);
     } catch (IOException e) {
       throw unreadable(file.toString(), e);
     }
   }
 
-  /**
-   * Reads a CIB from a stream. The caller closes the stream.
-   *
-   * @param name the name of the source, for error messages
-   */
+  /** Reads a CIB from a stream. */
   public static Element read(InputStream in, String name) throws CibException {
     return read(in, name, "cib");
   }
 
-  /**
-   * Reads a document from a stream. The caller closes the stream.
-   *
-   * @param name the name of the source, for error messages
-   * @param rootTag the required root element, such as {@code transition_graph}
-   */
+  /** Reads a document with the given root element, such as {@code transition_graph}. */
   public static Element read(InputStream in, String name, String rootTag) throws CibException {
     try {
-      InputStream plain = decompressed(in);
-      return new CibParser(name, rootTag).parse(new BoundedInput(plain, MAX_BYTES, MAX_TAG_BYTES));
+      return new CibParser(name, rootTag).parse(new BoundedInput(decompressed(in)));
     } catch (IOException e) {
       throw unreadable(name, e);
     }
   }
 
-  /**
-   * Parses a CIB from a string.
-   *
-   * @param name the name of the source, for error messages
-   */
+  /** Parses a CIB from a string. */
   public static Element parse(String text, String name) throws CibException {
     return parse(text, name, "cib");
   }
 
-  /**
-   * Parses a document from a string.
-   *
-   * @param name the name of the source, for error messages
-   * @param rootTag the required root element
-   */
+  /** Parses a document with the given root element from a string. */
   public static Element parse(String text, String name, String rootTag) throws CibException {
     return read(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), name, rootTag);
   }
@@ -114,7 +96,7 @@ public final class CibReader {
             ? "check that this is a CIB"
             : "check that the file is complete";
     return new CibException(
-        "Cannot read [" + why.lines().findFirst().orElse("") + "] (" + name + "): " + remedy, e);
+        "Cannot read '" + name + "': " + why.lines().findFirst().orElse("") + "; " + remedy, e);
   }
 
   /** Returns a stream that decompresses gzip or bzip2 input and passes other input through. */

@@ -27,7 +27,7 @@ public final class CibWriter {
   }
 
   private static void write(Element element, int level, Appendable out) throws IOException {
-    indent(level, out);
+    out.append("  ".repeat(level));
     out.append('<').append(element.name());
     for (int i = 0; i < element.attributeCount(); i++) {
       out.append(' ').append(element.attributeName(i)).append("=\"");
@@ -42,14 +42,8 @@ public final class CibWriter {
     for (Element child : element.children()) {
       write(child, level + 1, out);
     }
-    indent(level, out);
+    out.append("  ".repeat(level));
     out.append("</").append(element.name()).append(">\n");
-  }
-
-  private static void indent(int level, Appendable out) throws IOException {
-    for (int i = 0; i < level; i++) {
-      out.append("  ");
-    }
   }
 
   private static void escape(String value, Appendable out) throws IOException {
@@ -63,7 +57,7 @@ public final class CibWriter {
         case '\t' -> out.append("&#9;");
         case '\n' -> out.append("&#10;");
         case '\r' -> out.append("&#13;");
-        // Control characters from the output of agents, as in exit reasons, are invalid in XML.
+        // Agent output, such as an exit reason, may contain characters that are invalid in XML.
         default -> out.append(c < ' ' || c == '\uFFFE' || c == '\uFFFF' ? '?' : c);
       }
     }

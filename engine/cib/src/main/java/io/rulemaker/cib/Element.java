@@ -31,11 +31,7 @@ public final class Element {
     this.name = name;
   }
 
-  /**
-   * Creates an element from parser output.
-   *
-   * @param attributes alternating names and values; the array is not copied
-   */
+  /** Creates an element that takes ownership of an array of alternating names and values. */
   Element(String name, String[] attributes) {
     this.name = name;
     this.attributes = attributes;
@@ -191,16 +187,37 @@ public final class Element {
     return null;
   }
 
+  /** Returns the first child with the given tag and attribute value, or null if there is none. */
+  public Element child(String tag, String attribute, String value) {
+    for (Element child : children) {
+      if (child.is(tag) && value != null && value.equals(child.get(attribute))) {
+        return child;
+      }
+    }
+    return null;
+  }
+
+  /** Returns the content of a child section; empty if the section does not exist. */
+  public List<Element> childrenOf(String section) {
+    Element found = child(section);
+    return found == null ? List.of() : found.children();
+  }
+
+  /** Returns the elements with the given tag in a child section; empty if it does not exist. */
+  public List<Element> childrenOf(String section, String tag) {
+    Element found = child(section);
+    return found == null ? List.of() : found.children(tag);
+  }
+
   /**
    * Returns the first {@code <nvpair>} with the given name in the child blocks with the given tag,
    * or null if there is none.
    */
   public Element pair(String block, String name) {
     for (Element set : children(block)) {
-      for (Element pair : set.children("nvpair")) {
-        if (name.equals(pair.get("name"))) {
-          return pair;
-        }
+      Element pair = set.child("nvpair", "name", name);
+      if (pair != null) {
+        return pair;
       }
     }
     return null;
@@ -215,6 +232,16 @@ public final class Element {
   /** Appends a child and returns it. */
   public Element add(Element child) {
     return insert(children.size(), child);
+  }
+
+  /** Appends a new child with the given tag and ID, and returns it. */
+  public Element add(String tag, String id) {
+    return add(new Element(tag)).set("id", id);
+  }
+
+  /** Appends an {@code <nvpair>} and returns it. */
+  public Element addPair(String id, String name, String value) {
+    return add("nvpair", id).set("name", name).set("value", value);
   }
 
   /** Trims the child list to its size, since most elements get no more children after parsing. */
@@ -251,6 +278,20 @@ public final class Element {
     }
   }
 
+  /** Puts another element in this element's position, and detaches this one. */
+  public void replaceWith(Element replacement) {
+    parent.insert(parent.children.indexOf(this), replacement);
+    detach();
+  }
+
+  /** Returns the elements that match among this element and its descendants, in pre-order. */
+  public List<Element> findAll(Predicate<Element> condition) {
+    List<Element> found = new ArrayList<>();
+    walk(found::add);
+    found.removeIf(condition.negate());
+    return found;
+  }
+
   /** Visits this element and all its descendants, in pre-order. */
   public void walk(Consumer<Element> visitor) {
     visitor.accept(this);
@@ -270,9 +311,7 @@ public final class Element {
 
   /** Returns a copy that has no children and no parent. */
   public Element copyWithoutChildren() {
-    Element copy = new Element(name);
-    copy.attributes = Arrays.copyOf(attributes, 2 * attributeCount());
-    return copy;
+    return new Element(name, Arrays.copyOf(attributes, 2 * attributeCount()));
   }
 
   /** Returns whether another element has the same content in the same order. */
@@ -280,13 +319,9 @@ public final class Element {
     int count = attributeCount();
     if (!name.equals(other.name)
         || count != other.attributeCount()
-        || children.size() != other.children.size()) {
+        || children.size() != other.children.size()
+        || !Arrays.equals(attributes, 0, 2 * count, other.attributes, 0, 2 * count)) {
       return false;
-    }
-    for (int i = 0; i < 2 * count; i++) {
-      if (!attributes[i].equals(other.attributes[i])) {
-        return false;
-      }
     }
     for (int i = 0; i < children.size(); i++) {
       if (!children.get(i).contentEquals(other.children.get(i))) {

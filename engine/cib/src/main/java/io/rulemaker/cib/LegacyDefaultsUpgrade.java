@@ -1,8 +1,6 @@
 package io.rulemaker.cib;
 
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Converts legacy cluster options to resource and operation defaults (CF-15). Published
@@ -24,24 +22,14 @@ final class LegacyDefaultsUpgrade {
   }
 
   void apply() {
-    Element options = configuration.child("crm_config");
-    if (options == null) {
-      return;
-    }
-    for (Element block : options.children("cluster_property_set")) {
-      Set<Element> leaving = new HashSet<>();
-      for (Element pair : block.children("nvpair")) {
-        if (moves(pair.get("name", ""), pair.get("value"))) {
-          leaving.add(pair);
-        }
-      }
-      if (!leaving.isEmpty()) {
-        block.removeChildren(leaving::contains);
-      }
+    for (Element block : configuration.childrenOf("crm_config", "cluster_property_set")) {
+      block.removeChildren(
+          pair -> pair.is("nvpair") && convert(pair.get("name", ""), pair.get("value")));
     }
   }
 
-  private boolean moves(String name, String value) {
+  /** Adds the default that replaces a legacy option. Returns false for any other option. */
+  private boolean convert(String name, String value) {
     if (name.equals("default-action-timeout")) {
       addDefault("op_defaults", "timeout", value);
     } else if (RESOURCE_DEFAULTS.containsKey(name)) {
@@ -57,11 +45,7 @@ final class LegacyDefaultsUpgrade {
   /** Adds a default before all others, so that every other setting of the name takes precedence. */
   private void addDefault(String section, String name, String value) {
     Element block = new Element("meta_attributes").set("id", ids.of(section + "-" + name));
-    block
-        .add(new Element("nvpair"))
-        .set("id", ids.of(section + "-" + name + "-value"))
-        .set("name", name)
-        .set("value", value);
+    block.addPair(ids.of(section + "-" + name + "-value"), name, value);
     configuration.getOrCreateChild(section).insert(0, block);
   }
 }

@@ -7,26 +7,17 @@ import java.util.List;
  * Upgrades location constraints from schema series 3: a constraint with several rules is split into
  * several constraints, and a lifetime becomes a condition of the rule (CF-15).
  */
-final class LocationUpgrade {
-  private final Element constraints;
-  private final UpgradeIdGenerator ids;
-
-  LocationUpgrade(Element constraints, UpgradeIdGenerator ids) {
-    this.constraints = constraints;
-    this.ids = ids;
-  }
+record LocationUpgrade(Element constraints, UpgradeIdGenerator ids) {
+  private static final List<String> TOP_LEVEL_ATTRIBUTES =
+      List.of("score", "score-attribute", "role");
 
   void apply() {
-    boolean concerned = false;
-    for (Element constraint : constraints.children()) {
-      concerned |= constraint.child("lifetime") != null || rules(constraint).size() > 1;
-    }
-    if (!concerned) {
+    if (constraints.children().stream().noneMatch(LocationUpgrade::needsUpgrade)) {
       return;
     }
-    List<Element> former = List.copyOf(constraints.children());
+    List<Element> original = List.copyOf(constraints.children());
     constraints.removeChildren(child -> true);
-    for (Element constraint : former) {
+    for (Element constraint : original) {
       Element lifetime = constraint.child("lifetime");
       constraint.removeChildren(child -> child.is("lifetime"));
       if (constraint.is("rsc_location")) {
@@ -37,12 +28,13 @@ final class LocationUpgrade {
     }
   }
 
-  private static List<Element> rules(Element constraint) {
-    return constraint.is("rsc_location") ? constraint.children("rule") : List.of();
+  private static boolean needsUpgrade(Element constraint) {
+    return constraint.child("lifetime") != null
+        || constraint.is("rsc_location") && constraint.children("rule").size() > 1;
   }
 
   private List<Element> split(Element constraint, Element lifetime) {
-    List<Element> rules = rules(constraint);
+    List<Element> rules = constraint.children("rule");
     if (rules.isEmpty()) {
       if (lifetime != null && constraint.has("node")) {
         constraint.add(combineWithLifetime(nodeRule(constraint), lifetime));
@@ -61,15 +53,11 @@ final class LocationUpgrade {
   }
 
   private Element withoutRules(Element constraint, Element rule) {
-    Element single = new Element(constraint.name());
-    constraint.forEachAttribute(single::set);
-    single.set("id", ids.of(constraint.id() + "-" + rule.get("id", rule.get("id-ref"))));
-    for (Element child : constraint.children()) {
-      if (!child.is("rule")) {
-        single.add(child.copy());
-      }
-    }
-    return single;
+    Element single = constraint.copyWithoutChildren();
+    constraint.children().stream()
+        .filter(child -> !child.is("rule"))
+        .forEach(child -> single.add(child.copy()));
+    return single.set("id", ids.of(constraint.id() + "-" + rule.get("id", rule.get("id-ref"))));
   }
 
   /** Creates a rule equivalent to a constraint that specifies a node. */
@@ -79,8 +67,7 @@ final class LocationUpgrade {
             .set("id", ids.of(constraint.id() + "-rule"))
             .set("score", constraint.get("score"))
             .set("role", constraint.get("role"));
-    rule.add(new Element("expression"))
-        .set("id", ids.of(constraint.id() + "-node"))
+    rule.add("expression", ids.of(constraint.id() + "-node"))
         .set("attribute", "#uname")
         .set("operation", "eq")
         .set("value", constraint.get("node"));
@@ -93,25 +80,20 @@ final class LocationUpgrade {
    */
   private Element combineWithLifetime(Element rule, Element lifetime) {
     Element both = new Element("rule").set("id", ids.of(rule.get("id", "rule") + "-limited"));
-    for (String attribute : List.of("score", "score-attribute", "role")) {
+    for (String attribute : TOP_LEVEL_ATTRIBUTES) {
       both.set(attribute, rule.get(attribute));
       rule.set(attribute, null);
     }
     both.set("boolean-op", "and");
     both.add(rule);
     List<Element> limits = lifetime.children("rule");
-    Element time = both;
-    if (limits.size() > 1) {
-      time =
-          both.add(new Element("rule"))
-              .set("id", ids.of(both.id() + "-lifetime"))
-              .set("boolean-op", "or");
-    }
+    Element time =
+        limits.size() > 1
+            ? both.add("rule", ids.of(both.id() + "-lifetime")).set("boolean-op", "or")
+            : both;
     for (Element limit : limits) {
       Element copy = limit.copy();
-      for (String attribute : List.of("score", "score-attribute", "role")) {
-        copy.set(attribute, null);
-      }
+      TOP_LEVEL_ATTRIBUTES.forEach(attribute -> copy.set(attribute, null));
       copy.walk(part -> part.set("id", part.has("id") ? ids.of(part.id() + "-limit") : null));
       time.add(copy);
     }

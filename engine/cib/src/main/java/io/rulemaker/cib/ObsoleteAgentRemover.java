@@ -12,10 +12,10 @@ final class ObsoleteAgentRemover {
   private static final Set<String> COLLECTIVES = Set.of("group", "clone", "master");
   private static final Set<String> RESOURCES =
       Set.of("primitive", "group", "clone", "master", "bundle", "template");
-  private static final Set<String> NAMING = Set.of("rsc", "with-rsc", "first", "then");
+  private static final Set<String> REFERENCES = Set.of("rsc", "with-rsc", "first", "then");
 
   private final Element configuration;
-  private final Set<String> retired = new HashSet<>();
+  private final Set<String> removedIds = new HashSet<>();
   private final Set<String> templates = new HashSet<>();
 
   ObsoleteAgentRemover(Element configuration) {
@@ -32,99 +32,68 @@ final class ObsoleteAgentRemover {
         templates.add(template.id());
       }
     }
-    resources.removeChildren(this::leaves);
-    if (retired.isEmpty()) {
+    resources.removeChildren(this::isObsolete);
+    if (removedIds.isEmpty()) {
       return;
     }
-    removeReferences("tags", "tag", "obj_ref");
-    removeReferences("constraints", "rsc_location", "resource_ref");
-    removeReferences("constraints", "rsc_colocation", "resource_ref");
-    removeReferences("constraints", "rsc_order", "resource_ref");
-    removeReferences("constraints", "rsc_ticket", "resource_ref");
+    // Tags come first, because constraints may refer to a tag that is removed.
+    for (Element tag : configuration.childrenOf("tags", "tag")) {
+      if (pruneReferences(tag, "obj_ref")) {
+        removedIds.add(tag.id());
+        tag.detach();
+      }
+    }
+    Element constraints = configuration.child("constraints");
+    if (constraints != null) {
+      constraints.removeChildren(
+          constraint ->
+              namesRemovedResource(constraint) || pruneReferences(constraint, "resource_ref"));
+    }
   }
 
-  /**
-   * Returns whether a resource must be removed because it, or all of its children, use a retired
-   * class.
-   */
-  private boolean leaves(Element element) {
-    boolean leaves =
+  /** Returns whether a resource, or every one of its members, uses an obsolete class. */
+  private boolean isObsolete(Element element) {
+    boolean obsolete =
         switch (element.name()) {
           case "template" -> templates.contains(element.id());
           case "primitive" ->
               CLASSES.contains(element.get("class", ""))
                   || templates.contains(element.get("template"));
           case "bundle" -> element.child("rkt") != null;
-          default -> COLLECTIVES.contains(element.name()) && isEmptiedCollective(element);
+          default -> COLLECTIVES.contains(element.name()) && pruneMembers(element);
         };
-    if (leaves) {
-      element.walk(
-          part -> {
-            if (RESOURCES.contains(part.name())) {
-              retired.add(part.id());
-            }
-          });
+    if (obsolete) {
+      element.findAll(ObsoleteAgentRemover::isResource).forEach(part -> removedIds.add(part.id()));
     }
-    return leaves;
+    return obsolete;
   }
 
-  private boolean isEmptiedCollective(Element collective) {
-    int before = count(collective);
-    collective.removeChildren(this::leaves);
-    return before > 0 && count(collective) == 0;
+  /** Removes the obsolete members of a collective resource. Returns true if that empties it. */
+  private boolean pruneMembers(Element collective) {
+    boolean hadMembers = collective.children().stream().anyMatch(ObsoleteAgentRemover::isResource);
+    collective.removeChildren(this::isObsolete);
+    return hadMembers && collective.children().stream().noneMatch(ObsoleteAgentRemover::isResource);
   }
 
-  private static int count(Element collective) {
-    int count = 0;
-    for (Element child : collective.children()) {
-      count += RESOURCES.contains(child.name()) ? 1 : 0;
-    }
-    return count;
+  private static boolean isResource(Element element) {
+    return RESOURCES.contains(element.name());
   }
 
-  private void removeReferences(String section, String tag, String reference) {
-    Element owner = configuration.child(section);
-    if (owner == null) {
-      return;
-    }
-    owner.removeChildren(
-        element -> {
-          if (!element.is(tag)) {
-            return false;
-          }
-          for (String attribute : NAMING) {
-            if (element.has(attribute) && retired.contains(element.get(attribute))) {
-              retire(element);
-              return true;
-            }
-          }
-          boolean gone = hasLostAllReferences(element, reference);
-          if (gone) {
-            retire(element);
-          }
-          return gone;
-        });
+  private boolean namesRemovedResource(Element constraint) {
+    return REFERENCES.stream()
+        .filter(constraint::has)
+        .map(constraint::get)
+        .anyMatch(removedIds::contains);
   }
 
-  /** Records a removed tag as retired, so that references to it are removed too. */
-  private void retire(Element element) {
-    if (element.is("tag")) {
-      retired.add(element.id());
-    }
-  }
-
-  private boolean hasLostAllReferences(Element element, String reference) {
-    boolean named = !element.children().isEmpty();
-    boolean[] removed = {false};
+  /** Removes the references to removed resources. Returns true if that empties the element. */
+  private boolean pruneReferences(Element element, String referenceTag) {
+    boolean hadChildren = !element.children().isEmpty();
     element.removeChildren(
-        child -> {
-          boolean goes =
-              child.is(reference)
-                  ? retired.contains(child.id())
-                  : child.is("resource_set") && hasLostAllReferences(child, reference);
-          removed[0] |= goes;
-          return goes;
-        });
-    return named && removed[0] && element.children().isEmpty();
+        child ->
+            child.is(referenceTag)
+                ? removedIds.contains(child.id())
+                : child.is("resource_set") && pruneReferences(child, referenceTag));
+    return hadChildren && element.children().isEmpty();
   }
 }

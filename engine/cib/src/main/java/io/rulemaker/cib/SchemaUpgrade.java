@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
 /**
  * Upgrades a CIB from an older schema to the newest (CF-13 to CF-15), one series at a time. Each
  * step changes only constructs that the next series does not support, so a CIB without any just
- * gets the new schema name. Unlike the reference transformation, it does not reorder nvset blocks
- * whose order has no effect.
+ * gets the new schema name. Unlike Pacemaker's upgrade, it does not reorder attribute blocks whose
+ * order has no effect.
  */
 public final class SchemaUpgrade {
   /** The newest schema. */
@@ -18,6 +18,8 @@ public final class SchemaUpgrade {
       "Schema validation of configuration is disabled (support for validate-with set to \"none\" is"
           + " deprecated and will be removed in a future release)";
   private static final Pattern NAME = Pattern.compile("pacemaker-(\\d{1,4})\\.(\\d{1,4})");
+
+  /** The highest minor version of each schema series, indexed by its major version. */
   private static final int[] LAST_MINOR = {-1, 3, 10, 10, 0};
 
   private SchemaUpgrade() {}
@@ -66,10 +68,8 @@ public final class SchemaUpgrade {
       }
     }
     throw new CibException(
-        "Unknown schema ["
-            + schema
-            + "] in validate-with of <cib>: expected pacemaker-1.0 to "
-            + LATEST_SCHEMA,
+        "Unknown schema '%s' in validate-with of <cib>: expected pacemaker-1.0 to %s"
+            .formatted(schema, LATEST_SCHEMA),
         null,
         CibException.Kind.SCHEMA);
   }

@@ -6,13 +6,13 @@ package io.rulemaker.cib;
  */
 final class StringDeduplicator {
   private static final int SLOTS = 1 << 14;
-  private static final int LONGEST = 128;
+  private static final int MAX_LENGTH = 128;
 
   private final String[] slots = new String[SLOTS];
 
   /** Returns an equal string seen earlier, or else the given string. */
   String of(String text) {
-    if (text.length() > LONGEST) {
+    if (text.length() > MAX_LENGTH) {
       return text;
     }
     int hash = text.hashCode();

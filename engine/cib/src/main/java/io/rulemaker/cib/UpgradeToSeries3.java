@@ -60,76 +60,56 @@ final class UpgradeToSeries3 {
   }
 
   void apply() {
-    Element options = configuration.child("crm_config");
-    if (options != null) {
-      options.children("cluster_property_set").forEach(this::properties);
-    }
-    Element nodes = configuration.child("nodes");
-    if (nodes != null) {
-      for (Element node : nodes.children()) {
-        if ("normal".equals(node.get("type"))) {
-          node.set("type", "member");
-        }
+    configuration.childrenOf("crm_config", "cluster_property_set").forEach(this::upgradeProperties);
+    for (Element node : configuration.childrenOf("nodes")) {
+      if ("normal".equals(node.get("type"))) {
+        node.set("type", "member");
       }
     }
-    Element resources = configuration.child("resources");
-    if (resources != null) {
-      resources.walk(this::resource);
-    }
-    Element constraints = configuration.child("constraints");
-    if (constraints != null) {
-      for (Element constraint : constraints.children("rsc_colocation")) {
-        constraint.set("score-attribute", null).set("score-attribute-mangle", null);
-      }
+    configuration
+        .childrenOf("resources")
+        .forEach(resource -> resource.walk(this::upgradeResourcePart));
+    for (Element constraint : configuration.childrenOf("constraints", "rsc_colocation")) {
+      constraint.set("score-attribute", null).set("score-attribute-mangle", null);
     }
   }
 
-  private void properties(Element block) {
-    Set<Element> leaving = new HashSet<>();
+  private void upgradeProperties(Element block) {
     for (Element pair : block.children("nvpair")) {
-      String name = spelling(pair.get("name", ""));
-      pair.set("name", name);
-      if (DROPPED_PROPERTIES.contains(name) || name.startsWith("notification-")) {
-        leaving.add(pair);
-      } else if (name.equals("transition-idle-timeout")) {
-        pair.set("name", "cluster-delay");
-      }
+      pair.set("name", currentName(pair.get("name", "")));
     }
-    block.removeChildren(leaving::contains);
+    block.removeChildren(pair -> isDroppedProperty(pair.get("name", "")));
   }
 
-  private static String spelling(String name) {
-    if (name.equals("transition_idle_timeout")) {
-      return "transition-idle-timeout";
+  private static boolean isDroppedProperty(String name) {
+    return DROPPED_PROPERTIES.contains(name) || name.startsWith("notification-");
+  }
+
+  private static String currentName(String name) {
+    if (name.equals("transition_idle_timeout") || name.equals("transition-idle-timeout")) {
+      return "cluster-delay";
     }
     String dashes = name.replace('_', '-');
     return name.indexOf('-') < 0 && PROPERTIES.contains(dashes) ? dashes : name;
   }
 
-  private void resource(Element element) {
-    switch (element.name()) {
-      case "meta_attributes" -> {
-        if (!element.parent().is("op")) {
-          resourceMeta(element);
+  private void upgradeResourcePart(Element element) {
+    if (element.is("op")) {
+      upgradeOperation(element);
+    } else if (element.is("meta_attributes") && !element.parent().is("op")) {
+      upgradeResourceMeta(element);
+    } else if (element.is("instance_attributes")) {
+      for (Element pair : element.children("nvpair")) {
+        String name = pair.get("name", "");
+        if (name.startsWith("pcmk_") && name.endsWith("_cmd")) {
+          pair.set("name", name.substring(0, name.length() - "cmd".length()) + "action");
         }
-      }
-      case "instance_attributes" -> {
-        for (Element pair : element.children("nvpair")) {
-          String name = pair.get("name", "");
-          if (name.startsWith("pcmk_") && name.endsWith("_cmd")) {
-            pair.set("name", name.substring(0, name.length() - "cmd".length()) + "action");
-          }
-        }
-      }
-      case "op" -> operation(element);
-      default -> {
-        // Other elements need no upgrade.
       }
     }
   }
 
-  private void resourceMeta(Element block) {
-    Set<Element> leaving = new HashSet<>();
+  private void upgradeResourceMeta(Element block) {
+    Set<Element> obsolete = new HashSet<>();
     boolean isolated = false;
     for (Element pair : block.children("nvpair")) {
       String name = pair.get("name", "");
@@ -137,30 +117,24 @@ final class UpgradeToSeries3 {
         if ("-INFINITY".equals(pair.get("value"))) {
           pair.set("name", "migration-threshold").set("value", "1");
         } else {
-          leaving.add(pair);
+          obsolete.add(pair);
         }
       } else if (name.startsWith("isolation")) {
         isolated = true;
-        leaving.add(pair);
+        obsolete.add(pair);
       }
     }
     if (isolated) {
       // A resource that ran isolated must not run without its isolation.
-      leaving.addAll(named(block, "target-role"));
-      block
-          .add(new Element("nvpair"))
-          .set("id", ids.of(block.id() + "-target-role"))
-          .set("name", "target-role")
-          .set("value", "Stopped");
+      block.children().stream()
+          .filter(pair -> "target-role".equals(pair.get("name")))
+          .forEach(obsolete::add);
+      block.addPair(ids.of(block.id() + "-target-role"), "target-role", "Stopped");
     }
-    block.removeChildren(leaving::contains);
+    block.removeChildren(obsolete::contains);
   }
 
-  private static List<Element> named(Element block, String name) {
-    return block.children("nvpair").stream().filter(p -> name.equals(p.get("name"))).toList();
-  }
-
-  private void operation(Element op) {
+  private void upgradeOperation(Element op) {
     String requires = op.get("requires");
     String name = op.get("name", "");
     if (requires != null) {
@@ -175,10 +149,9 @@ final class UpgradeToSeries3 {
               .filter(pair -> OPERATION_META.contains(pair.get("name", "")))
               .toList();
       if (!moved.isEmpty()) {
-        Element meta = new Element("meta_attributes").set("id", ids.of(block.id() + "-meta"));
+        Element meta = op.add("meta_attributes", ids.of(block.id() + "-meta"));
         block.removeChildren(moved::contains);
         moved.forEach(meta::add);
-        op.add(meta);
       }
       if (block.children().isEmpty()) {
         block.detach();
@@ -188,17 +161,10 @@ final class UpgradeToSeries3 {
 
   private void moveRequiresToResource(Element op, String requires) {
     Element resource = op.parent().parent();
-    for (Element block : resource.children("meta_attributes")) {
-      if (!named(block, "requires").isEmpty()) {
-        return;
-      }
+    if (resource.pair("meta_attributes", "requires") == null) {
+      Element meta = resource.insert(0, new Element("meta_attributes"));
+      meta.set("id", ids.of(resource.id() + "-requires"));
+      meta.addPair(ids.of(meta.id() + "-value"), "requires", requires);
     }
-    Element meta =
-        resource.insert(
-            0, new Element("meta_attributes").set("id", ids.of(resource.id() + "-requires")));
-    meta.add(new Element("nvpair"))
-        .set("id", ids.of(meta.id() + "-value"))
-        .set("name", "requires")
-        .set("value", requires);
   }
 }

@@ -20,7 +20,8 @@ final class UpgradeToSeries4 {
   private static final Set<String> DROPPED_OPERATION_META =
       Set.of("can_fail", "role_after_failure");
 
-  private static final int LEVELS = 9;
+  private static final Set<String> CONTAINERS = Set.of("docker", "podman", "rkt");
+  private static final int MAX_FENCING_LEVEL = 9;
 
   private final Element configuration;
   private final UpgradeIdGenerator ids;
@@ -32,18 +33,22 @@ final class UpgradeToSeries4 {
   }
 
   void apply() {
-    configuration.walk(this::element);
+    configuration.walk(this::upgrade);
     new ObsoleteAgentRemover(configuration).remove();
     Element topology = configuration.child("fencing-topology");
     if (topology != null) {
-      topology.removeChildren(level -> level(level) > LEVELS);
+      topology.removeChildren(level -> level(level) > MAX_FENCING_LEVEL);
     }
-    nodes();
+    configuration.childrenOf("nodes", "node").stream()
+        .filter(node -> "ping".equals(node.get("type")))
+        .forEach(this::convertPingNode);
     Element constraints = configuration.child("constraints");
     if (constraints != null) {
       new LocationUpgrade(constraints, ids).apply();
     }
-    clones();
+    for (Element master : configuration.childrenOf("resources", "master")) {
+      master.replaceWith(promotableClone(master));
+    }
   }
 
   private static long level(Element level) {
@@ -51,51 +56,45 @@ final class UpgradeToSeries4 {
     return index.matches("\\d{1,18}") ? Long.parseLong(index) : 0;
   }
 
-  private void element(Element element) {
+  private void upgrade(Element element) {
     if (BLOCKS.contains(element.name())) {
-      block(element);
+      upgradeBlock(element);
     }
-    switch (element.name()) {
-      case "docker", "podman", "rkt" -> {
-        String masters = element.get("masters");
-        if (masters != null) {
-          element.set("masters", null);
-          element.set("promoted-max", element.get("promoted-max", masters));
-        }
-      }
-      case "date_spec" -> element.set("moon", null);
-      default -> {
-        // Other elements need no upgrade.
-      }
+    if (CONTAINERS.contains(element.name()) && element.has("masters")) {
+      String promotedMax = element.get("promoted-max", element.get("masters"));
+      element.set("masters", null).set("promoted-max", promotedMax);
+    } else if (element.is("date_spec")) {
+      element.set("moon", null);
     }
   }
 
-  private void block(Element block) {
-    Set<Element> leaving = new HashSet<>();
+  private void upgradeBlock(Element block) {
+    Set<Element> obsolete = new HashSet<>();
     Map<String, Element> first = new HashMap<>();
     boolean unsets = block.children().stream().anyMatch(UpgradeToSeries4::isUnsetPair);
     for (Element pair : block.children("nvpair")) {
       if (pair.has("id-ref")) {
         if (pair.has("name")) {
-          inlinePairReference(pair, leaving);
+          inlinePairReference(pair, obsolete);
         }
         continue;
       }
-      if (!pair.has("value") || dropped(block, pair)) {
-        leaving.add(pair);
+      if (!pair.has("value") || upgradePair(block, pair)) {
+        obsolete.add(pair);
       } else if (!unsets && first.putIfAbsent(pair.get("name", ""), pair) != null) {
         // Of several pairs with the same name, only the first has an effect (CF-18).
-        leaving.add(pair);
+        obsolete.add(pair);
       }
     }
-    block.removeChildren(leaving::contains);
+    block.removeChildren(obsolete::contains);
   }
 
   private static boolean isUnsetPair(Element pair) {
     return "#default".equalsIgnoreCase(pair.get("value"));
   }
 
-  private boolean dropped(Element block, Element pair) {
+  /** Upgrades a pair in place. Returns true if the new schema does not support it. */
+  private boolean upgradePair(Element block, Element pair) {
     String name = pair.get("name", "");
     if (block.is("cluster_property_set")) {
       pair.set("name", PROPERTIES.getOrDefault(name, name));
@@ -114,15 +113,12 @@ final class UpgradeToSeries4 {
         : name.equals("restart-type");
   }
 
-  /**
-   * Replaces a reference that overrides the name with a standalone pair that has the referenced
-   * value.
-   */
-  private void inlinePairReference(Element pair, Set<Element> leaving) {
+  /** Replaces a reference that overrides the name with a copy of the referenced value. */
+  private void inlinePairReference(Element pair, Set<Element> obsolete) {
     String reference = pair.get("id-ref");
     Element target = pairs().get(reference);
     if (target == null || !target.has("value")) {
-      leaving.add(pair);
+      obsolete.add(pair);
       return;
     }
     String name = pair.get("name");
@@ -135,69 +131,31 @@ final class UpgradeToSeries4 {
   private Map<String, Element> pairs() {
     if (pairsById == null) {
       pairsById = new HashMap<>();
-      configuration.walk(
-          element -> {
-            if (element.is("nvpair") && element.has("id")) {
-              String id = element.id();
-              pairsById.put(id, pairsById.containsKey(id) ? null : element);
-            }
-          });
+      for (Element pair : configuration.findAll(each -> each.is("nvpair") && each.has("id"))) {
+        pairsById.put(pair.id(), pairsById.containsKey(pair.id()) ? null : pair);
+      }
     }
     return pairsById;
   }
 
-  /**
-   * Converts ping nodes, which run no resources, to member nodes with an equivalent ban constraint.
-   */
-  private void nodes() {
-    Element nodes = configuration.child("nodes");
-    if (nodes == null) {
-      return;
-    }
-    for (Element node : nodes.children("node")) {
-      if (!"ping".equals(node.get("type"))) {
-        continue;
-      }
-      node.set("type", "member");
-      String name = node.get("uname", node.get("id", ""));
-      configuration
-          .getOrCreateChild("constraints")
-          .add(new Element("rsc_location"))
-          .set("id", ids.of("ping-node-ban-" + name))
-          .set("rsc-pattern", ".*")
-          .set("node", name)
-          .set("score", "-INFINITY")
-          .set("resource-discovery", "never");
-    }
-  }
-
-  private void clones() {
-    Element resources = configuration.child("resources");
-    if (resources == null) {
-      return;
-    }
-    List<Element> children = List.copyOf(resources.children());
-    if (children.stream().noneMatch(child -> child.is("master"))) {
-      return;
-    }
-    resources.removeChildren(child -> true);
-    for (Element child : children) {
-      resources.add(child.is("master") ? promotableClone(child) : child);
-    }
+  /** Converts a ping node, which runs no resources, to a member that bans all resources. */
+  private void convertPingNode(Element node) {
+    node.set("type", "member");
+    String name = node.get("uname", node.get("id", ""));
+    configuration
+        .getOrCreateChild("constraints")
+        .add("rsc_location", ids.of("ping-node-ban-" + name))
+        .set("rsc-pattern", ".*")
+        .set("node", name)
+        .set("score", "-INFINITY")
+        .set("resource-discovery", "never");
   }
 
   private Element promotableClone(Element master) {
     Element clone = new Element("clone");
     master.forEachAttribute(clone::set);
-    Element meta =
-        clone
-            .add(new Element("meta_attributes"))
-            .set("id", ids.of(master.id() + "-promotable"))
-            .set("score", "INFINITY");
-    meta.add(new Element("nvpair"))
-        .set("id", ids.of(meta.id() + "-value"))
-        .set("name", "promotable")
-        .set("value", "true");
+    Element meta = clone.add("meta_attributes", ids.of(master.id() + "-promotable"));
+    meta.set("score", "INFINITY").addPair(ids.of(meta.id() + "-value"), "promotable", "true");
     List.copyOf(master.children()).forEach(clone::add);
     return clone;
   }

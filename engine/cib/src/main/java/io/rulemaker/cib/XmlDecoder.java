@@ -6,7 +6,6 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.Reader;
 import java.nio.charset.Charset;
-import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,22 +21,14 @@ final class XmlDecoder {
 
   private XmlDecoder() {}
 
-  /**
-   * Returns a reader for the decoded characters of a document.
-   *
-   * @throws IOException if the encoding is unknown
-   */
+  /** Returns the decoded characters of a document; throws if its encoding is unknown. */
   static Reader decode(InputStream bytes) throws IOException {
     BufferedInputStream in = new BufferedInputStream(bytes, 1 << 16);
     in.mark(DECLARATION_BYTES);
     byte[] start = in.readNBytes(DECLARATION_BYTES);
     in.reset();
-    return new InputStreamReader(
-        in,
-        charset(in, start)
-            .newDecoder()
-            .onMalformedInput(CodingErrorAction.REPORT)
-            .onUnmappableCharacter(CodingErrorAction.REPORT));
+    // Unlike a charset, a new decoder reports invalid input instead of replacing it.
+    return new InputStreamReader(in, charset(in, start).newDecoder());
   }
 
   private static Charset charset(InputStream in, byte[] start) throws IOException {

@@ -12,6 +12,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.zip.GZIPOutputStream;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorOutputStream;
@@ -31,15 +32,15 @@ class CibReaderTest {
     return read(text.getBytes(StandardCharsets.UTF_8));
   }
 
-  private static String refusal(InputStream in) {
+  private static String rejection(InputStream in) {
     CibException e = assertThrows(CibException.class, () -> CibReader.read(in, "in.xml"));
     assertFalse(e.getMessage().contains("\n"), e.getMessage());
     assertTrue(e.getMessage().contains("in.xml"), e.getMessage());
     return e.getMessage();
   }
 
-  private static String refusal(String text) {
-    return refusal(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)));
+  private static String rejection(String text) {
+    return rejection(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)));
   }
 
   @Test
@@ -78,38 +79,38 @@ class CibReaderTest {
 
   @Test
   void rejectsMalformedXml() {
-    assertTrue(refusal("hello").startsWith("XML is malformed ["));
-    assertTrue(refusal("").startsWith("XML is malformed ["));
-    assertTrue(refusal("<cib><a></cib>").contains("in.xml:1:"));
-    assertTrue(refusal("<cib>\n<a x=\"1\"").contains("in.xml:2:"));
-    refusal("<cib a='&nope;'/>");
+    assertTrue(rejection("hello").contains("malformed XML ("));
+    assertTrue(rejection("").contains("malformed XML ("));
+    assertTrue(rejection("<cib><a></cib>").contains("in.xml:1:"));
+    assertTrue(rejection("<cib>\n<a x=\"1\"").contains("in.xml:2:"));
+    rejection("<cib a='&nope;'/>");
     assertTrue(
-        refusal("<?xml version='1.0' encoding='klingon'?><cib/>")
+        rejection("<?xml version='1.0' encoding='klingon'?><cib/>")
             .contains("unknown encoding klingon"));
     assertTrue(
-        refusal(new ByteArrayInputStream(new byte[] {'<', 'c', (byte) 0xff, '>'}))
-            .contains("Invalid bytes for the document's encoding"));
+        rejection(new ByteArrayInputStream(new byte[] {'<', 'c', (byte) 0xff, '>'}))
+            .contains("invalid bytes for the document's encoding"));
   }
 
   @Test
   void rejectsWrongRootElement() {
     assertEquals(
-        "Root element is [html] (in.xml:1:7): expected a complete document with root <cib>",
-        refusal("<html><body/></html>"));
+        "in.xml:1:7: the root element is <html>; expected <cib>",
+        rejection("<html><body/></html>"));
   }
 
   @Test
   void rejectsDoctypeAndEntityBombs() {
     String bomb =
         "<!DOCTYPE cib [<!ENTITY a \"aaaaaaaa\"><!ENTITY b \"&a;&a;&a;&a;\">]><cib x=\"&b;\"/>";
-    assertTrue(refusal(bomb).startsWith("Document type declarations are not allowed"));
-    refusal("<!DOCTYPE cib SYSTEM \"file:///etc/passwd\"><cib/>");
+    assertTrue(rejection(bomb).contains("document type declarations are not allowed"));
+    rejection("<!DOCTYPE cib SYSTEM \"file:///etc/passwd\"><cib/>");
   }
 
   @Test
   void rejectsExcessiveNesting() {
     int depth = CibReader.MAX_DEPTH + 1;
-    assertTrue(refusal("<cib>" + "<a>".repeat(depth)).contains("deeper than [200]"));
+    assertTrue(rejection("<cib>" + "<a>".repeat(depth)).contains("deeper than 200 levels"));
   }
 
   @Test
@@ -118,9 +119,9 @@ class CibReaderTest {
     try (OutputStream out = new GZIPOutputStream(gzip)) {
       out.write(CIB.repeat(50).getBytes(StandardCharsets.UTF_8));
     }
-    byte[] half = java.util.Arrays.copyOf(gzip.toByteArray(), gzip.size() / 2);
-    refusal(new ByteArrayInputStream(half));
-    refusal(new ByteArrayInputStream(new byte[] {0x1f, (byte) 0x8b, 1, 2, 3}));
+    byte[] half = Arrays.copyOf(gzip.toByteArray(), gzip.size() / 2);
+    rejection(new ByteArrayInputStream(half));
+    rejection(new ByteArrayInputStream(new byte[] {0x1f, (byte) 0x8b, 1, 2, 3}));
   }
 
   @Test
@@ -143,7 +144,7 @@ class CibReaderTest {
             return length;
           }
         };
-    assertTrue(refusal(endless).contains("a single tag or text longer than"));
+    assertTrue(rejection(endless).contains("a single tag or text node exceeds"));
   }
 
   @Test

@@ -115,7 +115,7 @@ class SchemaUpgradeTest {
   }
 
   @Test
-  void upgradesRemainingSeries2Constructs() throws CibException {
+  void upgradesSeries2NodeTypesIsolationAndFencingParameters() throws CibException {
     assertUpgrade(
         "pacemaker-2.0",
         "<nodes><node id='1' type='normal'/></nodes>"
@@ -173,7 +173,7 @@ class SchemaUpgradeTest {
   }
 
   @Test
-  void keepsDefaultPairWithDuplicateName() throws CibException {
+  void keepsDuplicatePairWhoseValueResetsToDefault() throws CibException {
     String block =
         "<rsc_defaults><meta_attributes id='m'><nvpair id='a' name='x' value='1'/>"
             + "<nvpair id='b' name='x' value='#default'/></meta_attributes></rsc_defaults>";
@@ -216,7 +216,7 @@ class SchemaUpgradeTest {
   }
 
   @Test
-  void removesRetiredAgentsAndTheirReferences() throws CibException {
+  void removesObsoleteAgentsAndTheirReferences() throws CibException {
     assertUpgrade(
         "pacemaker-3.0",
         "<resources><group id='g'><primitive id='n' class='nagios'/></group>"
@@ -231,7 +231,7 @@ class SchemaUpgradeTest {
   }
 
   @Test
-  void upgradesRemainingSeries3Constructs() throws CibException {
+  void upgradesSeries3PropertiesOperationsAndFencingLevels() throws CibException {
     assertUpgrade(
         "pacemaker-3.10",
         options(property("stonith-action", "poweroff"), property("remove-after-stop", "true"))

@@ -30,7 +30,7 @@ public final class DurableFile implements AutoCloseable {
 
   /** The permissions of the written file. */
   public enum Access {
-    /** Those of the replaced file; for a new file, as the umask specifies. */
+    /** Keeps the permissions of the replaced file. A new file gets the default for the umask. */
     PRESERVED(null),
     /** Mode 0600. */
     PRIVATE("rw-------"),
@@ -56,11 +56,7 @@ public final class DurableFile implements AutoCloseable {
     }
   }
 
-  /**
-   * Creates a file. The content is durable when this method returns.
-   *
-   * @throws FileAlreadyExistsException if the file exists
-   */
+  /** Creates a file durably; throws {@link FileAlreadyExistsException} if it exists. */
   public static void create(Path file, byte[] content, Access access) throws IOException {
     try (DurableFile durable = begin(file, access)) {
       durable.write(content).commitNew();
@@ -74,7 +70,7 @@ public final class DurableFile implements AutoCloseable {
 
   /**
    * Starts to write a file in a directory with only one writer. Reusing the temporary name prevents
-   * crashes from leaving more and more files behind.
+   * leftover files from accumulating after crashes.
    */
   public static DurableFile begin(Path file, String temporaryName, Access access)
       throws IOException {
@@ -132,11 +128,7 @@ public final class DurableFile implements AutoCloseable {
     sync(file.getParent());
   }
 
-  /**
-   * Creates the file.
-   *
-   * @throws FileAlreadyExistsException if it exists
-   */
+  /** Creates the file; throws {@link FileAlreadyExistsException} if it exists. */
   public void commitNew() throws IOException {
     sync(temporary);
     Files.move(temporary, file);

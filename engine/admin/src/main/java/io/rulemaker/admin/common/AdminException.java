@@ -87,7 +87,7 @@ public class AdminException extends RuntimeException {
     Kind kind =
         switch (failure.kind()) {
           case INVALID -> Kind.INVALID_ARGUMENT;
-          case NO_SUCH_THING -> Kind.NOT_FOUND;
+          case NOT_FOUND -> Kind.NOT_FOUND;
           case EXISTS -> Kind.ALREADY_EXISTS;
         };
     return new AdminException(kind, failure.getMessage(), failure);

@@ -1,5 +1,7 @@
 package io.rulemaker.cib.crmsh;
 
+import static io.rulemaker.cib.crmsh.BlockText.CONTINUATION;
+
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.EditException;
 import java.util.Map;
@@ -10,12 +12,12 @@ import java.util.Set;
  * USER ROLE…}, {@code acl_group GROUP ROLE…}, and the legacy {@code user USER role:ROLE… RIGHT
  * WHAT…}.
  */
-final class AclStatements {
-  private static final String NEXT = " \\\n\t";
+record AclStatements(Sections sections, StatementCursor words) {
+
   private static final Set<String> RIGHTS = Set.of("read", "write", "deny");
 
   /** The XPath for each shortcut that takes no name. */
-  private static final Map<String, String> WHOLE =
+  private static final Map<String, String> SHORTCUTS =
       Map.of(
           "cib", "/cib",
           "status", "/cib/status",
@@ -25,7 +27,7 @@ final class AclStatements {
           "nodeutil", "//nodes/node/utilization");
 
   /** The XPath for each shortcut that takes a name, which replaces {@code %s}. */
-  private static final Map<String, String> NAMED =
+  private static final Map<String, String> NAMED_SHORTCUTS =
       Map.of(
           "property", "//crm_config/cluster_property_set/nvpair[@name='%s']",
           "node", "//nodes/node[@uname='%s']",
@@ -44,14 +46,6 @@ final class AclStatements {
           "tag", "object-type",
           "type", "object-type",
           "attribute", "attribute");
-
-  private final Sections sections;
-  private final StatementCursor words;
-
-  AclStatements(Sections sections, StatementCursor words) {
-    this.sections = sections;
-    this.words = words;
-  }
 
   void execute(String verb) throws EditException {
     String id = words.next("the id");
@@ -74,10 +68,8 @@ final class AclStatements {
 
   private void permissions(Element role, UniqueIdGenerator ids) throws EditException {
     for (int number = 0; RIGHTS.contains(words.peek()); number++) {
-      Element permission = role.add(new Element("acl_permission"));
-      permission
-          .set("id", ids.of(role.id() + "-" + number))
-          .set("kind", words.next("the permission (read, write or deny)"));
+      Element permission = role.add("acl_permission", ids.of(role.id() + "-" + number));
+      permission.set("kind", words.next("the permission (read, write or deny)"));
       do {
         selection(permission, words.next("the target of the permission"));
       } while (words.has() && !RIGHTS.contains(words.peek()));
@@ -90,18 +82,18 @@ final class AclStatements {
     String name = colon < 0 ? null : word.substring(colon + 1);
     if (name != null && ATTRIBUTES.containsKey(kind)) {
       permission.set(ATTRIBUTES.get(kind), name);
-    } else if (name == null && WHOLE.containsKey(kind)) {
-      permission.set("xpath", WHOLE.get(kind));
-    } else if (name != null && NAMED.containsKey(kind)) {
+    } else if (name == null && SHORTCUTS.containsKey(kind)) {
+      permission.set("xpath", SHORTCUTS.get(kind));
+    } else if (name != null && NAMED_SHORTCUTS.containsKey(kind)) {
       String[] names = name.split(":", 2);
-      String path = NAMED.get(kind).formatted(names[0]);
+      String path = NAMED_SHORTCUTS.get(kind).formatted(names[0]);
       permission.set(
           "xpath", names.length == 1 ? path : path + "/nvpair[@name='" + names[1] + "']");
     } else {
       throw words.error(
-          "invalid permission target ["
+          "invalid permission target '"
               + word
-              + "]; expected xpath:PATH, ref:ID, tag:TAG, or a shortcut such as"
+              + "'; expected xpath:PATH, ref:ID, tag:TAG, or a shortcut such as"
               + " meta:RESOURCE:NAME, property or status");
     }
   }
@@ -114,11 +106,11 @@ final class AclStatements {
     Element target = new Element("acl_target").set("id", id);
     while (words.peek().startsWith("role:")) {
       String role = words.next("a role").substring("role:".length());
-      target.add(new Element("role").set("id", role));
+      target.add("role", role);
     }
     if (RIGHTS.contains(words.peek())) {
       role("auto-" + id);
-      target.add(new Element("role").set("id", "auto-" + id));
+      target.add("role", "auto-" + id);
     }
     put(target);
   }
@@ -126,35 +118,25 @@ final class AclStatements {
   private Element members(String tag, String id) throws EditException {
     Element members = new Element(tag).set("id", id);
     while (words.has()) {
-      members.add(new Element("role").set("id", words.next("a role")));
+      members.add("role", words.next("a role"));
     }
     return members;
   }
 
-  /**
-   * Adds or replaces a user or group. It is matched by tag and ID, because it may share its ID with
-   * another element.
-   */
+  /** Adds or replaces a user or group, whose ID may equal that of another kind of element. */
   private void put(Element fresh) {
     Element acls = sections.configuration().getOrCreateChild("acls");
-    Element replaced =
-        acls.children(fresh.name()).stream()
-            .filter(known -> fresh.id().equals(known.id()))
-            .findFirst()
-            .orElse(null);
-    sections.put(fresh, replaced);
+    sections.put(fresh, acls.child(fresh.name(), "id", fresh.id()));
   }
 
   /** Returns the statement for an ACL element. */
   static String write(Element acl) {
     StringBuilder out = new StringBuilder();
     for (Element child : acl.children()) {
-      out.append(NEXT).append(acl.is("acl_role") ? permission(child) : child.id());
+      out.append(CONTINUATION).append(acl.is("acl_role") ? permission(child) : child.id());
     }
     String verb = acl.is("acl_role") ? "role" : acl.name();
-    String description =
-        acl.has("description") ? " " + BlockText.pair("description", acl.get("description")) : "";
-    return verb + " " + acl.id() + description + out;
+    return verb + " " + acl.id() + BlockText.optional(acl, "description") + out;
   }
 
   private static String permission(Element permission) {

@@ -1,5 +1,7 @@
 package io.rulemaker.cib.crmsh;
 
+import static io.rulemaker.cib.crmsh.BlockText.CONTINUATION;
+
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.EditException;
 
@@ -9,27 +11,20 @@ import io.rulemaker.cib.edit.EditException;
  * (L-36, L-40).
  */
 final class AlertStatement {
-  private static final String NEXT = " \\\n\t";
 
   private AlertStatement() {}
 
-  /**
-   * Reads the words after the verb.
-   *
-   * @return the element, without a parent
-   */
+  /** Parses the words after the ID into a new alert element. */
   static Element read(StatementCursor words, String id, UniqueIdGenerator ids)
       throws EditException {
     BlockReader blocks = new BlockReader(words, ids);
-    Element alert =
-        new Element("alert")
-            .set("id", ids.of(id))
-            .set("path", words.next("the path of the alert agent"));
+    Element alert = new Element("alert").set("id", ids.of(id));
+    alert.set("path", words.next("the path of the alert agent"));
     Element owner = alert;
     while (words.has()) {
       if (words.take("to")) {
         words.take("{");
-        owner = alert.add(new Element("recipient").set("id", ids.of(id + "-recipient")));
+        owner = alert.add("recipient", ids.of(id + "-recipient"));
         owner.set("value", words.next("the recipient"));
       } else if (words.take("}")) {
         owner = alert;
@@ -58,9 +53,7 @@ final class AlertStatement {
         Element attributes = select.getOrCreateChild("select_attributes");
         while (!words.take("}")) {
           String name = words.next("} or the name of an attribute");
-          attributes
-              .add(new Element("attribute").set("id", ids.of(alert.id() + "-select-" + name)))
-              .set("name", name);
+          attributes.add("attribute", ids.of(alert.id() + "-select-" + name)).set("name", name);
         }
       } else {
         break;
@@ -77,16 +70,16 @@ final class AlertStatement {
     out.append(BlockText.quoted(alert.get("path", "")));
     for (Element child : alert.children()) {
       if (child.is("recipient")) {
-        out.append(NEXT).append("to { ").append(BlockText.quoted(child.get("value", "")));
+        out.append(CONTINUATION).append("to { ").append(BlockText.quoted(child.get("value", "")));
         for (Element block : child.children()) {
           out.append(' ').append(blocks.of(keyword(block), block));
         }
         out.append(" }");
       } else if (child.is("select")) {
-        out.append(NEXT).append("select");
+        out.append(CONTINUATION).append("select");
         child.children().forEach(kind -> out.append(' ').append(selected(kind)));
       } else {
-        out.append(NEXT).append(blocks.of(keyword(child), child));
+        out.append(CONTINUATION).append(blocks.of(keyword(child), child));
       }
     }
     return out.toString();

@@ -8,7 +8,7 @@ import java.util.Map;
  * Reads blocks of values: {@code params|meta|utilization|… [$id=] [$id-ref=] [SCORE:] [rule …]
  * NAME=VALUE…}.
  */
-final class BlockReader {
+record BlockReader(StatementCursor words, UniqueIdGenerator ids) {
   /** Maps each keyword to the tag of the block that it introduces. */
   static final Map<String, String> TAGS =
       Map.of(
@@ -18,14 +18,6 @@ final class BlockReader {
           "meta", "meta_attributes",
           "op_meta", "meta_attributes",
           "utilization", "utilization");
-
-  private final StatementCursor words;
-  private final UniqueIdGenerator ids;
-
-  BlockReader(StatementCursor words, UniqueIdGenerator ids) {
-    this.words = words;
-    this.ids = ids;
-  }
 
   /** Reads a block if one of these keywords comes next, and adds it to its owner. */
   boolean readInto(Element owner, String... keywords) throws EditException {
@@ -47,11 +39,11 @@ final class BlockReader {
     }
     String id = words.takePair("$id");
     block.set("id", ids.of(id == null ? wantedId : id));
-    if (Scores.hasTrailingColon(words.peek())) {
-      String word = words.next("the score");
-      String score = Scores.read(Scores.withoutColon(word));
+    String label = words.takeLabel();
+    if (label != null) {
+      String score = Scores.read(label);
       if (score == null) {
-        throw words.error("invalid score [" + word + "]; expected a number followed by a colon");
+        throw words.error("invalid score '" + label + ":'; expected a number followed by a colon");
       }
       block.set("score", score);
     }
@@ -59,36 +51,30 @@ final class BlockReader {
       block.add(new RuleReader(words, ids).read(block.id(), null));
     }
     while (words.atPair() || words.peek().startsWith("@")) {
-      block.add(words.atPair() ? pair(block.id()) : reference(words.next("@ID")));
+      if (words.atPair()) {
+        addPair(block);
+      } else {
+        addReference(block);
+      }
     }
     return owner.add(block);
   }
 
-  /**
-   * Reads {@code NAME=VALUE}, or {@code $[ID:]NAME=VALUE} for a pair with an ID that others can
-   * reference.
-   */
-  private Element pair(String block) throws EditException {
-    String[] pair = words.nextPair();
-    if (!pair[0].startsWith("$")) {
-      return pair(ids.of(block + "-" + pair[0]), pair[0], pair[1]);
+  /** Reads {@code NAME=VALUE}, or {@code $[ID:]NAME=VALUE}, which also specifies the ID. */
+  private void addPair(Element block) throws EditException {
+    StatementCursor.Pair pair = words.nextPair();
+    if (pair.name().startsWith("$")) {
+      String[] names = pair.name().substring(1).split(":", 2);
+      block.addPair(ids.of(names[0]), names[names.length - 1], pair.value());
+    } else {
+      block.addPair(ids.of(block.id() + "-" + pair.name()), pair.name(), pair.value());
     }
-    String[] names = pair[0].substring(1).split(":", 2);
-    return pair(ids.of(names[0]), names[names.length - 1], pair[1]);
   }
 
-  /**
-   * Parses {@code @ID[:NAME]}, a reference to the pair with that ID, optionally under a different
-   * name.
-   */
-  private static Element reference(String word) {
-    String[] names = word.substring(1).split(":", 2);
-    return new Element("nvpair")
-        .set("id-ref", names[0])
-        .set("name", names.length > 1 ? names[1] : null);
-  }
-
-  private static Element pair(String id, String name, String value) {
-    return new Element("nvpair").set("id", id).set("name", name).set("value", value);
+  /** Reads {@code @ID[:NAME]}, a reference to another pair, optionally under a new name. */
+  private void addReference(Element block) throws EditException {
+    String[] names = words.next("@ID").substring(1).split(":", 2);
+    Element reference = block.add(new Element("nvpair")).set("id-ref", names[0]);
+    reference.set("name", names.length > 1 ? names[1] : null);
   }
 }

@@ -5,20 +5,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Formats value blocks and rules in crmsh syntax. */
-final class BlockText {
-  private final Set<String> referenced;
-
-  BlockText(Set<String> referenced) {
-    this.referenced = referenced;
-  }
+/**
+ * Formats attribute blocks and rules in crmsh syntax.
+ *
+ * @param referenced the IDs that other elements refer to, which must therefore be printed
+ */
+record BlockText(Set<String> referenced) {
+  /** Continues a statement on the next line. */
+  static final String CONTINUATION = " \\\n\t";
 
   /** Formats a block, preceded by its keyword. */
   String of(String keyword, Element block) {
     if (block.has("id-ref")) {
       return keyword + " " + pair("$id-ref", block.get("id-ref"));
     }
-    return keyword + idIfReferenced(block) + inside(block, false);
+    return keyword + idIfReferenced(block) + contents(block, false);
   }
 
   /**
@@ -26,7 +27,7 @@ final class BlockText {
    *
    * @param valuesOnly whether to omit the score
    */
-  String inside(Element block, boolean valuesOnly) {
+  String contents(Element block, boolean valuesOnly) {
     StringBuilder out = new StringBuilder();
     if (block.has("score") && !valuesOnly) {
       out.append(' ').append(Scores.show(block.get("score"))).append(':');
@@ -46,10 +47,7 @@ final class BlockText {
     return out.toString();
   }
 
-  /**
-   * Returns {@code $id=} and the element's ID, preceded by a space, if the element is referenced;
-   * otherwise an empty string.
-   */
+  /** Returns a space and {@code $id=ID} if the element is referenced, or else an empty string. */
   String idIfReferenced(Element element) {
     return element.id() != null && referenced.contains(element.id())
         ? " " + pair("$id", element.id())
@@ -95,8 +93,8 @@ final class BlockText {
       case "date_spec" -> "date spec" + calendar(expression.child("date_spec"));
       default ->
           "date in"
-              + (expression.has("start") ? " " + pair("start", expression.get("start")) : "")
-              + (expression.has("end") ? " " + pair("end", expression.get("end")) : "")
+              + optional(expression, "start")
+              + optional(expression, "end")
               + calendar(expression.child("duration"));
     };
   }
@@ -106,15 +104,20 @@ final class BlockText {
   }
 
   /** Formats the attributes of an element, each preceded by a space. */
-  static String attributes(Element element, Set<String> without) {
+  static String attributes(Element element, Set<String> excluded) {
     StringBuilder out = new StringBuilder();
     element.forEachAttribute(
         (name, value) -> {
-          if (!without.contains(name)) {
+          if (!excluded.contains(name)) {
             out.append(' ').append(pair(name, value));
           }
         });
     return out.toString();
+  }
+
+  /** Returns a space and {@code NAME=VALUE} if the element has the attribute, or else nothing. */
+  static String optional(Element element, String attribute) {
+    return element.has(attribute) ? " " + pair(attribute, element.get(attribute)) : "";
   }
 
   static String pair(String name, String value) {

@@ -2,20 +2,14 @@ package io.rulemaker.cib.crmsh;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.EditException;
+import io.rulemaker.cib.edit.NameValueBlocks;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /** Applies crmsh statements for options, defaults, nodes, tags, fencing levels and alerts. */
-final class ClusterStatements {
-  private final Sections sections;
-  private final StatementCursor words;
-
-  ClusterStatements(Sections sections, StatementCursor words) {
-    this.sections = sections;
-    this.words = words;
-  }
+record ClusterStatements(Sections sections, StatementCursor words) {
 
   void execute(String verb) throws EditException {
     switch (verb) {
@@ -28,30 +22,28 @@ final class ClusterStatements {
       case "alert" -> alert();
       default ->
           throw words.error(
-              "unknown statement ["
-                  + verb
-                  + "]; expected one of "
-                  + String.join(", ", CrmshLoader.VERBS));
+              "unknown statement '%s'; expected one of %s"
+                  .formatted(verb, String.join(", ", CrmshLoader.VERBS)));
     }
     words.end();
   }
 
   /**
-   * Merges values into the set with the given id, or into the default set. If the existing or the
+   * Merges values into the set with the given ID, or into the default set. If the existing or the
    * new set has a rule, the whole set is replaced.
    */
-  private void options(String section, String tag, String usualId) throws EditException {
+  private void options(String section, String tag, String defaultId) throws EditException {
     Element owner = sections.configuration().getOrCreateChild(section);
     String id = words.takePair("$id");
-    if (Scores.hasTrailingColon(words.peek()) && Scores.read(withoutColon(words.peek())) == null) {
-      id = withoutColon(words.next("the id"));
+    if (Scores.isIdLabel(words.peek())) {
+      id = words.takeLabel();
     }
     if (id == null && !words.has()) {
       throw words.error("NAME=VALUE is missing");
     }
-    Element existing = find(owner, tag, id, usualId);
+    Element existing = find(owner, tag, id, defaultId);
     UniqueIdGenerator ids = new UniqueIdGenerator(sections.configuration(), existing);
-    String wanted = id != null ? id : existing == null ? usualId : existing.id();
+    String wanted = id != null ? id : existing == null ? defaultId : existing.id();
     Element fresh = new BlockReader(words, ids).read(new Element(section), tag, wanted);
     fresh.detach();
     if (existing == null) {
@@ -59,45 +51,26 @@ final class ClusterStatements {
     } else if (existing.child("rule") == null && fresh.child("rule") == null) {
       merge(existing, fresh);
     } else if (!SemanticComparison.same(existing, fresh)) {
-      int position = owner.children().indexOf(existing);
-      existing.detach();
-      owner.insert(position, fresh);
+      existing.replaceWith(fresh);
     }
   }
 
-  private static String withoutColon(String word) {
-    return Scores.hasTrailingColon(word) ? Scores.withoutColon(word) : word;
-  }
-
-  /**
-   * Returns the set to modify, or null if a new set is needed, for example for a set with a rule
-   * and no id.
-   */
-  private Element find(Element owner, String tag, String id, String usualId) {
-    List<Element> blocks = owner.children(tag);
-    String wanted = id == null ? usualId : id;
-    Element named =
-        blocks.stream().filter(block -> wanted.equals(block.id())).findFirst().orElse(null);
-    boolean ruled = words.peek().equals("rule") || words.peekSecond().equals("rule");
-    if (id != null || named != null && !ruled && named.child("rule") == null) {
+  /** Returns the set to modify, or null if a new set is needed. */
+  private Element find(Element owner, String tag, String id, String defaultId) {
+    Element named = owner.child(tag, "id", id == null ? defaultId : id);
+    boolean hasRule = words.peek().equals("rule") || words.peekSecond().equals("rule");
+    if (id != null || named != null && !hasRule && named.child("rule") == null) {
       return named;
     }
     // Other sets of cluster options belong to agents, but any set of defaults can be reused.
-    return ruled || tag.equals("cluster_property_set")
+    return hasRule || tag.equals("cluster_property_set")
         ? null
-        : blocks.stream()
-            .filter(block -> block.child("rule") == null && !block.has("id-ref"))
-            .findFirst()
-            .orElse(null);
+        : NameValueBlocks.firstUnconditionalBlock(owner, tag);
   }
 
   private static void merge(Element existing, Element fresh) {
     for (Element pair : fresh.children("nvpair")) {
-      Element old =
-          existing.children("nvpair").stream()
-              .filter(p -> pair.get("name").equals(p.get("name")))
-              .findFirst()
-              .orElse(null);
+      Element old = existing.child("nvpair", "name", pair.get("name"));
       if (old != null) {
         old.set("value", pair.get("value"));
       } else {
@@ -105,22 +78,18 @@ final class ClusterStatements {
         existing.add(pair);
       }
     }
-    existing.set("score", fresh.has("score") ? fresh.get("score") : existing.get("score"));
+    existing.set("score", fresh.get("score", existing.get("score")));
   }
 
   /** Applies {@code node [ID:] NAME[:TYPE] [attributes …] [utilization …]}. */
   private void node() throws EditException {
     String id = words.takePair("$id");
     if (Scores.hasTrailingColon(words.peek())) {
-      id = withoutColon(words.next("the id"));
+      id = words.takeLabel();
     }
     String[] name = words.next("the name of the node").split(":", 2);
     Element nodes = sections.configuration().getOrCreateChild("nodes");
-    Element existing =
-        nodes.children("node").stream()
-            .filter(node -> name[0].equals(node.get("uname")))
-            .findFirst()
-            .orElse(null);
+    Element existing = nodes.child("node", "uname", name[0]);
     UniqueIdGenerator ids = new UniqueIdGenerator(sections.configuration(), existing);
     String wanted = existing != null ? existing.id() : id == null ? name[0] : id;
     Element fresh = new Element("node").set("id", wanted).set("uname", name[0]);
@@ -139,13 +108,13 @@ final class ClusterStatements {
     sections.put(fresh, existing);
   }
 
-  /** Applies {@code tag ID[:] THING…}. */
+  /** Applies {@code tag ID[:] RESOURCE…}. */
   private void tag() throws EditException {
-    String id = withoutColon(words.next("the id"));
+    String id = Scores.withoutColon(words.next("the id"));
     Element replaced = sections.replaced(words, id, "tag");
     Element tag = new Element("tag").set("id", id);
     do {
-      tag.add(new Element("obj_ref").set("id", words.next("the id to tag")));
+      tag.add("obj_ref", words.next("the id to tag"));
     } while (words.has());
     sections.put(tag, replaced);
   }
@@ -157,7 +126,7 @@ final class ClusterStatements {
     while (words.has()) {
       String word = words.next("a target or devices");
       if (Scores.hasTrailingColon(word)) {
-        target = withoutColon(word);
+        target = Scores.withoutColon(word);
       } else if (word.startsWith("attr:") || word.startsWith("pattern:")) {
         target = word;
       } else {
@@ -174,27 +143,24 @@ final class ClusterStatements {
     UniqueIdGenerator ids = new UniqueIdGenerator(sections.configuration(), old);
     levels.forEach((nodeName, list) -> addLevels(section, ids, nodeName, list));
     if (old == null || !SemanticComparison.same(old, section)) {
-      if (old != null) {
-        old.detach();
-      }
-      sections.configuration().add(section);
+      sections.replaceSection(section);
     }
   }
 
   private List<String> allNodes() throws EditException {
-    Element nodes = sections.configuration().child("nodes");
-    if (nodes == null || nodes.children("node").isEmpty()) {
+    List<Element> nodes = sections.configuration().childrenOf("nodes", "node");
+    if (nodes.isEmpty()) {
       throw words.error(
           "no nodes are configured yet; specify the target before the devices: NODE: DEVICES");
     }
-    return nodes.children("node").stream().map(node -> node.get("uname")).toList();
+    return nodes.stream().map(node -> node.get("uname")).toList();
   }
 
   private static void addLevels(
       Element section, UniqueIdGenerator ids, String target, List<String> deviceLists) {
     int index = 1;
     for (String devices : deviceLists) {
-      Element level = section.add(new Element("fencing-level").set("id", ids.of("fencing")));
+      Element level = section.add("fencing-level", ids.of("fencing"));
       if (target.startsWith("attr:") && target.indexOf('=') > 0) {
         level.set("target-attribute", target.substring(5, target.indexOf('=')));
         level.set("target-value", target.substring(target.indexOf('=') + 1));

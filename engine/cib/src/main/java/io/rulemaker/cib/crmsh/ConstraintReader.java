@@ -10,24 +10,16 @@ import java.util.Objects;
 import java.util.Set;
 
 /** Parses location, colocation, ordering and ticket constraints. */
-final class ConstraintReader {
+record ConstraintReader(StatementCursor words, UniqueIdGenerator ids) {
   private static final Set<String> KINDS = Set.of("Mandatory", "Optional", "Serialize");
-
-  private final StatementCursor words;
-  private final UniqueIdGenerator ids;
-
-  ConstraintReader(StatementCursor words, UniqueIdGenerator ids) {
-    this.words = words;
-    this.ids = ids;
-  }
 
   /** Parses {@code location ID RESOURCE [NAME=VALUE…] SCORE: NODE} or the {@code … rule …} form. */
   Element location(String id) throws EditException {
     Element location = new Element("rsc_location").set("id", ids.of(id));
     resources(location, id);
     while (words.atPair()) {
-      String[] pair = words.nextPair();
-      location.set(pair[0].startsWith("$") ? pair[0].substring(1) : pair[0], pair[1]);
+      StatementCursor.Pair pair = words.nextPair();
+      location.set(pair.name().replaceFirst("^\\$", ""), pair.value());
     }
     if (words.peek().equals("rule")) {
       while (words.take("rule")) {
@@ -55,51 +47,47 @@ final class ConstraintReader {
   }
 
   private String score() throws EditException {
-    String word = words.next("the score, such as 100:,");
+    String word = words.next("the score (such as 100:)");
     String score = Scores.hasTrailingColon(word) ? Scores.read(Scores.withoutColon(word)) : null;
     if (score == null) {
       throw words.error(
-          "invalid score [" + word + "]; expected inf:, -inf: or a number followed by a colon");
+          "invalid score '" + word + "'; expected inf:, -inf: or a number followed by a colon");
     }
     return score;
   }
 
-  /**
-   * Parses {@code colocation ID SCORE: DEPENDENT[:ROLE] PRIMARY[:ROLE]} or the resource set form.
-   */
+  /** Parses {@code colocation ID SCORE: DEPENDENT[:ROLE] PRIMARY[:ROLE]} or its set form. */
   Element colocation(String id) throws EditException {
     Element colocation = new Element("rsc_colocation").set("id", ids.of(id));
     colocation.set("score", score());
-    List<ResourceSet> sets = sets();
-    attributes(colocation);
-    if (isPair(sets)) {
-      List<Name> names = names(sets);
-      names.get(0).writeTo(colocation, "rsc", "rsc-role");
-      names.get(1).writeTo(colocation, "with-rsc", "with-rsc-role");
-    } else {
-      addSets(colocation, id, sets, "role");
-    }
-    return colocation;
+    return readResources(colocation, id, "rsc", "with-rsc", "role");
   }
 
   /** Parses {@code order ID [KIND:] FIRST[:ACTION] THEN[:ACTION]} or the resource set form. */
   Element order(String id) throws EditException {
     Element order = new Element("rsc_order").set("id", ids.of(id));
     if (Scores.hasTrailingColon(words.peek())) {
-      order.set("kind", kind(Scores.withoutColon(words.next("the kind"))));
+      order.set("kind", kind(words.takeLabel()));
     } else if (KINDS.contains(words.peek())) {
       order.set("kind", words.next("the kind"));
     }
+    return readResources(order, id, "first", "then", "action");
+  }
+
+  /** Parses the rest of a constraint: two resources or resource sets, and then its attributes. */
+  private Element readResources(
+      Element constraint, String id, String first, String second, String suffix)
+      throws EditException {
     List<ResourceSet> sets = sets();
-    attributes(order);
-    if (isPair(sets)) {
-      List<Name> names = names(sets);
-      names.get(0).writeTo(order, "first", "first-action");
-      names.get(1).writeTo(order, "then", "then-action");
+    attributes(constraint);
+    List<Name> names = names(sets);
+    if (names.size() == 2 && sets.stream().allMatch(set -> set.bracket == 0)) {
+      names.get(0).writeTo(constraint, first, first + "-" + suffix);
+      names.get(1).writeTo(constraint, second, second + "-" + suffix);
     } else {
-      addSets(order, id, sets, "action");
+      addSets(constraint, id, sets, suffix);
     }
-    return order;
+    return constraint;
   }
 
   private String kind(String word) throws EditException {
@@ -111,7 +99,7 @@ final class ConstraintReader {
     String score = Scores.read(word);
     if (score == null) {
       throw words.error(
-          "invalid kind [" + word + "]; expected Mandatory:, Optional: or Serialize:");
+          "invalid kind '" + word + "'; expected Mandatory:, Optional: or Serialize:");
     }
     return score.equals("0") ? "Optional" : "Mandatory";
   }
@@ -121,7 +109,7 @@ final class ConstraintReader {
     String ticket = words.next("the ticket");
     if (!Scores.hasTrailingColon(ticket)) {
       throw words.error(
-          "[" + ticket + "] must be followed by a colon; expected rsc_ticket ID TICKET: …");
+          "'" + ticket + "' must be followed by a colon; expected rsc_ticket ID TICKET: …");
     }
     Element constraint = new Element("rsc_ticket").set("id", ids.of(id));
     List<ResourceSet> sets = sets();
@@ -136,10 +124,7 @@ final class ConstraintReader {
   }
 
   private void attributes(Element constraint) throws EditException {
-    while (words.atPair()) {
-      String[] pair = words.nextPair();
-      constraint.set(pair[0], pair[1]);
-    }
+    words.pairsInto(constraint);
     words.end();
   }
 
@@ -160,10 +145,6 @@ final class ConstraintReader {
     ResourceSet(char bracket) {
       this(bracket, new ArrayList<>(), new HashMap<>());
     }
-  }
-
-  private static boolean isPair(List<ResourceSet> sets) {
-    return names(sets).size() == 2 && sets.stream().allMatch(set -> set.bracket == 0);
   }
 
   private static List<Name> names(List<ResourceSet> sets) {
@@ -215,16 +196,13 @@ final class ConstraintReader {
       Element constraint, String id, List<ResourceSet> sets, String suffixAttribute) {
     int number = 0;
     for (ResourceSet set : sets) {
-      Element element = constraint.add(new Element("resource_set"));
-      element.set("id", ids.of(id + "-" + number++));
+      Element element = constraint.add("resource_set", ids.of(id + "-" + number++));
       element.set("sequential", set.bracket == 0 ? null : "false");
       element.set("require-all", set.bracket == '[' ? "false" : null);
       set.attributes.forEach(
           (name, value) -> element.set(name, value.equals("true") ? null : value));
       element.set(suffixAttribute, set.names.get(0).suffix());
-      for (Name name : set.names) {
-        element.add(new Element("resource_ref").set("id", name.resource()));
-      }
+      set.names.forEach(name -> element.add("resource_ref", name.resource()));
     }
   }
 }

@@ -5,7 +5,7 @@ import java.util.Objects;
 import java.util.Set;
 
 /** Formats constraints as crmsh statements. */
-final class ConstraintText {
+record ConstraintText(BlockText blocks) {
   private static final Set<String> SEPARATELY_FORMATTED_ATTRIBUTES =
       Set.of(
           "id",
@@ -23,40 +23,22 @@ final class ConstraintText {
           "node",
           "ticket");
 
-  private final BlockText blocks;
-
-  ConstraintText(BlockText blocks) {
-    this.blocks = blocks;
-  }
-
   /** Returns the statement for a constraint, or null if the element is not a constraint. */
   String of(Element constraint) {
     return switch (constraint.name()) {
       case "rsc_location" -> location(constraint);
       case "rsc_colocation" -> {
-        String score = constraint.get("score", "");
-        yield "colocation "
-            + constraint.id()
-            + " "
-            + Scores.show(score)
-            + ":"
-            + resources(constraint, "rsc", "with-rsc", "role")
-            + others(constraint);
+        String score = " " + Scores.show(constraint.get("score", "")) + ":";
+        yield "colocation " + constraint.id() + score + body(constraint, "rsc", "with-rsc", "role");
       }
-      case "rsc_order" ->
-          "order "
-              + constraint.id()
-              + (constraint.has("kind") ? " " + constraint.get("kind") + ":" : "")
-              + resources(constraint, "first", "then", "action")
-              + others(constraint);
-      case "rsc_ticket" ->
-          "rsc_ticket "
-              + constraint.id()
-              + " "
-              + constraint.get("ticket")
-              + ":"
-              + resources(constraint, "rsc", "", "role")
-              + others(constraint);
+      case "rsc_order" -> {
+        String kind = constraint.has("kind") ? " " + constraint.get("kind") + ":" : "";
+        yield "order " + constraint.id() + kind + body(constraint, "first", "then", "action");
+      }
+      case "rsc_ticket" -> {
+        String ticket = " " + constraint.get("ticket") + ":";
+        yield "rsc_ticket " + constraint.id() + ticket + body(constraint, "rsc", "", "role");
+      }
       default -> null;
     };
   }
@@ -70,15 +52,19 @@ final class ConstraintText {
     } else {
       out.append(location.get("rsc"));
     }
-    out.append(others(location));
+    out.append(otherAttributes(location));
     if (location.has("score")) {
       out.append(' ').append(Scores.show(location.get("score"))).append(": ");
       out.append(location.get("node"));
     }
     for (Element rule : location.children("rule")) {
-      out.append(" \\\n\trule").append(blocks.rule(rule));
+      out.append(BlockText.CONTINUATION).append("rule").append(blocks.rule(rule));
     }
     return out.toString();
+  }
+
+  private static String body(Element constraint, String first, String second, String suffix) {
+    return resources(constraint, first, second, suffix) + otherAttributes(constraint);
   }
 
   private static String resources(Element constraint, String first, String second, String suffix) {
@@ -90,18 +76,18 @@ final class ConstraintText {
       }
       return out.toString();
     }
-    Element before = null;
+    Element previous = null;
     for (Element set : constraint.children("resource_set")) {
       boolean any = "false".equals(set.get("require-all"));
       boolean parallel = "false".equals(set.get("sequential"));
       // Without brackets, this set would be parsed as part of the previous one.
-      boolean apart = before != null && Objects.equals(before.get(suffix), set.get(suffix));
-      String bracket = any ? "[]" : parallel || apart ? "()" : "";
+      boolean ambiguous = previous != null && Objects.equals(previous.get(suffix), set.get(suffix));
+      String bracket = any ? "[]" : parallel || ambiguous ? "()" : "";
       out.append(bracket.isEmpty() ? "" : " " + bracket.charAt(0));
       set.children().forEach(reference -> name(reference.id(), set.get(suffix), out));
       out.append(bracket.isEmpty() || parallel ? "" : " sequential=true");
       out.append(bracket.isEmpty() ? "" : " " + bracket.charAt(1));
-      before = bracket.isEmpty() ? set : null;
+      previous = bracket.isEmpty() ? set : null;
     }
     return out.toString();
   }
@@ -113,7 +99,7 @@ final class ConstraintText {
     }
   }
 
-  private static String others(Element constraint) {
+  private static String otherAttributes(Element constraint) {
     return BlockText.attributes(constraint, SEPARATELY_FORMATTED_ATTRIBUTES);
   }
 }

@@ -7,10 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/**
- * Applies statements of the crmsh language to a configuration (L-40). New elements get the ids that
- * crmsh gives, which its users expect.
- */
+/** Applies crmsh statements to a configuration (L-40), generating the same IDs as crmsh. */
 public final class CrmshLoader {
   /** The verbs that create elements. */
   public static final List<String> VERBS =
@@ -40,11 +37,8 @@ public final class CrmshLoader {
           "acl_group",
           "xml");
 
-  /**
-   * Keywords of crmsh scripts that are ignored, because all changes are submitted together at the
-   * end.
-   */
-  private static final Set<String> IDLE =
+  /** Script keywords that are ignored, because all changes are submitted together at the end. */
+  private static final Set<String> IGNORED_VERBS =
       Set.of("crm", "configure", "show", "commit", "verify", "up", "end", "quit", "exit", "bye");
 
   private static final Set<String> CONSTRAINTS =
@@ -53,11 +47,9 @@ public final class CrmshLoader {
   private final Sections sections;
 
   /**
-   * Creates a loader.
+   * Creates a loader that modifies a {@code <configuration>} element in place.
    *
-   * @param configuration the {@code <configuration>} element, which is modified in place
-   * @param mayReplace whether existing elements may be replaced; if false, replacing one is an
-   *     error
+   * @param mayReplace whether a statement may replace an existing element
    */
   public CrmshLoader(Element configuration, boolean mayReplace) {
     this.sections = new Sections(configuration, mayReplace);
@@ -66,31 +58,27 @@ public final class CrmshLoader {
   /** Returns whether the text starts with a crmsh statement. */
   public static boolean recognizes(String text) {
     String first = Lexer.firstWord(text);
-    return VERBS.contains(first) || CONSTRAINTS.contains(first) || IDLE.contains(first);
+    return VERBS.contains(first) || CONSTRAINTS.contains(first) || IGNORED_VERBS.contains(first);
   }
 
-  /**
-   * Returns the configuration section that holds elements with this XML tag, or null if none does.
-   */
+  /** Returns the configuration section for elements with this tag, or null if there is none. */
   public static String sectionOf(String tag) {
     return Sections.of(tag);
   }
 
-  /**
-   * Applies all statements in the text. Statement order matters only relative to a {@code delete}.
-   */
+  /** Applies all statements in the text. Their order matters only relative to a {@code delete}. */
   public void load(String text) throws EditException {
-    List<Statement> together = new ArrayList<>();
+    List<Statement> batch = new ArrayList<>();
     for (Statement statement : Lexer.statements(text)) {
       if (statement.verb().equals("delete")) {
-        applyStatements(together);
-        together.clear();
+        applyStatements(batch);
+        batch.clear();
         execute(statement);
       } else {
-        together.add(statement);
+        batch.add(statement);
       }
     }
-    applyStatements(together);
+    applyStatements(batch);
   }
 
   /**
@@ -124,7 +112,7 @@ public final class CrmshLoader {
 
   private void execute(StatementCursor words, String raw) throws EditException {
     String verb = words.next("a statement");
-    if (IDLE.contains(verb)) {
+    if (IGNORED_VERBS.contains(verb)) {
       return;
     }
     switch (verb) {

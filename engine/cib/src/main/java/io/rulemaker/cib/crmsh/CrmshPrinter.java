@@ -4,14 +4,13 @@ import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.ConfigurationTree;
 import io.rulemaker.cib.edit.EditException;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Formats a configuration in crmsh syntax. Elements that the syntax cannot express exactly are
- * written as {@code xml <…>}, so parsing the output yields the same configuration, except for ids
+ * written as {@code xml <…>}, so parsing the output yields the same configuration, except for IDs
  * that are not visible to operators.
  */
 public final class CrmshPrinter {
@@ -28,50 +27,43 @@ public final class CrmshPrinter {
   }
 
   private static Set<String> referenced(Element configuration) {
-    Set<String> ids = new HashSet<>();
-    configuration.walk(
-        element -> {
-          if (element.has("id-ref")) {
-            ids.add(element.get("id-ref"));
-          }
-        });
-    return ids;
+    return configuration.findAll(element -> element.has("id-ref")).stream()
+        .map(element -> element.get("id-ref"))
+        .collect(Collectors.toSet());
   }
 
   /** Returns the whole configuration as a sequence of newline-terminated statements. */
   public String all() {
     StringBuilder out = new StringBuilder();
-    elements("nodes").forEach(node -> out.append(statement(node)));
-    elements("resources").stream()
-        .filter(element -> element.is("template"))
-        .forEach(template -> out.append(statement(template)));
-    elements("resources").stream()
+    configuration.childrenOf("nodes").forEach(node -> out.append(statement(node)));
+    configuration.childrenOf("resources", "template").forEach(each -> out.append(statement(each)));
+    configuration.childrenOf("resources").stream()
         .filter(ConfigurationTree::isResource)
         .forEach(resource -> out.append(withMembers(resource)));
-    elements("constraints").forEach(constraint -> out.append(statement(constraint)));
-    elements("tags").forEach(tag -> out.append(statement(tag)));
+    configuration
+        .childrenOf("constraints")
+        .forEach(constraint -> out.append(statement(constraint)));
+    configuration.childrenOf("tags").forEach(tag -> out.append(statement(tag)));
     Element topology = configuration.child("fencing-topology");
     if (topology != null && !topology.children().isEmpty()) {
       out.append(statement(topology));
     }
-    elements("alerts").forEach(alert -> out.append(statement(alert)));
-    elements("acls").forEach(acl -> out.append(statement(acl)));
+    configuration.childrenOf("alerts").forEach(alert -> out.append(statement(alert)));
+    configuration.childrenOf("acls").forEach(acl -> out.append(statement(acl)));
     OPTION_SECTIONS.forEach(section -> out.append(options(section)));
     return out.toString();
   }
 
   /**
-   * Formats the element with this id, or the node with this name, including its children. Returns
+   * Formats the element with this ID, or the node with this name, including its children. Returns
    * null if there is no match.
    */
   public String one(String id) {
-    Element element = new ConfigurationTree(configuration).find(id);
+    ConfigurationTree tree = new ConfigurationTree(configuration);
+    Element element = tree.find(id);
     if (element == null) {
-      return elements("nodes").stream()
-          .filter(node -> id.equals(node.get("uname")))
-          .findFirst()
-          .map(this::statement)
-          .orElse(null);
+      Element node = tree.findNode(id);
+      return node == null ? null : statement(node);
     }
     if (ConfigurationTree.isResource(element)) {
       return withMembers(element);
@@ -85,18 +77,13 @@ public final class CrmshPrinter {
     return statement ? statement(element) : xml(element);
   }
 
-  private List<Element> elements(String section) {
-    Element found = configuration.child(section);
-    return found == null ? List.of() : found.children();
-  }
-
   /**
    * Formats an options section with one statement per set, which works because options are merged
    * on load. Falls back to XML if a set cannot be expressed exactly.
    */
   private String options(String section) {
     StringBuilder out = new StringBuilder();
-    for (Element block : elements(section)) {
+    for (Element block : configuration.childrenOf(section)) {
       String statement = options(section, block);
       if (statement == null) {
         return xml(configuration.child(section));
@@ -112,9 +99,8 @@ public final class CrmshPrinter {
     Element scratch = new Element("configuration");
     boolean exact =
         canParseBack(statement, scratch)
-            && scratch.child(section) != null
-            && scratch.child(section).children().size() == 1
-            && sameOptions(scratch.child(section).children().get(0), block);
+            && scratch.childrenOf(section).size() == 1
+            && sameOptions(scratch.childrenOf(section).get(0), block);
     return exact ? statement + "\n" : null;
   }
 
@@ -125,8 +111,7 @@ public final class CrmshPrinter {
   private String withMembers(Element resource) {
     StringBuilder out = new StringBuilder();
     String own = text.of(resource);
-    List<Element> members =
-        resource.children().stream().filter(ConfigurationTree::isResource).toList();
+    List<Element> members = ConfigurationTree.members(resource);
     Element scratch = new Element("configuration");
     members.forEach(member -> scratch.getOrCreateChild("resources").add(member.copy()));
     if (own == null || !isUnchangedByRoundTrip(own, scratch, resource)) {
@@ -169,7 +154,6 @@ public final class CrmshPrinter {
   }
 
   private static String xml(Element element) {
-    List<String> lines = new ArrayList<>(CibWriter.write(element).lines().toList());
-    return "xml " + String.join(" \\\n", lines) + "\n";
+    return "xml " + String.join(" \\\n", CibWriter.write(element).lines().toList()) + "\n";
   }
 }

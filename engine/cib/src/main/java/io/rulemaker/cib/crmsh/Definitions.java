@@ -19,7 +19,7 @@ final class Definitions {
 
   private static final Set<String> OPTIONS = Set.of("property", "rsc_defaults", "op_defaults");
 
-  /** Verbs whose subject is in its own namespace and cannot collide with other element ids. */
+  /** Verbs whose subject is in its own namespace and cannot collide with other element IDs. */
   private static final Set<String> SEPARATE_NAMESPACE_VERBS =
       Set.of("node", "user", "acl_target", "acl_group");
 
@@ -29,18 +29,13 @@ final class Definitions {
   Definitions(List<Statement> statements) throws EditException {
     Map<String, Statement> known = new HashMap<>();
     for (Statement statement : statements) {
-      for (String thing : defined(statement)) {
-        Statement before = known.putIfAbsent(thing, statement);
+      for (String name : defined(statement)) {
+        Statement before = known.putIfAbsent(name, statement);
         if (before != null) {
-          throw new EditException(
-              EditException.Kind.EXISTS,
-              "line "
-                  + statement.line()
-                  + ": ["
-                  + thing
-                  + "] is already defined on line "
-                  + before.line()
-                  + ": remove or rename one of the definitions");
+          throw EditException.exists(
+                  "'%s' is already defined on line %s: remove or rename one of the definitions"
+                      .formatted(name, before.line()))
+              .atLine(statement.line());
         }
       }
       if (RESOURCES.contains(statement.verb())) {
@@ -65,17 +60,14 @@ final class Definitions {
     return List.of(SEPARATE_NAMESPACE_VERBS.contains(verb) ? verb + " " + name : name);
   }
 
-  /**
-   * Returns the id of an option set or, for options merged into an existing set, one name per
-   * option.
-   */
+  /** Returns the ID of an option set, or one name per option if they are merged into a set. */
   private static List<String> optionsOf(Statement statement) {
     List<String> words = statement.words();
-    String first = words.size() > 1 ? words.get(1) : "";
+    String first = statement.firstArgument();
     if (first.startsWith("$id=")) {
       return List.of(first.substring("$id=".length()));
     }
-    if (Scores.hasTrailingColon(first) && Scores.read(Scores.withoutColon(first)) == null) {
+    if (Scores.isIdLabel(first)) {
       return List.of(Scores.withoutColon(first));
     }
     if (words.contains("rule")) {
@@ -91,7 +83,7 @@ final class Definitions {
   /** Extracts the node name from {@code node [ID:|$id=ID] NAME[:TYPE]}. */
   private static String nodeOf(Statement statement) {
     List<String> words = statement.words();
-    String first = words.size() > 1 ? words.get(1) : "";
+    String first = statement.firstArgument();
     boolean id = first.startsWith("$id=") || Scores.hasTrailingColon(first);
     return (id && words.size() > 2 ? words.get(2) : first).split(":", 2)[0];
   }
@@ -101,12 +93,12 @@ final class Definitions {
    * refers to. Returns an empty list if the statement has already been applied.
    */
   List<Statement> withPendingDependencies(Statement statement) {
-    List<Statement> open = new ArrayList<>();
-    collect(statement, open);
-    return open;
+    List<Statement> pending = new ArrayList<>();
+    collect(statement, pending);
+    return pending;
   }
 
-  private void collect(Statement statement, List<Statement> open) {
+  private void collect(Statement statement, List<Statement> pending) {
     if (!executed.add(statement)) {
       return;
     }
@@ -115,10 +107,10 @@ final class Definitions {
       for (String word : statement.words()) {
         Statement definition = resources.get(word.split(":", 2)[0]);
         if (definition != null) {
-          collect(definition, open);
+          collect(definition, pending);
         }
       }
     }
-    open.add(statement);
+    pending.add(statement);
   }
 }

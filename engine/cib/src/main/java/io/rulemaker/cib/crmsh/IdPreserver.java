@@ -4,25 +4,23 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.ConfigurationTree;
 import java.util.List;
 
-/** Preserves element ids when a printed configuration is edited and parsed again. */
+/** Preserves element IDs when a printed configuration is edited and parsed again. */
 public final class IdPreserver {
   private IdPreserver() {}
 
   /**
-   * Restores the previous ids of unchanged elements, so that an edit affects only what was edited.
+   * Restores the previous IDs of unchanged elements, so that an edit affects only what was edited.
    *
-   * @param fresh the configuration parsed from the edited text; modified in place
+   * @param edited the configuration parsed from the edited text; modified in place
    * @param before the configuration that was printed
    */
-  public static void restore(Element fresh, Element before) {
+  public static void restore(Element edited, Element before) {
     ConfigurationTree old = new ConfigurationTree(before);
-    for (Element section : fresh.children()) {
+    for (Element section : edited.children()) {
       for (Element element : List.copyOf(section.children())) {
         Element known = element.id() == null ? null : old.find(element.id());
         if (known != null && SemanticComparison.same(element, known)) {
-          int position = section.children().indexOf(element);
-          element.detach();
-          section.insert(position, known.copy());
+          element.replaceWith(known.copy());
         }
       }
     }

@@ -50,7 +50,7 @@ public final class Lexer {
   }
 
   private List<Statement> read() throws EditException {
-    begin();
+    beginStatement();
     while (at < text.length()) {
       char c = text.charAt(at);
       if (c == '#' && words.isEmpty() && word == null) {
@@ -62,14 +62,14 @@ public final class Lexer {
         endStatement();
         line++;
         at++;
-        begin();
+        beginStatement();
       } else if (isBlank(c)) {
         endWord();
         at++;
       } else if (c == '"' || c == '\'') {
         quoted(c);
       } else {
-        grow(c);
+        currentWord().append(c);
         at++;
       }
     }
@@ -83,18 +83,20 @@ public final class Lexer {
       skipLine();
       line++;
       at++;
-      skipBlanks();
+      at = endOfBlanks(at);
     } while (text.startsWith("# ", at));
   }
 
-  private void skipBlanks() {
-    while (at < text.length() && text.charAt(at) != '\n' && isBlank(text.charAt(at))) {
-      at++;
+  private int endOfBlanks(int from) {
+    int end = from;
+    while (end < text.length() && text.charAt(end) != '\n' && isBlank(text.charAt(end))) {
+      end++;
     }
+    return end;
   }
 
-  private void begin() {
-    skipBlanks();
+  private void beginStatement() {
+    at = endOfBlanks(at);
     Matcher prompt = PROMPT.matcher(text).region(at, text.length());
     if (prompt.lookingAt()) {
       at = prompt.end();
@@ -108,15 +110,9 @@ public final class Lexer {
     return Character.isWhitespace(c) || Character.isSpaceChar(c);
   }
 
-  /**
-   * Returns whether the backslash is followed on its line only by whitespace and an optional
-   * comment.
-   */
+  /** Returns whether only whitespace and an optional comment follow the backslash. */
   private boolean isLineContinuation() {
-    int next = at + 1;
-    while (next < text.length() && text.charAt(next) != '\n' && isBlank(text.charAt(next))) {
-      next++;
-    }
+    int next = endOfBlanks(at + 1);
     return next >= text.length()
         || text.charAt(next) == '\n'
         || text.charAt(next) == '#' && next > at + 1;
@@ -130,38 +126,29 @@ public final class Lexer {
 
   private void quoted(char quote) throws EditException {
     int opened = line;
-    grow();
+    StringBuilder value = currentWord();
     for (at++; at < text.length(); at++) {
       char c = text.charAt(at);
       if (c == quote) {
         at++;
         return;
       }
-      boolean escape =
-          c == '\\'
-              && quote == '"'
-              && at + 1 < text.length()
-              && "\"\\".indexOf(text.charAt(at + 1)) >= 0;
-      if (escape) {
+      if (quote == '"' && (text.startsWith("\\\"", at) || text.startsWith("\\\\", at))) {
         at++;
       }
       if (text.charAt(at) == '\n') {
         line++;
       }
-      word.append(text.charAt(at));
+      value.append(text.charAt(at));
     }
-    throw new EditException("line " + opened + ": unterminated quote [" + quote + "]");
+    throw new EditException("unterminated quote; close it with " + quote).atLine(opened);
   }
 
-  private void grow() {
+  private StringBuilder currentWord() {
     if (word == null) {
       word = new StringBuilder();
     }
-  }
-
-  private void grow(char c) {
-    grow();
-    word.append(c);
+    return word;
   }
 
   private void endWord() {

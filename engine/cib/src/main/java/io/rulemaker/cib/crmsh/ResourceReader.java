@@ -36,7 +36,7 @@ final class ResourceReader {
   /** Parses {@code primitive ID AGENT|@TEMPLATE …} and {@code rsc_template ID AGENT …}. */
   Element primitive(String tag, String id) throws EditException {
     Element primitive = new Element(tag).set("id", ids.of(id));
-    String agent = words.next("the agent, such as ocf:heartbeat:IPaddr2,");
+    String agent = words.next("the agent (such as ocf:heartbeat:IPaddr2)");
     if (agent.startsWith("@")) {
       primitive.set("template", agent.substring(1));
     } else {
@@ -62,10 +62,8 @@ final class ResourceReader {
     String full = text.contains(":") ? text : "ocf:heartbeat:" + text;
     try {
       AgentId agent = AgentId.parse(full);
-      primitive
-          .set("class", agent.standard())
-          .set("provider", agent.provider())
-          .set("type", agent.type());
+      primitive.set("class", agent.standard()).set("provider", agent.provider());
+      primitive.set("type", agent.type());
     } catch (IllegalArgumentException e) {
       throw words.error(e.getMessage());
     }
@@ -88,44 +86,31 @@ final class ResourceReader {
   private void operation(Element primitive) throws EditException {
     Element op = new Element("op").set("name", words.next("the name of the operation"));
     String id = words.takePair("$id");
-    List<String[]> parameters = new ArrayList<>();
+    List<StatementCursor.Pair> parameters = new ArrayList<>();
     while (words.atPair()) {
-      String[] pair = words.nextPair();
-      if (OPERATION_ATTRIBUTES.contains(pair[0])) {
-        op.set(pair[0], pair[1]);
+      StatementCursor.Pair pair = words.nextPair();
+      if (OPERATION_ATTRIBUTES.contains(pair.name())) {
+        op.set(pair.name(), pair.value());
       } else {
         parameters.add(pair);
       }
     }
-    if (!op.has("interval")) {
-      op.set("interval", "0s");
-    }
+    op.set("interval", op.get("interval", "0s"));
     String wanted = primitive.id() + "-" + op.get("name") + "-" + op.get("interval");
     op.set("id", ids.of(id == null ? wanted : id));
-    addParameters(op, parameters);
+    if (!parameters.isEmpty()) {
+      Element block = op.add("instance_attributes", ids.of(op.id() + "-instance_attributes"));
+      for (StatementCursor.Pair pair : parameters) {
+        block.addPair(ids.of(block.id() + "-" + pair.name()), pair.name(), pair.value());
+      }
+    }
     while (blocks.readInto(op, "op_params", "op_meta")) {
-      // the loop condition consumes each block
+      // The loop condition reads each block.
     }
     primitive.getOrCreateChild("operations").add(op);
   }
 
-  private void addParameters(Element op, List<String[]> parameters) {
-    if (parameters.isEmpty()) {
-      return;
-    }
-    Element block =
-        op.add(new Element("instance_attributes"))
-            .set("id", ids.of(op.id() + "-instance_attributes"));
-    for (String[] pair : parameters) {
-      block
-          .add(new Element("nvpair"))
-          .set("id", ids.of(block.id() + "-" + pair[0]))
-          .set("name", pair[0])
-          .set("value", pair[1]);
-    }
-  }
-
-  /** A parsed collective resource: its element, without members, and the ids of its members. */
+  /** A parsed collective resource: its element, without members, and the IDs of its members. */
   record Collective(Element element, List<String> members) {}
 
   /** Parses {@code group ID MEMBER… [params|meta …]}. */
@@ -136,7 +121,7 @@ final class ResourceReader {
       members.add(words.next("a member"));
     }
     if (members.isEmpty()) {
-      throw words.error("group [" + id + "] has no members; expected group ID MEMBER…");
+      throw words.error("group '" + id + "' has no members; expected group ID MEMBER…");
     }
     attributes(group);
     return new Collective(group, members);
@@ -150,13 +135,9 @@ final class ResourceReader {
     if (promotable) {
       Element meta = clone.child("meta_attributes");
       if (meta == null || meta.has("id-ref")) {
-        meta = clone.add(new Element("meta_attributes"));
-        meta.set("id", ids.of(id + "-meta_attributes"));
+        meta = clone.add("meta_attributes", ids.of(id + "-meta_attributes"));
       }
-      meta.add(new Element("nvpair"))
-          .set("id", ids.of(meta.id() + "-promotable"))
-          .set("name", "promotable")
-          .set("value", "true");
+      meta.addPair(ids.of(meta.id() + "-promotable"), "promotable", "true");
     }
     return new Collective(clone, members);
   }
@@ -169,22 +150,19 @@ final class ResourceReader {
     }
   }
 
-  /**
-   * Parses {@code bundle ID docker|podman|rkt k=v… [network …] [storage …] [primitive ID] [meta
-   * …]}.
-   */
+  /** Parses {@code bundle ID RUNTIME K=V… [network …] [storage …] [primitive ID] [meta …]}. */
   Collective bundle(String id) throws EditException {
     Element bundle = new Element("bundle").set("id", ids.of(id));
     List<String> members = new ArrayList<>(1);
     description(bundle);
     Element container = bundle.add(new Element(words.next("docker, podman or rkt")));
-    pairs(container);
+    words.pairsInto(container);
     String masters = container.get("masters"); // the name of promoted-max before Pacemaker 2.0
     container.set("masters", null).set("promoted-max", container.get("promoted-max", masters));
     while (words.has()) {
       if (words.take("network")) {
         Element network = bundle.add(new Element("network"));
-        pairs(network);
+        words.pairsInto(network);
         mappings(network, "port-mapping", id);
       } else if (words.take("storage")) {
         mappings(bundle.add(new Element("storage")), "storage-mapping", id);
@@ -200,15 +178,8 @@ final class ResourceReader {
   private void mappings(Element parent, String tag, String bundle) throws EditException {
     while (words.take(tag)) {
       Element mapping = parent.add(new Element(tag));
-      pairs(mapping);
+      words.pairsInto(mapping);
       mapping.set("id", ids.of(mapping.has("id") ? mapping.id() : bundle + "-" + tag));
-    }
-  }
-
-  private void pairs(Element element) throws EditException {
-    while (words.atPair()) {
-      String[] pair = words.nextPair();
-      element.set(pair[0], pair[1]);
     }
   }
 

@@ -8,16 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Adds resources to a configuration. */
-final class ResourceStatements {
-  private static final List<String> REFERENCES = List.of("rsc", "with-rsc", "first", "then");
-
-  private final Sections sections;
-  private final StatementCursor words;
-
-  ResourceStatements(Sections sections, StatementCursor words) {
-    this.sections = sections;
-    this.words = words;
-  }
+record ResourceStatements(Sections sections, StatementCursor words) {
 
   void execute(String verb) throws EditException {
     String id = words.next("the id");
@@ -39,13 +30,13 @@ final class ResourceStatements {
   }
 
   private void monitor(String name) throws EditException {
-    int colon = name.indexOf(':');
-    Element resource = sections.tree().resource(colon < 0 ? name : name.substring(0, colon));
+    String[] parts = name.split(":", 2);
+    Element resource = sections.tree().resource(parts[0]);
     if (!resource.is("primitive")) {
       throw words.error(
-          "[" + resource.id() + "] is not a primitive; only primitives have operations");
+          "'" + resource.id() + "' is not a primitive; only primitives have operations");
     }
-    Element op = reader(null).monitor(resource.id(), colon < 0 ? null : name.substring(colon + 1));
+    Element op = reader(null).monitor(resource.id(), parts.length > 1 ? parts[1] : null);
     resource.getOrCreateChild("operations").add(op);
   }
 
@@ -68,7 +59,7 @@ final class ResourceStatements {
     for (String member : read.members()) {
       members.add(member(id, member, replaced));
     }
-    if (!isSo(replaced, read.element(), members)) {
+    if (!isUnchanged(replaced, read.element(), members)) {
       assemble(read.element(), members, replaced);
     }
   }
@@ -77,25 +68,19 @@ final class ResourceStatements {
     Element member = sections.tree().findResource(id);
     if (member == null) {
       throw words.error(
-          EditException.Kind.NO_SUCH_THING,
-          "[" + id + "] is listed in [" + owner + "] but is not configured; define it");
+          EditException.Kind.NOT_FOUND,
+          "'" + id + "' is listed in '" + owner + "' but is not configured; define it");
     }
     Element parent = member.parent();
     if (parent != replaced && ConfigurationTree.isResource(parent)) {
       throw words.error(
-          "["
-              + id
-              + "] already belongs to ["
-              + parent.id()
-              + "]; run 'delete "
-              + parent.id()
-              + "' first");
+          "'%1$s' already belongs to '%2$s'; run 'delete %2$s' first".formatted(id, parent.id()));
     }
     return member;
   }
 
   /** Returns whether the existing collective already matches the new definition. */
-  private static boolean isSo(Element existing, Element fresh, List<Element> members) {
+  private static boolean isUnchanged(Element existing, Element fresh, List<Element> members) {
     if (existing == null) {
       return false;
     }
@@ -112,13 +97,13 @@ final class ResourceStatements {
     int position =
         replaced == null ? parent.children().size() : parent.children().indexOf(replaced);
     if (replaced != null) {
-      List<Element> leaving = new ArrayList<>(replaced.children());
-      leaving.removeIf(child -> !ConfigurationTree.isResource(child) || members.contains(child));
+      List<Element> removed = new ArrayList<>(replaced.children());
+      removed.removeIf(child -> !ConfigurationTree.isResource(child) || members.contains(child));
       replaced.detach();
       // A removed member becomes a standalone resource, inserted after the collective.
-      for (Element left : leaving) {
-        left.detach();
-        parent.insert(position, left);
+      for (Element former : removed) {
+        former.detach();
+        parent.insert(position, former);
       }
     }
     for (Element member : members) {
@@ -137,20 +122,9 @@ final class ResourceStatements {
 
   /** Makes the constraints of a resource apply to its new clone. */
   private void renameInConstraints(String from, String to) {
-    Element constraints = sections.configuration().child("constraints");
-    if (constraints == null) {
-      return;
+    for (Element constraint : sections.configuration().childrenOf("constraints")) {
+      constraint.walk(
+          part -> ConfigurationTree.referencesTo(from, part).forEach(name -> part.set(name, to)));
     }
-    constraints.walk(
-        element -> {
-          for (String reference : REFERENCES) {
-            if (from.equals(element.get(reference))) {
-              element.set(reference, to);
-            }
-          }
-          if (element.is("resource_ref") && from.equals(element.id())) {
-            element.set("id", to);
-          }
-        });
   }
 }

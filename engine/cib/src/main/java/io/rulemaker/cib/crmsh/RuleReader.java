@@ -2,14 +2,13 @@ package io.rulemaker.cib.crmsh;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.EditException;
-import java.util.List;
 import java.util.Set;
 
 /**
  * Parses rules: {@code rule [$id=] [$role=] [SCORE:] EXPRESSION [and|or EXPRESSION]…}. Also accepts
  * the pcs forms {@code ( EXPRESSION … )}, {@code resource CLASS:PROVIDER:TYPE} and {@code op NAME}.
  */
-final class RuleReader {
+record RuleReader(StatementCursor words, UniqueIdGenerator ids) {
   static final Set<String> COMPARISONS = Set.of("eq", "ne", "lt", "gt", "lte", "gte");
   static final Set<String> CALENDAR =
       Set.of(
@@ -29,58 +28,46 @@ final class RuleReader {
 
   private static final Set<String> TYPES = Set.of("integer", "number", "string", "version");
 
-  private final StatementCursor words;
-  private final UniqueIdGenerator ids;
-
-  RuleReader(StatementCursor words, UniqueIdGenerator ids) {
-    this.words = words;
-    this.ids = ids;
-  }
-
   /**
    * Parses a rule whose leading keyword has already been consumed.
    *
-   * @param usualScore the default score; null for no default
+   * @param defaultScore the default score; null for no default
    */
-  Element read(String owner, String usualScore) throws EditException {
+  Element read(String owner, String defaultScore) throws EditException {
     Element rule = new Element("rule");
     String id = null;
     String role = null;
     while (words.peek().startsWith("$") || words.peek().startsWith("role=")) {
-      String[] pair = words.nextPair();
-      switch (pair[0]) {
+      StatementCursor.Pair pair = words.nextPair();
+      switch (pair.name()) {
         case "$id-ref" -> {
-          return rule.set("id-ref", pair[1]);
+          return rule.set("id-ref", pair.value());
         }
-        case "$id" -> id = pair[1];
-        case "$role", "role" -> role = pair[1];
-        default -> throw words.error("unexpected [" + pair[0] + "] in a rule");
+        case "$id" -> id = pair.value();
+        case "$role", "role" -> role = pair.value();
+        default -> throw words.error("unexpected '" + pair.name() + "' in a rule");
       }
     }
     rule.set("id", ids.of(id == null ? owner + "-rule" : id)).set("role", role);
-    readScore(rule, usualScore);
+    readScore(rule, defaultScore);
     readExpressions(rule);
     return rule;
   }
 
   /** Parses the score: a number, or the name of an attribute that holds the score. */
-  private void readScore(Element rule, String usualScore) throws EditException {
-    if (!Scores.hasTrailingColon(words.peek())) {
-      rule.set("score", usualScore);
-      return;
-    }
-    String plain = Scores.withoutColon(words.next("the score"));
-    String score = Scores.read(plain);
-    rule.set(score == null ? "score-attribute" : "score", score == null ? plain : score);
+  private void readScore(Element rule, String defaultScore) {
+    String label = words.takeLabel();
+    String score = label == null ? defaultScore : Scores.read(label);
+    rule.set("score", score).set("score-attribute", score == null ? label : null);
   }
 
   private void readExpressions(Element rule) throws EditException {
     String operator = null;
     rule.add(expression(rule.id()));
     while (words.peek().equals("and") || words.peek().equals("or")) {
-      String next = words.next("and, or");
+      String next = words.next("'and' or 'or'");
       if (operator != null && !operator.equals(next)) {
-        throw words.error("a rule cannot mix [and] and [or]; write two rules");
+        throw words.error("a rule cannot mix 'and' and 'or'; write two rules");
       }
       operator = next;
       rule.add(expression(rule.id()));
@@ -92,10 +79,7 @@ final class RuleReader {
     if (operator == null && first.is("rule")) { // the whole expression is parenthesized
       first.detach();
       rule.set("boolean-op", first.get("boolean-op"));
-      for (Element child : List.copyOf(first.children())) {
-        child.detach();
-        rule.add(child);
-      }
+      first.children().forEach(child -> rule.add(child.copy()));
     }
   }
 
@@ -104,22 +88,17 @@ final class RuleReader {
       Element inner = new Element("rule").set("id", ids.of(rule + "-rule")).set("score", "0");
       readExpressions(inner);
       if (!words.take(")")) {
-        throw words.error("[)] is missing");
+        throw words.error("missing ')' in the rule");
       }
-      if (inner.children().size() > 1) {
-        return inner;
-      }
-      Element only = inner.children().get(0);
-      only.detach();
-      return only;
+      return inner.children().size() > 1 ? inner : inner.children().get(0).copy();
     }
     String id = ids.of(rule + "-expression");
     String word = words.next("the expression of the rule");
-    boolean previousLeftOperand = COMPARISONS.contains(words.peek());
-    if (word.equals("resource") && !previousLeftOperand) {
+    boolean isAttributeName = COMPARISONS.contains(words.peek());
+    if (word.equals("resource") && !isAttributeName) {
       return agent(words.next("CLASS:PROVIDER:TYPE")).set("id", id);
     }
-    if (word.equals("op") && !previousLeftOperand) {
+    if (word.equals("op") && !isAttributeName) {
       return new Element("op_expression")
           .set("name", words.next("the operation"))
           .set("interval", words.takePair("interval"))
@@ -139,7 +118,7 @@ final class RuleReader {
     String comparison = operation.substring(colon + 1);
     if (!COMPARISONS.contains(comparison)) {
       throw words.error(
-          "invalid comparison [" + operation + "]; expected ATTRIBUTE eq|ne|lt|gt|lte|gte VALUE");
+          "invalid comparison '" + operation + "'; expected ATTRIBUTE eq|ne|lt|gt|lte|gte VALUE");
     }
     String type = colon < 0 ? null : operation.substring(0, colon);
     String value = words.next("the value");
@@ -177,18 +156,16 @@ final class RuleReader {
       case "in", "in_range" -> inRange(date, id);
       case "spec", "date_spec" -> {
         date.set("operation", "date_spec");
-        calendar(date.add(new Element("date_spec").set("id", ids.of(id + "-date_spec"))));
+        calendar(date.add("date_spec", ids.of(id + "-date_spec")));
       }
       default ->
           throw words.error(
-              "invalid date operation [" + operation + "]; expected date lt|gt|in|spec …");
+              "invalid date operation '" + operation + "'; expected date lt|gt|in|spec …");
     }
     return date.set("id", id);
   }
 
-  /**
-   * Parses {@code start=A end=B} or the pcs form {@code A to B}. A duration may replace the end.
-   */
+  /** Parses {@code start=A end=B} or pcs's {@code A to B}. A duration may replace the end. */
   private void inRange(Element date, String id) throws EditException {
     date.set("operation", "in_range");
     String start = words.takePair("start");
@@ -202,15 +179,15 @@ final class RuleReader {
     }
     date.set("end", end);
     if (end == null) {
-      calendar(date.add(new Element("duration").set("id", ids.of(id + "-duration"))));
+      calendar(date.add("duration", ids.of(id + "-duration")));
     }
   }
 
   private void calendar(Element spec) throws EditException {
     boolean any = false;
     while (words.atPair() && CALENDAR.contains(words.peek().split("=", 2)[0])) {
-      String[] pair = words.nextPair();
-      spec.set(pair[0], pair[1]);
+      StatementCursor.Pair pair = words.nextPair();
+      spec.set(pair.name(), pair.value());
       any = true;
     }
     if (!any) {

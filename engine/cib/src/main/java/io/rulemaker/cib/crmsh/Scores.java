@@ -2,9 +2,7 @@ package io.rulemaker.cib.crmsh;
 
 import java.util.Locale;
 
-/**
- * Parses and formats scores such as {@code inf}, {@code -inf}, {@code mandatory} and {@code 100}.
- */
+/** Parses and formats scores such as {@code inf}, {@code mandatory} and {@code -100}. */
 final class Scores {
   private Scores() {}
 
@@ -33,7 +31,13 @@ final class Scores {
     return word.length() > 1 && word.endsWith(":");
   }
 
+  /** Returns a word without its trailing colon, if it has one. */
   static String withoutColon(String word) {
-    return word.substring(0, word.length() - 1);
+    return hasTrailingColon(word) ? word.substring(0, word.length() - 1) : word;
+  }
+
+  /** Returns whether a word is an ID followed by a colon, rather than a score. */
+  static boolean isIdLabel(String word) {
+    return hasTrailingColon(word) && read(withoutColon(word)) == null;
   }
 }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Maps elements to their configuration sections and inserts them there. */
-final class Sections {
+record Sections(Element configuration, boolean mayReplace) {
   private static final Map<String, String> BY_TAG =
       Map.ofEntries(
           Map.entry("node", "nodes"),
@@ -27,22 +27,8 @@ final class Sections {
           Map.entry("acl_target", "acls"),
           Map.entry("acl_group", "acls"));
 
-  private final Element configuration;
-  private final ConfigurationTree tree;
-  private final boolean mayReplace;
-
-  Sections(Element configuration, boolean mayReplace) {
-    this.configuration = configuration;
-    this.tree = new ConfigurationTree(configuration);
-    this.mayReplace = mayReplace;
-  }
-
-  Element configuration() {
-    return configuration;
-  }
-
   ConfigurationTree tree() {
-    return tree;
+    return new ConfigurationTree(configuration);
   }
 
   /** Returns the section that holds elements with this XML tag, or null if none does. */
@@ -51,26 +37,26 @@ final class Sections {
   }
 
   /**
-   * Returns the element that a new one with this id will replace, or null if there is none.
+   * Returns the element that a new one with this ID will replace, or null if there is none.
    *
    * @param tags the XML tags that the existing element is allowed to have
    */
   Element replaced(StatementCursor words, String id, String... tags) throws EditException {
-    Element existing = tree.find(id);
+    Element existing = tree().find(id);
     if (existing == null) {
       return null;
     }
     if (!List.of(tags).contains(existing.name())) {
       throw words.error(
           EditException.Kind.EXISTS,
-          "id [" + id + "] is already used by " + existing + "; choose another id");
+          "id '" + id + "' is already used by " + existing + "; choose another id");
     }
     if (!mayReplace) {
       throw words.error(
           EditException.Kind.EXISTS,
-          "["
+          "'"
               + id
-              + "] already exists; choose another id, or change it with 'configure edit' or"
+              + "' already exists; choose another id, or change it with 'configure edit' or"
               + " 'configure load'");
     }
     return existing;
@@ -84,10 +70,16 @@ final class Sections {
     if (replaced == null) {
       configuration.getOrCreateChild(of(fresh.name())).add(fresh);
     } else if (!SemanticComparison.same(fresh, replaced)) {
-      Element parent = replaced.parent();
-      int position = parent.children().indexOf(replaced);
-      replaced.detach();
-      parent.insert(position, fresh);
+      replaced.replaceWith(fresh);
     }
+  }
+
+  /** Appends a section, and removes the existing section with the same tag. */
+  void replaceSection(Element section) {
+    Element old = configuration.child(section.name());
+    if (old != null) {
+      old.detach();
+    }
+    configuration.add(section);
   }
 }

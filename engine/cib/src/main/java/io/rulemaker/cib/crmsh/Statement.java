@@ -15,9 +15,13 @@ public record Statement(int line, List<String> words, String raw) {
     return words.get(0);
   }
 
-  /** Returns the word after the verb, without a trailing colon; empty if there is none. */
+  /** Returns the word after the verb; empty if there is none. */
+  String firstArgument() {
+    return words.size() > 1 ? words.get(1) : "";
+  }
+
+  /** Returns the ID that follows the verb, without a trailing colon. */
   String subject() {
-    String word = words.size() > 1 ? words.get(1) : "";
-    return Scores.hasTrailingColon(word) ? Scores.withoutColon(word) : word;
+    return Scores.withoutColon(firstArgument());
   }
 }

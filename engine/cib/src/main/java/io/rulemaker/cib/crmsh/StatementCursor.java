@@ -1,5 +1,6 @@
 package io.rulemaker.cib.crmsh;
 
+import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.EditException;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -12,11 +13,10 @@ final class StatementCursor {
   private final List<String> words;
   private int at;
 
-  /**
-   * Creates a cursor positioned at the first word.
-   *
-   * @param line the line number for error messages; 0 if the statement is not from a file
-   */
+  /** A word of the form {@code NAME=VALUE}. */
+  record Pair(String name, String value) {}
+
+  /** Creates a cursor. The line number is for error messages; it is 0 if there is no file. */
   StatementCursor(int line, List<String> words) {
     this.line = line;
     this.words = words;
@@ -58,10 +58,7 @@ final class StatementCursor {
     return PAIR.matcher(peek()).matches();
   }
 
-  /**
-   * Consumes a {@code NAME=VALUE} word with this name and returns its value, or null if the next
-   * word does not match.
-   */
+  /** Consumes {@code NAME=VALUE} with this name and returns the value, or else null. */
   String takePair(String name) {
     if (peek().startsWith(name + "=")) {
       return words.get(at++).substring(name.length() + 1);
@@ -70,24 +67,36 @@ final class StatementCursor {
   }
 
   /** Consumes a {@code NAME=VALUE} word and returns its name and value. */
-  String[] nextPair() throws EditException {
-    String pair = next("NAME=VALUE");
-    int equals = pair.indexOf('=');
-    return new String[] {pair.substring(0, equals), pair.substring(equals + 1)};
+  Pair nextPair() throws EditException {
+    String[] parts = next("NAME=VALUE").split("=", 2);
+    return new Pair(parts[0], parts[1]);
+  }
+
+  /** Consumes consecutive {@code NAME=VALUE} words and sets them as attributes of an element. */
+  void pairsInto(Element element) throws EditException {
+    while (atPair()) {
+      Pair pair = nextPair();
+      element.set(pair.name(), pair.value());
+    }
+  }
+
+  /** Consumes a word that ends with a colon and returns it without the colon, or else null. */
+  String takeLabel() {
+    return Scores.hasTrailingColon(peek()) ? Scores.withoutColon(words.get(at++)) : null;
   }
 
   /** Fails if any words remain. */
   void end() throws EditException {
     if (has()) {
-      throw error("unexpected [" + peek() + "] in '" + String.join(" ", words) + "'");
+      throw error("unexpected '" + peek() + "' in '" + String.join(" ", words) + "'");
     }
   }
 
   EditException error(String text) {
-    return new EditException(line == 0 ? text : "line " + line + ": " + text);
+    return new EditException(text).atLine(line);
   }
 
   EditException error(EditException.Kind kind, String text) {
-    return new EditException(kind, line == 0 ? text : "line " + line + ": " + text);
+    return new EditException(kind, text).atLine(line);
   }
 }

@@ -1,23 +1,21 @@
 package io.rulemaker.cib.crmsh;
 
+import static io.rulemaker.cib.crmsh.BlockText.CONTINUATION;
+
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.ConfigurationTree;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Formats an element as a crmsh statement. The printer verifies that the result is lossless. */
 final class StatementText {
-  private static final String NEXT = " \\\n\t";
 
   private static final Set<String> CONTAINERS = Set.of("docker", "podman", "rkt");
 
   private final BlockText blocks;
   private final ConstraintText constraints;
 
-  /**
-   * Creates a formatter.
-   *
-   * @param referenced the ids that other elements refer to, which must therefore be printed
-   */
+  /** Creates a formatter that prints the given IDs, because other elements refer to them. */
   StatementText(Set<String> referenced) {
     this.blocks = new BlockText(referenced);
     this.constraints = new ConstraintText(blocks);
@@ -43,46 +41,36 @@ final class StatementText {
   /** Returns the statement for an option set. */
   String of(String section, Element block) {
     String verb = section.equals("crm_config") ? "property" : section;
-    return verb + " " + block.id() + ":" + blocks.inside(block, false);
+    return verb + " " + block.id() + ":" + blocks.contents(block, false);
   }
 
   private static String agent(Element primitive) {
     if (primitive.has("template")) {
       return "@" + primitive.get("template");
     }
-    String provider = primitive.get("provider");
-    return primitive.get("class")
-        + ":"
-        + (provider == null ? "" : provider + ":")
-        + primitive.get("type");
+    String provider = primitive.has("provider") ? primitive.get("provider") + ":" : "";
+    return primitive.get("class") + ":" + provider + primitive.get("type");
   }
 
   private static String members(Element collective) {
-    StringBuilder out = new StringBuilder();
-    for (Element child : collective.children()) {
-      if (ConfigurationTree.isResource(child)) {
-        out.append(' ').append(child.id());
-      }
-    }
-    return out.toString();
+    return ConfigurationTree.members(collective).stream()
+        .map(member -> " " + member.id())
+        .collect(Collectors.joining());
   }
 
   private String contents(Element resource) {
-    StringBuilder out = new StringBuilder();
-    if (resource.has("description")) {
-      out.append(' ').append(BlockText.pair("description", resource.get("description")));
-    }
+    StringBuilder out = new StringBuilder(BlockText.optional(resource, "description"));
     for (Element child : resource.children()) {
       if (SemanticComparison.isEmptyBlock(child)) {
         continue;
       }
       switch (child.name()) {
-        case "instance_attributes" -> out.append(NEXT).append(blocks.of("params", child));
-        case "meta_attributes" -> out.append(NEXT).append(blocks.of("meta", child));
-        case "utilization" -> out.append(NEXT).append(blocks.of("utilization", child));
+        case "instance_attributes" -> out.append(CONTINUATION).append(blocks.of("params", child));
+        case "meta_attributes" -> out.append(CONTINUATION).append(blocks.of("meta", child));
+        case "utilization" -> out.append(CONTINUATION).append(blocks.of("utilization", child));
         case "operations" -> operations(child, out);
         default -> {
-          // members are already listed; any other child makes the printer fall back to XML
+          // Members are already listed. Any other child makes the printer fall back to XML.
         }
       }
     }
@@ -92,19 +80,17 @@ final class StatementText {
   private void operations(Element operations, StringBuilder out) {
     String id = blocks.idIfReferenced(operations);
     if (!id.isEmpty() || operations.has("id-ref")) {
-      out.append(NEXT).append("operations").append(id);
+      out.append(CONTINUATION).append("operations").append(id);
       if (operations.has("id-ref")) {
         out.append(' ').append(BlockText.pair("$id-ref", operations.get("id-ref")));
       }
     }
     for (Element op : operations.children("op")) {
-      out.append(NEXT).append("op ").append(op.get("name")).append(blocks.idIfReferenced(op));
-      op.forEachAttribute(
-          (name, value) -> {
-            if (!name.equals("id") && !name.equals("name")) {
-              out.append(' ').append(BlockText.pair(name, value));
-            }
-          });
+      out.append(CONTINUATION)
+          .append("op ")
+          .append(op.get("name"))
+          .append(blocks.idIfReferenced(op));
+      out.append(BlockText.attributes(op, Set.of("id", "name")));
       for (Element block : op.children()) {
         boolean plain =
             block.is("instance_attributes")
@@ -113,7 +99,7 @@ final class StatementText {
                 && blocks.idIfReferenced(block).isEmpty()
                 && !block.has("id-ref");
         if (plain) {
-          out.append(blocks.inside(block, true));
+          out.append(blocks.contents(block, true));
         } else {
           String keyword = block.is("meta_attributes") ? "op_meta" : "op_params";
           out.append(' ').append(blocks.of(keyword, block));
@@ -124,9 +110,7 @@ final class StatementText {
 
   private String bundle(Element bundle) {
     StringBuilder out = new StringBuilder("bundle ").append(bundle.id());
-    if (bundle.has("description")) {
-      out.append(' ').append(BlockText.pair("description", bundle.get("description")));
-    }
+    out.append(BlockText.optional(bundle, "description"));
     // The container type is printed first, regardless of its position in the XML.
     for (Element child : bundle.children()) {
       if (CONTAINERS.contains(child.name())) {
@@ -144,14 +128,14 @@ final class StatementText {
   private boolean bundlePart(Element part, StringBuilder out) {
     switch (part.name()) {
       case "network", "storage" -> {
-        out.append(NEXT).append(part.name()).append(BlockText.attributes(part, Set.of()));
+        out.append(CONTINUATION).append(part.name()).append(BlockText.attributes(part, Set.of()));
         for (Element mapping : part.children()) {
           out.append(' ').append(mapping.name());
           out.append(BlockText.attributes(mapping, Set.of()));
         }
       }
-      case "primitive" -> out.append(NEXT).append("primitive ").append(part.id());
-      case "meta_attributes" -> out.append(NEXT).append(blocks.of("meta", part));
+      case "primitive" -> out.append(CONTINUATION).append("primitive ").append(part.id());
+      case "meta_attributes" -> out.append(CONTINUATION).append(blocks.of("meta", part));
       default -> {
         return false;
       }
@@ -168,15 +152,12 @@ final class StatementText {
     if (node.has("type")) {
       out.append(':').append(node.get("type"));
     }
-    if (node.has("description")) {
-      out.append(' ').append(BlockText.pair("description", node.get("description")));
-    }
+    out.append(BlockText.optional(node, "description"));
     for (Element block : node.children()) {
-      if (SemanticComparison.isEmptyBlock(block)) {
-        continue;
+      if (!SemanticComparison.isEmptyBlock(block)) {
+        String keyword = block.is("utilization") ? "utilization" : "attributes";
+        out.append(CONTINUATION).append(blocks.of(keyword, block));
       }
-      String keyword = block.is("utilization") ? "utilization" : "attributes";
-      out.append(NEXT).append(blocks.of(keyword, block));
     }
     return out.toString();
   }
@@ -189,7 +170,7 @@ final class StatementText {
 
   private static String fencingTopology(Element topology) {
     StringBuilder out = new StringBuilder("fencing_topology");
-    String before = null;
+    String previous = null;
     for (Element level : topology.children("fencing-level")) {
       String target =
           level.has("target")
@@ -197,9 +178,9 @@ final class StatementText {
               : level.has("target-pattern")
                   ? "pattern:" + level.get("target-pattern")
                   : "attr:" + level.get("target-attribute") + "=" + level.get("target-value");
-      if (!target.equals(before)) {
-        out.append(NEXT).append(BlockText.quoted(target));
-        before = target;
+      if (!target.equals(previous)) {
+        out.append(CONTINUATION).append(BlockText.quoted(target));
+        previous = target;
       }
       out.append(' ').append(BlockText.quoted(level.get("devices", "")));
     }

@@ -5,14 +5,14 @@ import io.rulemaker.cib.edit.ConfigurationTree;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Generates unused ids. */
+/** Generates unused IDs. */
 final class UniqueIdGenerator {
   private final Set<String> taken = new HashSet<>();
 
   /**
-   * Reserves the ids that a configuration already uses.
+   * Reserves the IDs that a configuration already uses.
    *
-   * @param replaced an element being replaced, whose ids may be reused; null if there is none
+   * @param replaced an element being replaced, whose IDs may be reused; null if there is none
    */
   UniqueIdGenerator(Element configuration, Element replaced) {
     collect(configuration, replaced);
@@ -24,17 +24,14 @@ final class UniqueIdGenerator {
       taken.add(element.id());
     }
     for (Element child : element.children()) {
-      // Resources in a replaced collective are kept, and so are their ids.
+      // Resources in a replaced collective are kept, and so are their IDs.
       if (!free || ConfigurationTree.isResource(child)) {
         collect(child, skipped);
       }
     }
   }
 
-  /**
-   * Reserves and returns the requested id, with a suffix ({@code -0}, {@code -1}, …) if it is
-   * taken.
-   */
+  /** Reserves and returns an ID, adding {@code -0}, {@code -1}, … if it is already taken. */
   String of(String wanted) {
     String id = wanted;
     for (int n = 0; !taken.add(id); n++) {

@@ -9,11 +9,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Applies {@code xml <…>}, the statement for elements that crmsh syntax cannot express. */
-final class XmlStatement {
+record XmlStatement(Sections sections, StatementCursor words) {
   private static final Pattern ROOT = Pattern.compile("(?s)\\s*<([\\w-]+).*");
 
   /** Sections that are replaced as a whole. */
-  private static final Set<String> WHOLE =
+  private static final Set<String> REPLACEABLE_SECTIONS =
       Set.of(
           "crm_config",
           "rsc_defaults",
@@ -23,28 +23,16 @@ final class XmlStatement {
           "alerts",
           "acls");
 
-  private final Sections sections;
-  private final StatementCursor words;
-
-  XmlStatement(Sections sections, StatementCursor words) {
-    this.sections = sections;
-    this.words = words;
-  }
-
   void execute(String raw) throws EditException {
     Element element = read(raw.substring("xml".length()));
-    if (WHOLE.contains(element.name())) {
-      Element old = sections.configuration().child(element.name());
-      if (old != null) {
-        old.detach();
-      }
-      sections.configuration().add(element);
+    if (REPLACEABLE_SECTIONS.contains(element.name())) {
+      sections.replaceSection(element);
       return;
     }
     Element replaced =
         element.id() == null ? null : sections.replaced(words, element.id(), element.name());
-    boolean part =
-        replaced != null && WHOLE.contains(replaced.parent().name()); // e.g. an option set
+    // A part of a section, such as an option set, can be replaced but not created.
+    boolean part = replaced != null && REPLACEABLE_SECTIONS.contains(replaced.parent().name());
     if (element.id() == null || Sections.of(element.name()) == null && !part) {
       throw words.error("<" + element.name() + "> cannot be configured on its own");
     }

@@ -24,19 +24,11 @@ public record AgentUse(
     given = Set.copyOf(given);
   }
 
-  /**
-   * Returns all uses of agents in a configuration, in document order.
-   *
-   * @param configuration the element {@code <configuration>}
-   */
+  /** Returns all uses of agents in a {@code <configuration>} element, in document order. */
   public static List<AgentUse> of(Element configuration) {
     ConfigurationTree tree = new ConfigurationTree(configuration);
     List<AgentUse> uses = new ArrayList<>();
-    Element section = configuration.child("resources");
-    if (section == null) {
-      return uses;
-    }
-    for (Element template : section.children("template")) {
+    for (Element template : configuration.childrenOf("resources", "template")) {
       add(uses, template, null, tree);
     }
     for (Element resource : tree.resources()) {

@@ -30,24 +30,24 @@ public final class ChangeReverter {
         current.set(name, old);
       }
     }
-    for (Element fresh : after.children()) {
-      Element present = same(current, fresh);
-      Element old = same(before, fresh);
+    for (Element changed : after.children()) {
+      Element present = counterpart(current, changed);
+      Element old = counterpart(before, changed);
       if (present != null && old == null) {
         present.detach();
       } else if (present != null) {
-        apply(present, old, fresh);
+        apply(present, old, changed);
       }
     }
     for (Element old : before.children()) {
-      if (same(after, old) == null && same(current, old) == null) {
+      if (counterpart(after, old) == null && counterpart(current, old) == null) {
         current.insert(position(current, before, old), old.copy());
       }
     }
   }
 
-  /** Returns the element with the same tag and id; without ids, the one with the same content. */
-  private static Element same(Element parent, Element wanted) {
+  /** Returns the child with the same tag and ID. Elements without IDs are matched by content. */
+  private static Element counterpart(Element parent, Element wanted) {
     boolean single = wanted.id() == null && wanted.parent().children(wanted.name()).size() == 1;
     for (Element child : parent.children(wanted.name())) {
       if (wanted.id() == null
@@ -63,7 +63,7 @@ public final class ChangeReverter {
   private static int position(Element current, Element before, Element old) {
     List<Element> siblings = before.children();
     for (int i = siblings.indexOf(old) - 1; i >= 0; i--) {
-      Element neighbour = same(current, siblings.get(i));
+      Element neighbour = counterpart(current, siblings.get(i));
       if (neighbour != null) {
         return current.children().indexOf(neighbour) + 1;
       }

@@ -46,9 +46,9 @@ public final class ConfigurationEdit {
    * Makes a resource prefer a node with infinite score. Removes an earlier move, and a ban from
    * that node, but not bans from other nodes.
    */
-  public ConfigurationEdit move(String resource, MoveTarget where) throws EditException {
-    require(resource, where.node());
-    placement.move(resource, where);
+  public ConfigurationEdit move(String resource, MoveTarget target) throws EditException {
+    require(resource, target.node());
+    placement.move(resource, target);
     return this;
   }
 
@@ -58,9 +58,9 @@ public final class ConfigurationEdit {
   }
 
   /** Bans a resource from a node, and removes a move to that node. */
-  public ConfigurationEdit ban(String resource, MoveTarget where) throws EditException {
-    require(resource, where.node());
-    placement.ban(resource, where);
+  public ConfigurationEdit ban(String resource, MoveTarget target) throws EditException {
+    require(resource, target.node());
+    placement.ban(resource, target);
     return this;
   }
 
@@ -69,11 +69,7 @@ public final class ConfigurationEdit {
     tree.requireRunnableNode(node);
   }
 
-  /**
-   * Removes moves and bans ({@code crm_resource --clear}).
-   *
-   * @param node null for all nodes
-   */
+  /** Removes moves and bans ({@code crm_resource --clear}); for all nodes if the node is null. */
   public ConfigurationEdit clear(String resource, String node) throws EditException {
     clear(resource, node, null);
     return this;
@@ -132,33 +128,18 @@ public final class ConfigurationEdit {
     if (clone != null && NameValueBlocks.get(target, META, name) == null) {
       target = clone;
     }
-    for (Element inner : tree.resources()) {
-      if (isBelow(inner, target)) {
-        set(inner, META, name, null);
-      }
+    for (Element member : ConfigurationTree.members(target)) {
+      member.findAll(ConfigurationTree::isResource).forEach(inner -> set(inner, META, name, null));
     }
     set(target, META, name, value);
     return target.id();
   }
 
-  private static boolean isBelow(Element inner, Element outer) {
-    for (Element e = inner.parent(); e != null; e = e.parent()) {
-      if (e == outer) {
-        return true;
-      }
-    }
-    return false;
-  }
-
   /** Sets a cluster option; a null value removes it. */
   public ConfigurationEdit property(String name, String value) {
+    Element options = configuration.getOrCreateChild("crm_config");
     NameValueBlocks.set(
-        tree,
-        configuration.getOrCreateChild("crm_config"),
-        "cluster_property_set",
-        "cib-bootstrap-options",
-        name,
-        value);
+        tree, options, "cluster_property_set", "cib-bootstrap-options", name, value);
     return this;
   }
 
@@ -170,10 +151,7 @@ public final class ConfigurationEdit {
   public void removePrintedOptions(Element printed) {
     Element set = tree.find(printed.id());
     if (set != null && OPTION_SECTIONS.contains(set.parent().name())) {
-      set.removeChildren(
-          pair ->
-              printed.children("nvpair").stream()
-                  .anyMatch(old -> old.get("name", "").equals(pair.get("name"))));
+      set.removeChildren(pair -> printed.child("nvpair", "name", pair.get("name")) != null);
     }
   }
 
@@ -185,7 +163,7 @@ public final class ConfigurationEdit {
     return this;
   }
 
-  /** Sets a utilization attribute of a node, its capacity; a null value removes it. */
+  /** Sets a utilization attribute (a capacity) of a node; a null value removes it. */
   public ConfigurationEdit nodeUtilization(String node, String name, String value)
       throws EditException {
     Element element = tree.node(node);
@@ -197,18 +175,13 @@ public final class ConfigurationEdit {
   /** Sets a cluster option in the named property set; a null value removes it. */
   public ConfigurationEdit property(String set, String name, String value) {
     Element options = configuration.getOrCreateChild("crm_config");
-    Element own =
-        options.children("cluster_property_set").stream()
-            .filter(each -> set.equals(each.id()))
-            .findFirst()
-            .orElse(null);
-    if (own == null) {
-      if (value == null) {
-        return this;
-      }
-      own = options.add(new Element("cluster_property_set").set("id", set));
+    Element block = options.child("cluster_property_set", "id", set);
+    if (block == null && value != null) {
+      block = options.add("cluster_property_set", set);
     }
-    NameValueBlocks.set(tree, own, name, value);
+    if (block != null) {
+      NameValueBlocks.set(tree, block, name, value);
+    }
     return this;
   }
 
@@ -234,8 +207,8 @@ public final class ConfigurationEdit {
   }
 
   /** Changes the ID of an element and updates all references to it. */
-  public ConfigurationEdit rename(String id, String fresh) throws EditException {
-    new ElementRenamer(configuration, tree).rename(id, fresh);
+  public ConfigurationEdit rename(String id, String newId) throws EditException {
+    new ElementRenamer(configuration, tree).rename(id, newId);
     return this;
   }
 

@@ -17,8 +17,8 @@ public final class ConfigurationMerger {
    */
   public static void into(Element target, Element loaded) throws EditException {
     for (Element section : loaded.children()) {
-      for (Element fresh : section.children()) {
-        put(target, target.getOrCreateChild(section.name()), fresh.copy());
+      for (Element incoming : section.children()) {
+        put(target, target.getOrCreateChild(section.name()), incoming.copy());
       }
     }
   }
@@ -31,76 +31,77 @@ public final class ConfigurationMerger {
    * @param given an element with an ID, or a wrapper that contains such elements
    */
   public static void overlayOnto(Element target, Element given) throws EditException {
-    boolean wrapper = given.id() == null;
-    Element known = wrapper ? null : known(target, target.getOrCreateChild("nodes"), given);
-    if (wrapper) {
+    if (given.id() == null) {
       for (Element child : given.children()) {
         overlayOnto(target, child);
       }
-    } else if (known != null && known.is(given.name())) {
-      overlay(known, given);
-    } else {
-      throw new EditException(
-          EditException.Kind.NO_SUCH_THING, "cannot update " + given + ": it does not exist");
+      return;
     }
+    Element known = findExisting(target, target.getOrCreateChild("nodes"), given);
+    if (known == null || !known.is(given.name())) {
+      throw EditException.notFound("cannot update " + given + ": it does not exist");
+    }
+    overlay(known, given);
   }
 
   private static void overlay(Element known, Element given) {
     given.forEachAttribute(known::set);
     for (Element child : given.children()) {
-      known.children(child.name()).stream()
-          .filter(each -> child.id() == null || child.id().equals(each.id()))
-          .findFirst()
-          .ifPresentOrElse(same -> overlay(same, child), () -> known.add(child.copy()));
+      Element existing =
+          child.id() == null
+              ? known.child(child.name())
+              : known.child(child.name(), "id", child.id());
+      if (existing == null) {
+        known.add(child.copy());
+      } else {
+        overlay(existing, child);
+      }
     }
   }
 
-  private static void put(Element target, Element section, Element fresh) throws EditException {
-    Element old = known(target, section, fresh);
+  private static void put(Element target, Element section, Element incoming) throws EditException {
+    Element old = findExisting(target, section, incoming);
     if (old == null) {
-      rejectDuplicateResource(target, fresh);
-      section.add(fresh);
+      rejectDuplicateResource(target, incoming);
+      section.add(incoming);
       return;
     }
-    if (!old.is(fresh.name())) {
-      throw new EditException(
-          EditException.Kind.EXISTS,
-          "id [" + fresh.id() + "] is already used by " + old + "; choose another id for " + fresh);
+    if (!old.is(incoming.name())) {
+      throw EditException.exists(
+          "id '"
+              + incoming.id()
+              + "' is already used by "
+              + old
+              + "; choose another id for "
+              + incoming);
     }
-    if (OPTIONS.contains(fresh.name())
+    if (OPTIONS.contains(incoming.name())
         && old.child("rule") == null
-        && fresh.child("rule") == null) {
-      mergeOptions(new ConfigurationTree(target), old, fresh);
+        && incoming.child("rule") == null) {
+      mergeOptions(new ConfigurationTree(target), old, incoming);
       return;
     }
-    if (fresh.is("node")) {
-      fresh.set("uname", old.get("uname"));
+    if (incoming.is("node")) {
+      incoming.set("uname", old.get("uname"));
     }
     Element parent = old.parent();
     int position = parent.children().indexOf(old);
     old.detach();
-    rejectDuplicateResource(target, fresh);
-    parent.insert(position, fresh);
+    rejectDuplicateResource(target, incoming);
+    parent.insert(position, incoming);
   }
 
-  private static Element known(Element target, Element section, Element fresh) {
-    if (fresh.is("node")) {
-      String key = fresh.has("uname") ? "uname" : "id";
-      return section.children("node").stream()
-          .filter(node -> node.get(key, "").equals(fresh.get(key)))
-          .findFirst()
-          .orElse(null);
+  private static Element findExisting(Element target, Element section, Element incoming) {
+    if (incoming.is("node")) {
+      String key = incoming.has("uname") ? "uname" : "id";
+      return section.child("node", key, incoming.get(key));
     }
-    return fresh.id() == null ? null : new ConfigurationTree(target).find(fresh.id());
+    return incoming.id() == null ? null : new ConfigurationTree(target).find(incoming.id());
   }
 
-  private static void mergeOptions(ConfigurationTree tree, Element old, Element fresh) {
-    for (Element pair : fresh.children("nvpair")) {
-      Element known =
-          old.children("nvpair").stream()
-              .filter(p -> pair.get("name", "").equals(p.get("name")))
-              .findFirst()
-              .orElse(null);
+  private static void mergeOptions(ConfigurationTree tree, Element old, Element incoming) {
+    for (Element pair : incoming.children("nvpair")) {
+      Element known = old.child("nvpair", "name", pair.get("name"));
       if (known != null) {
         known.set("value", pair.get("value"));
       } else {
@@ -110,27 +111,21 @@ public final class ConfigurationMerger {
     }
   }
 
-  /**
-   * Rejects a child resource that already exists elsewhere in the configuration, because it would
-   * be duplicated.
-   */
-  private static void rejectDuplicateResource(Element target, Element fresh) throws EditException {
+  /** Rejects a member that already exists elsewhere in the configuration. */
+  private static void rejectDuplicateResource(Element target, Element incoming)
+      throws EditException {
     ConfigurationTree tree = new ConfigurationTree(target);
-    for (Element child : fresh.children()) {
-      if (ConfigurationTree.isResource(child)) {
-        if (child.id() != null && tree.findResource(child.id()) != null) {
-          throw new EditException(
-              EditException.Kind.EXISTS,
-              "resource [" + child.id() + "] already exists outside [" + fresh.id() + "]");
-        }
-        rejectDuplicateResource(target, child);
+    for (Element member : ConfigurationTree.members(incoming)) {
+      if (member.id() != null && tree.findResource(member.id()) != null) {
+        throw EditException.exists(
+            "resource '" + member.id() + "' already exists outside '" + incoming.id() + "'");
       }
+      rejectDuplicateResource(target, member);
     }
   }
 
   /**
-   * Adds the nodes of {@code before} that are missing from the target, since they are still part of
-   * the cluster.
+   * Adds the nodes of {@code before} that the target lacks, since they are still in the cluster.
    */
   public static void keepNodes(Element target, Element before) {
     Element known = before.child("nodes");
@@ -139,10 +134,7 @@ public final class ConfigurationMerger {
     }
     Element nodes = target.getOrCreateChild("nodes");
     for (Element node : known.children("node")) {
-      boolean missing =
-          nodes.children("node").stream()
-              .noneMatch(n -> node.get("uname", "").equals(n.get("uname")));
-      if (missing) {
+      if (nodes.child("node", "uname", node.get("uname")) == null) {
         nodes.add(node.copy());
       }
     }

@@ -12,6 +12,9 @@ public final class ConfigurationTree {
   private static final Set<String> RESOURCES =
       Set.of("primitive", "group", "clone", "master", "bundle");
 
+  /** The attributes with which a constraint refers to a resource. */
+  static final List<String> RESOURCE_ATTRIBUTES = List.of("rsc", "with-rsc", "first", "then");
+
   private static final Set<String> REFERENCE_TAGS =
       Set.of("node", "resource_ref", "obj_ref", "role");
 
@@ -28,21 +31,29 @@ public final class ConfigurationTree {
     return RESOURCES.contains(element.name());
   }
 
+  /** Returns the resources that are direct children of an element. */
+  public static List<Element> members(Element collective) {
+    return collective.children().stream().filter(ConfigurationTree::isResource).toList();
+  }
+
+  /** Returns the attributes with which a constraint, or a part of one, refers to a resource. */
+  public static List<String> referencesTo(String resource, Element element) {
+    List<String> candidates = element.is("resource_ref") ? List.of("id") : RESOURCE_ATTRIBUTES;
+    return candidates.stream().filter(name -> resource.equals(element.get(name))).toList();
+  }
+
   /** Returns all resources in document order, with collective resources before their children. */
   public List<Element> resources() {
     List<Element> found = new ArrayList<>();
-    Element section = configuration.child("resources");
-    if (section != null) {
-      collect(section, found);
-    }
+    collect(configuration.childrenOf("resources"), found);
     return found;
   }
 
-  private static void collect(Element parent, List<Element> found) {
-    for (Element child : parent.children()) {
+  private static void collect(List<Element> elements, List<Element> found) {
+    for (Element child : elements) {
       if (isResource(child)) {
         found.add(child);
-        collect(child, found);
+        collect(child.children(), found);
       }
     }
   }
@@ -52,10 +63,7 @@ public final class ConfigurationTree {
     return resources().stream().filter(r -> id.equals(r.id())).findFirst().orElse(null);
   }
 
-  /**
-   * Returns the IDs of the resources looked up with {@link #resource}, which are those that a
-   * change affects.
-   */
+  /** Returns the IDs looked up with {@link #resource}: the resources that a change affects. */
   public Set<String> named() {
     return named;
   }
@@ -63,21 +71,14 @@ public final class ConfigurationTree {
   /** Returns the resource with the given ID, or throws if there is none. */
   public Element resource(String id) throws EditException {
     Element found = findResource(id);
-    if (found != null) {
-      named.add(id);
-      return found;
+    if (found == null) {
+      throw notConfigured("resource", id, resources().stream().map(Element::id).toList());
     }
-    throw new EditException(
-        EditException.Kind.NO_SUCH_THING,
-        "resource ["
-            + id
-            + "] is not configured; configured resources: "
-            + listed(ids(resources())));
+    named.add(id);
+    return found;
   }
 
-  /**
-   * Returns the clone that directly or indirectly contains a resource, or null if there is none.
-   */
+  /** Returns the clone that directly or indirectly contains a resource, or else null. */
   public static Element enclosingClone(Element resource) {
     for (Element e = resource.parent(); e != null; e = e.parent()) {
       if (e.is("clone") || e.is("master")) {
@@ -87,35 +88,31 @@ public final class ConfigurationTree {
     return null;
   }
 
-  /** Returns the node with the given name, or throws if there is none. */
-  public Element node(String name) throws EditException {
-    List<String> known = new ArrayList<>();
+  /** Returns the node with the given name, or null if there is none. */
+  public Element findNode(String name) {
     Element nodes = configuration.child("nodes");
-    for (Element node : nodes == null ? List.<Element>of() : nodes.children("node")) {
-      if (name.equals(node.get("uname"))) {
-        return node;
-      }
-      known.add(node.get("uname"));
-    }
-    throw new EditException(
-        EditException.Kind.NO_SUCH_THING,
-        "node [" + name + "] is not configured; configured nodes: " + listed(known));
+    return nodes == null ? null : nodes.child("node", "uname", name);
   }
 
-  /**
-   * Checks that a name denotes a node that can run resources: a configured node, a remote node or a
-   * guest node.
-   */
-  public void requireRunnableNode(String name) throws EditException {
-    boolean remote =
-        resources().stream()
-            .anyMatch(
-                r ->
-                    name.equals(NameValueBlocks.get(r, "meta_attributes", "remote-node"))
-                        || name.equals(r.id()) && "remote".equals(r.get("type")));
-    if (!remote) {
-      node(name);
+  /** Returns the node with the given name, or throws if there is none. */
+  public Element node(String name) throws EditException {
+    Element found = findNode(name);
+    if (found == null) {
+      List<Element> nodes = configuration.childrenOf("nodes", "node");
+      throw notConfigured("node", name, nodes.stream().map(node -> node.get("uname")).toList());
     }
+    return found;
+  }
+
+  /** Throws unless the name is that of a configured node, a remote node or a guest node. */
+  public void requireRunnableNode(String name) throws EditException {
+    for (Element resource : resources()) {
+      boolean guest = name.equals(NameValueBlocks.get(resource, "meta_attributes", "remote-node"));
+      if (guest || name.equals(resource.id()) && "remote".equals(resource.get("type"))) {
+        return;
+      }
+    }
+    node(name);
   }
 
   /**
@@ -126,10 +123,7 @@ public final class ConfigurationTree {
     return !REFERENCE_TAGS.contains(element.name());
   }
 
-  /**
-   * Returns the element that owns the given ID, anywhere in the configuration, or null if there is
-   * none.
-   */
+  /** Returns the element that owns the given ID, or null if there is none. */
   public Element find(String id) {
     return find(configuration, id);
   }
@@ -147,6 +141,13 @@ public final class ConfigurationTree {
     return null;
   }
 
+  /** Throws if an element already has the given ID. */
+  public void requireUnusedId(String id) throws EditException {
+    if (find(id) != null) {
+      throw EditException.exists("id '" + id + "' already exists; choose another id");
+    }
+  }
+
   /** Returns an unused ID: the requested one, with a numeric suffix if it is taken. */
   public String unusedId(String wanted) {
     Set<String> taken = new HashSet<>();
@@ -158,12 +159,15 @@ public final class ConfigurationTree {
     return id;
   }
 
-  private static List<String> ids(List<Element> elements) {
-    return elements.stream().map(Element::id).toList();
+  static EditException unknownId(String id) {
+    return EditException.notFound(
+        "id '" + id + "' not found in the configuration; run 'configure show' to list it");
   }
 
-  private static String listed(List<String> names) {
-    int shown = Math.min(10, names.size());
-    return names.subList(0, shown) + (shown < names.size() ? " and more" : "");
+  private static EditException notConfigured(String kind, String name, List<String> known) {
+    int shown = Math.min(10, known.size());
+    String names = known.subList(0, shown) + (shown < known.size() ? " and more" : "");
+    return EditException.notFound(
+        "%s '%s' is not configured; configured %ss: %s".formatted(kind, name, kind, names));
   }
 }

@@ -12,7 +12,7 @@ public final class EditException extends Exception {
     /** A value is invalid. */
     INVALID,
     /** A named element does not exist. */
-    NO_SUCH_THING,
+    NOT_FOUND,
     /** The element to create already exists. */
     EXISTS
   }
@@ -26,6 +26,21 @@ public final class EditException extends Exception {
   public EditException(Kind kind, String message) {
     super(message);
     this.kind = kind;
+  }
+
+  /** Returns the error for an element that does not exist. */
+  public static EditException notFound(String message) {
+    return new EditException(Kind.NOT_FOUND, message);
+  }
+
+  /** Returns the error for an element that already exists. */
+  public static EditException exists(String message) {
+    return new EditException(Kind.EXISTS, message);
+  }
+
+  /** Returns this error prefixed with a 1-based line number, or unchanged if the line is 0. */
+  public EditException atLine(int line) {
+    return line == 0 ? this : new EditException(kind, "line " + line + ": " + getMessage());
   }
 
   public Kind kind() {

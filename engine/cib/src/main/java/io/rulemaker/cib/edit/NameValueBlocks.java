@@ -4,9 +4,7 @@ import io.rulemaker.cib.Element;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/**
- * Reads and writes {@code nvpair}s in the blocks of an element, such as {@code meta_attributes}.
- */
+/** Reads and writes the {@code nvpair}s in blocks such as {@code meta_attributes}. */
 public final class NameValueBlocks {
   private NameValueBlocks() {}
 
@@ -56,26 +54,18 @@ public final class NameValueBlocks {
 
   /** Sets a value in one specific block, ignoring other blocks; a null value removes the name. */
   public static void set(ConfigurationTree tree, Element block, String name, String value) {
-    Element pair =
-        block.children("nvpair").stream()
-            .filter(each -> name.equals(each.get("name")))
-            .findFirst()
-            .orElse(null);
+    Element pair = block.child("nvpair", "name", name);
     if (value == null) {
       block.removeChildren(each -> name.equals(each.get("name")));
     } else if (pair != null) {
       pair.set("value", value);
     } else {
-      block.add(
-          new Element("nvpair")
-              .set("id", tree.unusedId(block.id() + "-" + name))
-              .set("name", name)
-              .set("value", value));
+      block.addPair(tree.unusedId(block.id() + "-" + name), name, value);
     }
   }
 
-  /** Returns the first unconditional block: one that is not a reference and has no rule. */
-  private static Element firstUnconditionalBlock(Element owner, String block) {
+  /** Returns the first block that is not a reference and has no rule, or else null. */
+  public static Element firstUnconditionalBlock(Element owner, String block) {
     return owner.children(block).stream()
         .filter(set -> !set.has("id-ref") && set.child("rule") == null)
         .findFirst()

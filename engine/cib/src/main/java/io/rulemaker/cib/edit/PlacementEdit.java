@@ -1,7 +1,6 @@
 package io.rulemaker.cib.edit;
 
 import io.rulemaker.cib.Element;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -9,107 +8,71 @@ import java.util.function.Predicate;
  * Writes moves and bans as location constraints, using the conventional IDs that all tools share
  * (L-39).
  */
-final class PlacementEdit {
-  private final Element configuration;
+record PlacementEdit(Element configuration) {
 
-  PlacementEdit(Element configuration) {
-    this.configuration = configuration;
-  }
-
-  /** Prefers a node with infinite score; removes an earlier move, and a ban from that node. */
-  void move(String resource, MoveTarget where) {
+  /** Moves a resource to a node, and removes any earlier move and any ban from that node. */
+  void move(String resource, MoveTarget target) {
     String prefer = "cli-prefer-" + resource;
-    String ban = banId(resource, where.node());
+    String ban = banId(resource, target.node());
     deleteWhere(constraint -> prefer.equals(constraint.id()) || ban.equals(constraint.id()));
-    add(
-        resource,
-        where,
-        "INFINITY",
-        prefer,
-        "cli-prefer-rule-" + resource,
-        "cli-prefer-expr-" + resource,
-        "cli-prefer-lifetime-end-" + resource);
+    Ids ids =
+        new Ids(
+            prefer,
+            "cli-prefer-rule-" + resource,
+            "cli-prefer-expr-" + resource,
+            "cli-prefer-lifetime-end-" + resource);
+    add(resource, target, "INFINITY", ids);
   }
 
-  /** Bans from a node, and removes a move to that node, which would contradict it. */
-  void ban(String resource, MoveTarget where) {
-    String id = banId(resource, where.node());
+  /** Bans a resource from a node, and removes a move to that node, which would contradict it. */
+  void ban(String resource, MoveTarget target) {
+    String id = banId(resource, target.node());
     String prefer = "cli-prefer-" + resource;
     deleteWhere(
         constraint ->
             id.equals(constraint.id())
-                || prefer.equals(constraint.id()) && where.node().equals(nodeOf(constraint)));
-    add(resource, where, "-INFINITY", id, id + "-rule", id + "-expr", id + "-lifetime");
+                || prefer.equals(constraint.id()) && target.node().equals(nodeOf(constraint)));
+    add(resource, target, "-INFINITY", new Ids(id, id + "-rule", id + "-expr", id + "-lifetime"));
   }
 
-  /**
-   * Removes moves and bans.
-   *
-   * @param node null for all nodes
-   * @param expiredAt removes only those that expired before this time, in the format of {@link
-   *     MoveTarget#until()}; null for all
-   * @return the IDs of the removed constraints
-   */
+  /** Implements {@link ConfigurationEdit#clear(String, String, String)}. */
   List<String> clear(String resource, String node, String expiredAt) {
-    List<String> cleared = new ArrayList<>();
-    String bans = "cli-ban-" + resource + "-on-";
-    deleteWhere(
-        constraint -> {
-          String id = constraint.id() == null ? "" : constraint.id();
-          // The ban IDs of [web] and [web-on-tuesdays] share a prefix, so check the resource too.
-          boolean ours =
-              id.equals("cli-prefer-" + resource)
-                  || id.startsWith(bans) && resource.equals(constraint.get("rsc"));
-          boolean wanted =
-              ours
-                  && (node == null || node.equals(nodeOf(constraint)))
-                  && (expiredAt == null || expired(constraint, expiredAt));
-          if (wanted) {
-            cleared.add(id);
-          }
-          return wanted;
-        });
-    return cleared;
+    return deleteWhere(
+        constraint ->
+            isMoveOrBan(constraint, resource)
+                && (node == null || node.equals(nodeOf(constraint)))
+                && (expiredAt == null || expired(constraint, expiredAt)));
+  }
+
+  private static boolean isMoveOrBan(Element constraint, String resource) {
+    String id = constraint.get("id", "");
+    // The ban IDs of 'web' and 'web-on-tuesdays' share a prefix, so check the resource too.
+    return id.equals("cli-prefer-" + resource)
+        || id.startsWith(banId(resource, "")) && resource.equals(constraint.get("rsc"));
   }
 
   private static String banId(String resource, String node) {
     return "cli-ban-" + resource + "-on-" + node;
   }
 
-  private void add(
-      String resource,
-      MoveTarget where,
-      String score,
-      String id,
-      String ruleId,
-      String expressionId,
-      String lifetimeId) {
+  /** The IDs of a constraint and of the parts that it has if it expires. */
+  private record Ids(String constraint, String rule, String expression, String lifetime) {}
+
+  private void add(String resource, MoveTarget target, String score, Ids ids) {
     Element constraint =
-        configuration
-            .getOrCreateChild("constraints")
-            .add(new Element("rsc_location"))
-            .set("id", id)
-            .set("rsc", resource)
-            .set("role", where.role());
-    if (where.until() == null) {
-      constraint.set("node", where.node()).set("score", score);
+        configuration.getOrCreateChild("constraints").add("rsc_location", ids.constraint());
+    constraint.set("rsc", resource).set("role", target.role());
+    if (target.until() == null) {
+      constraint.set("node", target.node()).set("score", score);
       return;
     }
-    Element rule =
-        constraint.add(
-            new Element("rule").set("id", ruleId).set("score", score).set("boolean-op", "and"));
-    rule.add(
-        new Element("expression")
-            .set("id", expressionId)
-            .set("attribute", "#uname")
-            .set("operation", "eq")
-            .set("value", where.node())
-            .set("type", "string"));
-    rule.add(
-        new Element("date_expression")
-            .set("id", lifetimeId)
-            .set("operation", "lt")
-            .set("end", where.until()));
+    Element rule = constraint.add("rule", ids.rule()).set("score", score).set("boolean-op", "and");
+    rule.add("expression", ids.expression())
+        .set("attribute", "#uname")
+        .set("operation", "eq")
+        .set("value", target.node())
+        .set("type", "string");
+    rule.add("date_expression", ids.lifetime()).set("operation", "lt").set("end", target.until());
   }
 
   /** Returns the node of a constraint. A constraint with a lifetime specifies it in its rule. */
@@ -126,11 +89,11 @@ final class PlacementEdit {
     return date != null && date.has("end") && date.get("end").compareTo(now) < 0;
   }
 
-  private void deleteWhere(Predicate<Element> condition) {
-    Element constraints = configuration.child("constraints");
-    if (constraints != null) {
-      constraints.removeChildren(
-          constraint -> constraint.is("rsc_location") && condition.test(constraint));
-    }
+  /** Deletes the location constraints that match, and returns their IDs. */
+  private List<String> deleteWhere(Predicate<Element> condition) {
+    List<Element> matching =
+        configuration.childrenOf("constraints", "rsc_location").stream().filter(condition).toList();
+    matching.forEach(Element::detach);
+    return matching.stream().map(Element::id).toList();
   }
 }

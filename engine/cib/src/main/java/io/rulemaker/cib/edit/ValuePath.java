@@ -4,15 +4,9 @@ import io.rulemaker.cib.Element;
 import java.util.List;
 
 /** Changes an existing value, identified by its path {@code ID.[OPERATION.][INTERVAL.]NAME}. */
-final class ValuePath {
+record ValuePath(ConfigurationTree tree) {
   private static final List<String> BLOCKS =
       List.of("instance_attributes", "meta_attributes", "utilization", "cluster_property_set");
-
-  private final ConfigurationTree tree;
-
-  ValuePath(ConfigurationTree tree) {
-    this.tree = tree;
-  }
 
   void set(String path, String value) throws EditException {
     // IDs may contain dots, so try the longest prefix first.
@@ -22,11 +16,10 @@ final class ValuePath {
         return;
       }
     }
-    throw new EditException(
-        EditException.Kind.NO_SUCH_THING,
-        "["
+    throw EditException.notFound(
+        "'"
             + path
-            + "] is not set; to add a value, use 'rulemaker resource param' or 'rulemaker"
+            + "' is not set; to add a value, use 'rulemaker resource param' or 'rulemaker"
             + " resource meta'");
   }
 
@@ -34,8 +27,8 @@ final class ValuePath {
     String name = names[names.length - 1];
     if (names.length > 1) {
       for (Element operation : owner.getOrCreateChild("operations").children("op")) {
-        boolean suggestion = names.length < 3 || names[1].equals(operation.get("interval"));
-        if (suggestion && names[0].equals(operation.get("name"))) {
+        boolean intervalMatches = names.length < 3 || names[1].equals(operation.get("interval"));
+        if (intervalMatches && names[0].equals(operation.get("name"))) {
           operation.set(name, value);
           return true;
         }
@@ -44,11 +37,10 @@ final class ValuePath {
     }
     for (String block : BLOCKS) {
       for (Element set : owner.is(block) ? List.of(owner) : owner.children(block)) {
-        for (Element pair : set.children("nvpair")) {
-          if (name.equals(pair.get("name"))) {
-            pair.set("value", value);
-            return true;
-          }
+        Element pair = set.child("nvpair", "name", name);
+        if (pair != null) {
+          pair.set("value", value);
+          return true;
         }
       }
     }

@@ -8,7 +8,7 @@ import java.util.Objects;
 /**
  * Computes the difference between two XML documents, in the format that {@link XmlPatch} applies.
  *
- * <p>Children are matched by tag and id. If several siblings have the same tag and id, they cannot
+ * <p>Children are matched by tag and ID. If several siblings have the same tag and ID, they cannot
  * be addressed individually, and a change to one of them replaces their parent.
  */
 public final class XmlDiff {

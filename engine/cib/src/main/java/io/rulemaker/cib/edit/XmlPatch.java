@@ -59,26 +59,22 @@ public final class XmlPatch {
       case "modify" -> modify(change, target);
       default ->
           throw new EditException(
-              "invalid patch: unknown operation [" + operation + "] at [" + path + "]");
+              "invalid patch: unknown operation '" + operation + "' at '" + path + "'");
     }
   }
 
   private static void create(Element change, String path, Element parent) throws EditException {
     if (change.children().size() != 1) {
       throw new EditException(
-          "invalid patch: the create operation at [" + path + "] contains no element");
+          "invalid patch: the create operation at '" + path + "' contains no element");
     }
-    Element fresh = change.children().get(0).copy();
-    if (fresh.id() != null
-        && parent.children(fresh.name()).stream().anyMatch(e -> fresh.id().equals(e.id()))) {
-      throw new EditException(
-          EditException.Kind.EXISTS,
-          fresh
-              + " already exists at ["
-              + path
-              + "]; the patch was created from a different configuration");
+    Element created = change.children().get(0).copy();
+    if (parent.child(created.name(), "id", created.id()) != null) {
+      throw EditException.exists(
+          "%s already exists at '%s'; the patch was created from a different configuration"
+              .formatted(created, path));
     }
-    parent.insert(position(change, parent), fresh);
+    parent.insert(position(change, parent), created);
   }
 
   private static int position(Element change, Element parent) {
@@ -88,11 +84,7 @@ public final class XmlPatch {
   }
 
   private static void modify(Element change, Element target) {
-    Element list = change.child("change-list");
-    if (list == null) {
-      return;
-    }
-    for (Element attribute : list.children("change-attr")) {
+    for (Element attribute : change.childrenOf("change-list", "change-attr")) {
       boolean unset = "unset".equals(attribute.get("operation"));
       target.set(attribute.get("name"), unset ? null : attribute.get("value"));
     }
@@ -105,9 +97,8 @@ public final class XmlPatch {
       Matcher step = STEP.matcher(rest).region(1, rest.length());
       Element next = step.lookingAt() ? child(current, step) : null;
       if (next == null) {
-        throw new EditException(
-            EditException.Kind.NO_SUCH_THING,
-            "path [" + path + "] not found; the patch was created from a different configuration");
+        throw EditException.notFound(
+            "path '" + path + "' not found; the patch was created from a different configuration");
       }
       current = next;
       rest = rest.substring(step.end());
@@ -116,13 +107,10 @@ public final class XmlPatch {
   }
 
   private static Element child(Element parent, Matcher step) {
-    List<Element> candidates = parent.children(step.group(1));
     if (step.group(2) != null) {
-      return candidates.stream()
-          .filter(child -> step.group(2).equals(child.id()))
-          .findFirst()
-          .orElse(null);
+      return parent.child(step.group(1), "id", step.group(2));
     }
+    List<Element> candidates = parent.children(step.group(1));
     int number = step.group(3) == null ? 1 : Integer.parseInt(step.group(3));
     return number >= 1 && number <= candidates.size() ? candidates.get(number - 1) : null;
   }

@@ -2,7 +2,6 @@ package io.rulemaker.cib.integration;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Require;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,17 +16,14 @@ import java.util.TreeSet;
  * are stored in the replicated configuration: {@code <integrations><integration id="pager"
  * kind="webhook"><nvpair name="url" value="…"/></integration></integrations>}.
  *
- * @param id its name
- * @param kind how it is connected
  * @param receives true if the cluster receives messages from it, false if the cluster sends it
  *     events
- * @param parameters the configured parameters
  */
 public record Integration(String id, Kind kind, boolean receives, Map<String, String> parameters) {
   /** The name of the configuration section that holds integrations. */
   public static final String SECTION = "integrations";
 
-  private static final String ONE = "integration";
+  private static final String TAG = "integration";
   private static final String NAME = "[A-Za-z][A-Za-z0-9_-]{0,39}";
   private static final String EVENTS = "events";
 
@@ -45,14 +41,16 @@ public record Integration(String id, Kind kind, boolean receives, Map<String, St
     MAIL(List.of("server", "from", "to"), Set.of("user", "password"), null),
     SYSLOG(List.of("server"), Set.of(), null);
 
-    private final List<String> needed;
-    private final Set<String> possible;
-    private final List<String> requiredReceiveParameters;
+    private final List<String> requiredToSend;
+    private final Set<String> optional;
 
-    Kind(List<String> needed, Set<String> possible, List<String> requiredReceiveParameters) {
-      this.needed = needed;
-      this.possible = possible;
-      this.requiredReceiveParameters = requiredReceiveParameters;
+    /** Null if this kind cannot receive messages. */
+    private final List<String> requiredToReceive;
+
+    Kind(List<String> requiredToSend, Set<String> optional, List<String> requiredToReceive) {
+      this.requiredToSend = requiredToSend;
+      this.optional = optional;
+      this.requiredToReceive = requiredToReceive;
     }
 
     /** Returns the name used in the configuration. */
@@ -81,45 +79,36 @@ public record Integration(String id, Kind kind, boolean receives, Map<String, St
   public Optional<String> problem() {
     if (!id.matches(NAME)) {
       return Optional.of(
-          "invalid name [" + id + "]: expected a letter followed by letters, digits, - or _");
+          "invalid name '" + id + "': expected a letter followed by letters, digits, - or _");
     }
-    List<String> needed = receives ? kind.requiredReceiveParameters : kind.needed;
-    if (needed == null) {
+    List<String> required = receives ? kind.requiredToReceive : kind.requiredToSend;
+    if (required == null) {
       return Optional.of(
-          "[" + kind.text() + "] does not support incoming events; use webhook, kafka or mqtt");
+          "'" + kind.text() + "' does not support incoming events; use webhook, kafka or mqtt");
     }
-    for (String name : needed) {
+    for (String name : required) {
       if (parameters.getOrDefault(name, "").isBlank()) {
         return Optional.of(
-            kind.text() + " requires " + String.join(", ", needed) + ": add " + name + "=…");
+            kind.text() + " requires " + String.join(", ", required) + ": add " + name + "=…");
       }
     }
+    Set<String> known = new TreeSet<>(required);
+    known.addAll(receives ? MAPPING : Set.of(EVENTS));
+    known.addAll(kind.optional);
     for (String name : parameters.keySet()) {
-      if (!knows(name)) {
-        Set<String> known = new TreeSet<>(needed);
-        known.addAll(receives ? MAPPING : Set.of(EVENTS));
-        known.addAll(kind.possible);
+      // Any name with a dot, such as security.protocol, is passed on to the Kafka client.
+      boolean clientProperty = kind == Kind.KAFKA && name.indexOf('.') > 0;
+      if (!known.contains(name) && !clientProperty) {
         return Optional.of(
-            "unknown parameter [" + name + "] for " + kind.text() + "; expected one of " + known);
+            "unknown parameter '" + name + "' for " + kind.text() + "; expected one of " + known);
       }
     }
     for (String event : events()) {
       if (!KINDS.contains(event)) {
-        return Optional.of("unknown event kind [" + event + "]; expected one of " + KINDS);
+        return Optional.of("unknown event kind '" + event + "'; expected one of " + KINDS);
       }
     }
     return Optional.empty();
-  }
-
-  /**
-   * Returns whether a parameter is supported. For Kafka, any name with a dot, such as {@code
-   * security.protocol}, is accepted as a Kafka client property.
-   */
-  private boolean knows(String name) {
-    return (receives ? kind.requiredReceiveParameters : kind.needed).contains(name)
-        || kind.possible.contains(name)
-        || (receives ? MAPPING.contains(name) : name.equals(EVENTS))
-        || kind == Kind.KAFKA && name.indexOf('.') > 0;
   }
 
   private List<String> events() {
@@ -137,57 +126,38 @@ public record Integration(String id, Kind kind, boolean receives, Map<String, St
     return parameters.getOrDefault(name, absent);
   }
 
-  /**
-   * Returns the valid integrations in a CIB, in configuration order.
-   *
-   * @param cib the whole CIB; null if there is none
-   */
+  /** Returns the valid integrations in a CIB, in configuration order. The CIB may be null. */
   public static List<Integration> of(Element cib) {
     Element configuration = cib == null ? null : cib.child("configuration");
-    Element section = configuration == null ? null : configuration.child(SECTION);
-    List<Integration> found = new ArrayList<>();
-    if (section != null) {
-      for (Element child : section.children(ONE)) {
-        read(child).filter(one -> one.problem().isEmpty()).ifPresent(found::add);
-      }
+    if (configuration == null) {
+      return List.of();
     }
-    return found;
+    return configuration.childrenOf(SECTION, TAG).stream()
+        .flatMap(element -> read(element).stream())
+        .filter(integration -> integration.problem().isEmpty())
+        .toList();
   }
 
-  /** Parses an integration; empty if it has no id or its kind is unknown to this version. */
+  /** Parses an integration; empty if it has no ID or its kind is unknown to this version. */
   private static Optional<Integration> read(Element element) {
     Map<String, String> parameters = new LinkedHashMap<>();
-    element
-        .children("nvpair")
-        .forEach(pair -> parameters.put(pair.get("name", ""), pair.get("value", "")));
-    return element.id() == null
-        ? Optional.empty()
-        : Kind.of(element.get("kind"))
-            .map(
-                kind ->
-                    new Integration(
-                        element.id(), kind, "true".equals(element.get("receives")), parameters));
+    for (Element pair : element.children("nvpair")) {
+      parameters.put(pair.get("name", ""), pair.get("value", ""));
+    }
+    boolean receives = "true".equals(element.get("receives"));
+    return Kind.of(element.get("kind"))
+        .filter(kind -> element.id() != null)
+        .map(kind -> new Integration(element.id(), kind, receives, parameters));
   }
 
   /** Adds this integration to a configuration, or replaces the one with its name. */
   public void putInto(Element configuration) {
     remove(configuration, id);
-    Element element =
-        configuration
-            .getOrCreateChild(SECTION)
-            .add(new Element(ONE))
-            .set("id", id)
-            .set("kind", kind.text())
-            .set("receives", receives ? "true" : null);
-    parameters.keySet().stream()
-        .sorted()
-        .forEach(
-            name ->
-                element
-                    .add(new Element("nvpair"))
-                    .set("id", "integration-" + id + "-" + name)
-                    .set("name", name)
-                    .set("value", parameters.get(name)));
+    Element element = configuration.getOrCreateChild(SECTION).add(TAG, id);
+    element.set("kind", kind.text()).set("receives", receives ? "true" : null);
+    for (String name : new TreeSet<>(parameters.keySet())) {
+      element.addPair("integration-" + id + "-" + name, name, parameters.get(name));
+    }
   }
 
   /**
@@ -196,7 +166,7 @@ public record Integration(String id, Kind kind, boolean receives, Map<String, St
    */
   public static boolean remove(Element configuration, String id) {
     Element section = configuration.child(SECTION);
-    if (section == null || section.children(ONE).stream().noneMatch(one -> id.equals(one.id()))) {
+    if (section == null || section.child(TAG, "id", id) == null) {
       return false;
     }
     section.removeChildren(one -> id.equals(one.id()));

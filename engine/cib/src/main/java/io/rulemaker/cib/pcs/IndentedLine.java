@@ -51,6 +51,11 @@ record IndentedLine(int number, int indent, String text, List<IndentedLine> belo
     return text.split(":", 2)[0];
   }
 
+  /** Returns the text after the first colon, without annotations or quotes. */
+  String label() {
+    return plain().replaceFirst("^[^:]*:\\s*", "");
+  }
+
   /** Returns the text after the first colon. */
   String rest() {
     String[] parts = text.split(":", 2);
@@ -100,9 +105,7 @@ record IndentedLine(int number, int indent, String text, List<IndentedLine> belo
     }
   }
 
-  /**
-   * Returns the parenthesized annotations by name. Newer pcs versions print them as child lines.
-   */
+  /** Returns the parenthesized annotations by name. Newer pcs prints them as child lines. */
   Map<String, String> remarks() {
     Map<String, String> remarks = new LinkedHashMap<>();
     Matcher matcher = ANNOTATION_PATTERN.matcher(text);
@@ -121,10 +124,7 @@ record IndentedLine(int number, int indent, String text, List<IndentedLine> belo
     return remarks;
   }
 
-  /**
-   * Returns the text without parenthesized annotations and without the quotes that newer pcs
-   * versions add.
-   */
+  /** Returns the text without annotations and without the quotes that newer pcs versions add. */
   String plain() {
     return ANNOTATION_PATTERN
         .matcher(text)

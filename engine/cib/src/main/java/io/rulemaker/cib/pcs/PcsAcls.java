@@ -5,9 +5,7 @@ import io.rulemaker.cib.edit.ConfigurationEdit;
 import io.rulemaker.cib.edit.EditException;
 import java.util.List;
 
-/**
- * Implements {@code pcs acl …}: roles with permissions, and the users and groups assigned to them.
- */
+/** Implements {@code pcs acl …}: roles with permissions, and their users and groups. */
 final class PcsAcls {
   private static final List<String> RIGHTS = List.of("read", "write", "deny");
 
@@ -22,37 +20,33 @@ final class PcsAcls {
   }
 
   String execute() throws EditException {
-    String what = words.next("enable, disable, role, user, group or permission");
-    if (what.equals("enable") || what.equals("disable")) {
-      edit.property("enable-acl", Boolean.toString(what.equals("enable")));
-      return "access control lists: " + what + "d";
+    String subject = words.verb("enable", "disable", "role", "user", "group", "permission");
+    if (subject.equals("enable") || subject.equals("disable")) {
+      edit.property("enable-acl", Boolean.toString(subject.equals("enable")));
+      return "access control lists: " + subject + "d";
     }
-    String verb = words.next("the subcommand");
-    if (what.equals("permission")) {
-      return permission(verb);
+    if (subject.equals("permission")) {
+      return permission(words.next("the subcommand"));
     }
-    boolean create = verb.equals("create");
-    if (what.equals("role") && (verb.equals("assign") || verb.equals("unassign"))) {
+    String verb =
+        subject.equals("role")
+            ? words.verb("create", "delete", "remove", "assign", "unassign")
+            : words.verb("create", "delete", "remove");
+    if (verb.equals("assign") || verb.equals("unassign")) {
       return assign(verb);
     }
-    if (!create && !verb.equals("delete") && !verb.equals("remove")) {
-      throw new EditException(
-          "unknown subcommand [" + verb + "]; expected create, delete, assign or unassign");
-    }
+    boolean create = verb.equals("create");
     String id = words.next("the name");
-    return switch (what) {
-      case "role" -> create ? createRole(id) : deleteRole(id);
-      case "user" -> create ? createHolder("acl_target", id) : delete("acl_target", id);
-      case "group" -> create ? createHolder("acl_group", id) : delete("acl_group", id);
-      default ->
-          throw new EditException(
-              "unknown subcommand [" + what + "]; expected role, user, group or permission");
-    };
+    if (subject.equals("role")) {
+      return create ? createRole(id) : deleteRole(id);
+    }
+    String tag = subject.equals("user") ? "acl_target" : "acl_group";
+    return create ? createAssignee(tag, id) : delete(tag, id);
   }
 
   private String createRole(String id) throws EditException {
     rejectDuplicateId("acl_role", id);
-    Element role = acls.add(new Element("acl_role").set("id", id));
+    Element role = acls.add("acl_role", id);
     words.pairs().forEach(role::set); // the description
     permissions(role);
     return "created role " + id;
@@ -65,18 +59,13 @@ final class PcsAcls {
       String kind = words.next("xpath or id");
       if (!RIGHTS.contains(right) || !kind.equals("xpath") && !kind.equals("id")) {
         throw new EditException(
-            "invalid permission ["
-                + right
-                + " "
-                + kind
-                + "]; expected read|write|deny, then xpath PATH or id ID");
+            "invalid permission '%s %s'; expected read|write|deny, then xpath PATH or id ID"
+                .formatted(right, kind));
       }
-      role.add(new Element("acl_permission"))
-          .set("id", edit.tree().unusedId(role.id() + "-" + right))
-          .set("kind", right)
-          .set(
-              kind.equals("id") ? "reference" : "xpath",
-              words.next("the target of the permission"));
+      Element permission =
+          role.add("acl_permission", edit.tree().unusedId(role.id() + "-" + right));
+      String target = words.next("the target of the permission");
+      permission.set("kind", right).set(kind.equals("id") ? "reference" : "xpath", target);
     }
   }
 
@@ -94,14 +83,14 @@ final class PcsAcls {
     return "deleted permission " + id;
   }
 
-  private String createHolder(String tag, String name) throws EditException {
+  private String createAssignee(String tag, String name) throws EditException {
     rejectDuplicateId(tag, name);
-    Element holder = new Element(tag).set("id", name);
+    Element assignee = new Element(tag).set("id", name);
     for (String role : words.rest()) {
-      holder.add(new Element("role").set("id", find("acl_role", role).id()));
+      assignee.add("role", find("acl_role", role).id());
     }
-    acls.add(holder);
-    return name + " has roles " + holder.children().stream().map(Element::id).toList();
+    acls.add(assignee);
+    return name + " has roles " + assignee.children().stream().map(Element::id).toList();
   }
 
   private String assign(String verb) throws EditException {
@@ -111,24 +100,24 @@ final class PcsAcls {
     words.take("user");
     String name = words.next("the user or group");
     words.end();
-    Element holder = holder(group ? "acl_group" : "acl_target", name);
-    if (holder == null && !group) {
-      holder = holder("acl_group", name);
+    Element assignee = acls.child(group ? "acl_group" : "acl_target", "id", name);
+    if (assignee == null && !group) {
+      assignee = acls.child("acl_group", "id", name);
     }
-    if (holder == null) {
+    if (assignee == null) {
       throw unknown(group ? "acl_group" : "acl_target", name);
     }
-    holder.removeChildren(known -> role.equals(known.id()));
+    assignee.removeChildren(known -> role.equals(known.id()));
     if (verb.equals("assign")) {
-      holder.add(new Element("role").set("id", role));
+      assignee.add("role", role);
     }
-    return name + " has roles " + holder.children().stream().map(Element::id).toList();
+    return name + " has roles " + assignee.children().stream().map(Element::id).toList();
   }
 
   private String deleteRole(String id) throws EditException {
     String message = delete("acl_role", id);
     acls.children()
-        .forEach(holder -> holder.removeChildren(r -> r.is("role") && id.equals(r.id())));
+        .forEach(assignee -> assignee.removeChildren(r -> r.is("role") && id.equals(r.id())));
     return message;
   }
 
@@ -138,24 +127,13 @@ final class PcsAcls {
   }
 
   private void rejectDuplicateId(String tag, String id) throws EditException {
-    if (holder(tag, id) != null) {
-      throw new EditException(
-          EditException.Kind.EXISTS, "[" + id + "] already exists; choose another name");
+    if (acls.child(tag, "id", id) != null) {
+      throw EditException.exists("'" + id + "' already exists; choose another name");
     }
   }
 
-  /**
-   * Looks up an ACL element by tag and id, since a user may have the same id as another element.
-   */
-  private Element holder(String tag, String id) {
-    return acls.children(tag).stream()
-        .filter(known -> id.equals(known.id()))
-        .findFirst()
-        .orElse(null);
-  }
-
   private Element find(String tag, String id) throws EditException {
-    Element found = holder(tag, id);
+    Element found = acls.child(tag, "id", id);
     if (found == null) {
       throw unknown(tag, id);
     }
@@ -163,8 +141,7 @@ final class PcsAcls {
   }
 
   private static EditException unknown(String tag, String id) {
-    return new EditException(
-        EditException.Kind.NO_SUCH_THING,
-        tag.replace("acl_target", "user").replace("acl_", "") + " [" + id + "] not found");
+    return EditException.notFound(
+        tag.replace("acl_target", "user").replace("acl_", "") + " '" + id + "' not found");
   }
 }

@@ -8,40 +8,26 @@ import java.util.List;
 import java.util.Map;
 
 /** Implements {@code pcs alert …}: programs that run on events, and their recipients. */
-final class PcsAlerts {
-  private final ConfigurationEdit edit;
-  private final PcsArguments words;
-
-  PcsAlerts(ConfigurationEdit edit, PcsArguments words) {
-    this.edit = edit;
-    this.words = words;
-  }
+record PcsAlerts(ConfigurationEdit edit, PcsArguments words) {
 
   /**
    * Executes {@code create path=P [id=ID] [options K=V…] [meta K=V…]}, {@code update ID …}, {@code
    * remove ID…} or {@code recipient add ALERT value=V …}.
    */
   String execute() throws EditException {
-    if (words.take("recipient")) {
-      return recipient();
-    }
-    String verb = words.next("create, update, remove or recipient");
+
+    String verb = words.verb("create", "update", "remove", "delete", "recipient");
     Element alerts = edit.result().getOrCreateChild("alerts");
     return switch (verb) {
-      case "create" -> {
-        Map<String, String> pairs = words.pairs();
-        yield create(alerts, "alert", edit.tree().unusedId("alert"), pairs, "path");
-      }
+      case "create" -> create(alerts, "alert", edit.tree().unusedId("alert"), "path");
       case "update" -> update(words.next("the id of the alert"));
-      case "remove", "delete" -> delete(words.rest());
-      default ->
-          throw new EditException(
-              "unknown subcommand [" + verb + "]; expected create, update, remove or recipient");
+      case "recipient" -> recipient();
+      default -> delete(words.rest());
     };
   }
 
   private String recipient() throws EditException {
-    String verb = words.next("add, update or remove");
+    String verb = words.verb("add", "update", "remove", "delete");
     if (verb.equals("remove") || verb.equals("delete")) {
       return delete(words.rest());
     }
@@ -49,33 +35,28 @@ final class PcsAlerts {
     if (verb.equals("update")) {
       return update(owner.id());
     }
-    if (!verb.equals("add")) {
-      throw new EditException("unknown subcommand [" + verb + "]; expected add, update or remove");
-    }
+
     String id = edit.tree().unusedId(owner.id() + "-recipient");
-    return create(owner, "recipient", id, words.pairs(), "value");
+    return create(owner, "recipient", id, "value");
   }
 
-  private String create(
-      Element owner, String tag, String id, Map<String, String> pairs, String required)
+  private String create(Element owner, String tag, String id, String required)
       throws EditException {
+    Map<String, String> pairs = words.pairs();
     if (!pairs.containsKey(required)) {
       throw new EditException("the required parameter " + required + "=… is missing");
     }
     String wanted = pairs.getOrDefault("id", id);
-    if (edit.tree().find(wanted) != null) {
-      throw new EditException(
-          EditException.Kind.EXISTS, "id [" + wanted + "] already exists; choose another id");
-    }
-    Element made = owner.add(new Element(tag).set("id", wanted));
-    pairs.forEach(made::set);
-    blocks(made);
+    edit.tree().requireUnusedId(wanted);
+    Element created = owner.add(tag, wanted);
+    pairs.forEach(created::set);
+    blocks(created);
     return "created " + wanted;
   }
 
   private String update(String id) throws EditException {
     Element changed = find(id);
-    words.pairs().forEach((name, value) -> changed.set(name, value.isEmpty() ? null : value));
+    words.updates().forEach(changed::set);
     blocks(changed);
     return "updated " + id;
   }
@@ -87,17 +68,10 @@ final class PcsAlerts {
         words.end();
       }
       String block = meta ? "meta_attributes" : "instance_attributes";
-      words
-          .pairs()
-          .forEach(
-              (name, value) ->
-                  NameValueBlocks.set(
-                      edit.tree(),
-                      owner,
-                      block,
-                      owner.id() + "-" + block,
-                      name,
-                      value.isEmpty() ? null : value));
+      String id = owner.id() + "-" + block;
+      for (Map.Entry<String, String> pair : words.updates().entrySet()) {
+        NameValueBlocks.set(edit.tree(), owner, block, id, pair.getKey(), pair.getValue());
+      }
     }
   }
 
@@ -111,9 +85,8 @@ final class PcsAlerts {
   private Element find(String id) throws EditException {
     Element found = edit.tree().find(id);
     if (found == null || !found.is("alert") && !found.is("recipient")) {
-      throw new EditException(
-          EditException.Kind.NO_SUCH_THING,
-          "alert or recipient [" + id + "] not found; run 'configure show alert' to list them");
+      throw EditException.notFound(
+          "alert or recipient '" + id + "' not found; run 'configure show alert' to list them");
     }
     return found;
   }

@@ -7,10 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * The arguments of a pcs command, split into options such as {@code --group G} and positional
- * words.
- */
+/** The arguments of a pcs command: options such as {@code --group G}, and positional words. */
 final class PcsArguments {
   private static final Set<String> OPTIONS_WITH_VALUE =
       Set.of("--group", "--before", "--after", "--request-timeout");
@@ -32,14 +29,12 @@ final class PcsArguments {
       } else if (i + 1 < typed.size()) {
         options.put(word, typed.get(++i));
       } else {
-        throw new EditException("option [" + word + "] requires a value");
+        throw new EditException("option '" + word + "' requires a value");
       }
     }
   }
 
-  /**
-   * Returns the value of an option: empty if the option takes no value, null if it was not given.
-   */
+  /** Returns the value of an option: empty for a flag, and null if it was not given. */
   String option(String name) {
     return options.get(name);
   }
@@ -55,24 +50,23 @@ final class PcsArguments {
 
   String next(String what) throws EditException {
     if (!has()) {
-      throw new EditException(what + " is missing after [" + String.join(" ", words) + "]");
+      throw new EditException(what + " is missing after '" + String.join(" ", words) + "'");
     }
     return words.get(at++);
   }
 
   /** Consumes the next word if it is one of the given words, and returns whether it did. */
   boolean take(String... wanted) {
-    boolean there = has() && List.of(wanted).contains(peek());
-    at += there ? 1 : 0;
-    return there;
+    boolean matches = has() && List.of(wanted).contains(peek());
+    at += matches ? 1 : 0;
+    return matches;
   }
 
   /** Returns whether the next word is {@code NAME=VALUE}. */
   boolean atPair() {
     int equals = peek().indexOf('=');
-    return equals > 0
-        && peek().substring(0, equals).indexOf(' ')
-            < 0; // a space before '=' indicates an expression
+    // A space before '=' indicates a rule expression.
+    return equals > 0 && !peek().substring(0, equals).contains(" ");
   }
 
   /** Consumes and returns the consecutive {@code NAME=VALUE} pairs at the current position. */
@@ -83,6 +77,13 @@ final class PcsArguments {
       pairs.put(peek().substring(0, equals), peek().substring(equals + 1));
     }
     return pairs;
+  }
+
+  /** Like {@link #pairs}, but maps an empty value, which removes a setting, to null. */
+  Map<String, String> updates() {
+    Map<String, String> updates = pairs();
+    updates.replaceAll((name, value) -> value.isEmpty() ? null : value);
+    return updates;
   }
 
   /** Consumes and returns all remaining words. */
@@ -113,7 +114,7 @@ final class PcsArguments {
   /** Throws an exception if any words remain. */
   void end() throws EditException {
     if (has()) {
-      throw new EditException("unexpected [" + peek() + "] in [" + String.join(" ", words) + "]");
+      throw new EditException("unexpected '" + peek() + "' in '" + String.join(" ", words) + "'");
     }
   }
 
@@ -122,7 +123,7 @@ final class PcsArguments {
     String expected = "one of " + String.join(", ", valid);
     String verb = next(expected);
     if (!List.of(valid).contains(verb)) {
-      throw new EditException("unknown subcommand [" + verb + "]; expected " + expected);
+      throw new EditException("unknown subcommand '" + verb + "'; expected " + expected);
     }
     return verb;
   }

@@ -8,16 +8,8 @@ import java.util.Map;
 import java.util.Set;
 
 /** Implements {@code pcs resource bundle …}: resources that run in containers. */
-final class PcsBundles {
-  private static final Set<String> ENGINES = Set.of("docker", "podman", "rkt");
-
-  private final ConfigurationEdit edit;
-  private final PcsArguments words;
-
-  PcsBundles(ConfigurationEdit edit, PcsArguments words) {
-    this.edit = edit;
-    this.words = words;
-  }
+record PcsBundles(ConfigurationEdit edit, PcsArguments words) {
+  private static final Set<String> RUNTIMES = Set.of("docker", "podman", "rkt");
 
   /**
    * Executes {@code create ID container docker image=… [network K=V…] [port-map K=V…]… [storage-map
@@ -28,17 +20,14 @@ final class PcsBundles {
     String verb = words.next("create or update");
     String id = words.next("the id");
     if (verb.equals("create")) {
-      if (edit.tree().find(id) != null) {
-        throw new EditException(
-            EditException.Kind.EXISTS, "id [" + id + "] already exists; choose another id");
-      }
+      edit.tree().requireUnusedId(id);
       Element bundle = new Element("bundle").set("id", id);
       parts(bundle);
-      if (bundle.children().stream().noneMatch(child -> ENGINES.contains(child.name()))) {
-        throw new EditException("expected 'container docker|podman image=…' after [" + id + "]");
+      if (findContainer(bundle) == null) {
+        throw new EditException("expected 'container docker|podman image=…' after '" + id + "'");
       }
       edit.result().getOrCreateChild("resources").add(bundle);
-      metaOf(id);
+      applyMeta(id);
       return "created " + id;
     }
     Element bundle = edit.tree().resource(id);
@@ -49,48 +38,45 @@ final class PcsBundles {
     }
     if (verb.equals("reset")) {
       bundle.children().stream()
-          .filter(child -> ENGINES.contains(child.name()))
+          .filter(child -> RUNTIMES.contains(child.name()))
           .toList()
           .forEach(old -> bundle.insert(0, new Element(old.name())));
       Element container = bundle.children().get(0);
       bundle.removeChildren(child -> child != container && !child.is("primitive"));
     }
     parts(bundle);
-    metaOf(id);
+    applyMeta(id);
     return "updated " + id;
   }
 
   /** Parses all parts of a bundle except the meta-attributes, which come last. */
   private void parts(Element bundle) throws EditException {
     while (words.has() && !words.peek().equals("meta")) {
-      String part = words.next("container, network, port-map, storage-map or meta");
-      switch (part) {
+      switch (words.verb("container", "network", "port-map", "storage-map", "meta")) {
         case "container" -> container(bundle);
         case "network" -> set(part(bundle, "network"), words.pairs());
-        case "port-map" -> mapping(bundle, "network", "port-mapping", "port");
-        case "storage-map" -> mapping(bundle, "storage", "storage-mapping", "target-dir");
-        default ->
-            throw new EditException(
-                "unknown keyword ["
-                    + part
-                    + "]; expected container, network, port-map, storage-map or meta");
+        case "port-map" -> mapping(bundle, "network", "port-mapping");
+        default -> mapping(bundle, "storage", "storage-mapping");
       }
     }
   }
 
+  private static Element findContainer(Element bundle) {
+    return bundle.children().stream()
+        .filter(child -> RUNTIMES.contains(child.name()))
+        .findFirst()
+        .orElse(null);
+  }
+
   private void container(Element bundle) throws EditException {
-    String engine = words.atPair() ? null : words.next("docker or podman");
-    Element container =
-        bundle.children().stream()
-            .filter(child -> ENGINES.contains(child.name()))
-            .findFirst()
-            .orElse(null);
+    String runtime = words.atPair() ? null : words.next("docker or podman");
+    Element container = findContainer(bundle);
     if (container == null) {
-      if (engine == null || !ENGINES.contains(engine)) {
+      if (runtime == null || !RUNTIMES.contains(runtime)) {
         throw new EditException(
-            "unknown container runtime [" + engine + "]; expected one of " + ENGINES);
+            "unknown container runtime '" + runtime + "'; expected one of " + RUNTIMES);
       }
-      container = bundle.insert(0, new Element(engine));
+      container = bundle.insert(0, new Element(runtime));
     }
     set(container, words.pairs());
   }
@@ -104,13 +90,12 @@ final class PcsBundles {
     if (part != null) {
       return part;
     }
-    boolean behindNetwork = name.equals("storage") && bundle.child("network") != null;
+    boolean afterNetwork = name.equals("storage") && bundle.child("network") != null;
     int container = bundle.children().isEmpty() ? 0 : 1;
-    return bundle.insert(container + (behindNetwork ? 1 : 0), new Element(name));
+    return bundle.insert(container + (afterNetwork ? 1 : 0), new Element(name));
   }
 
-  private void mapping(Element bundle, String owner, String tag, String named)
-      throws EditException {
+  private void mapping(Element bundle, String owner, String tag) throws EditException {
     Element part = part(bundle, owner);
     if (words.take("remove", "delete")) {
       List<String> ids = words.upTo("container", "network", "port-map", "storage-map", "meta");
@@ -120,8 +105,8 @@ final class PcsBundles {
     words.take("add");
     Map<String, String> pairs = words.pairs();
     String id = bundle.id() + "-" + tag.replace("mapping", "map");
-    if (named.equals("port") && pairs.containsKey(named)) {
-      id += "-" + pairs.get(named);
+    if (tag.equals("port-mapping") && pairs.containsKey("port")) {
+      id += "-" + pairs.get("port");
     }
     Element mapping = part.add(new Element(tag));
     mapping.set("id", pairs.getOrDefault("id", edit.tree().unusedId(id)));
@@ -132,10 +117,10 @@ final class PcsBundles {
     pairs.forEach((name, value) -> element.set(name, value.isEmpty() ? null : value));
   }
 
-  private void metaOf(String id) throws EditException {
+  private void applyMeta(String id) throws EditException {
     if (words.take("meta")) {
-      for (Map.Entry<String, String> pair : words.pairs().entrySet()) {
-        edit.meta(id, pair.getKey(), pair.getValue().isEmpty() ? null : pair.getValue());
+      for (Map.Entry<String, String> pair : words.updates().entrySet()) {
+        edit.meta(id, pair.getKey(), pair.getValue());
       }
     }
     words.end();
@@ -145,10 +130,10 @@ final class PcsBundles {
   }
 
   /** Moves a standalone resource into a bundle. */
-  static void fill(ConfigurationEdit edit, String id, String resource) throws EditException {
+  static void addMember(ConfigurationEdit edit, String id, String resource) throws EditException {
     Element bundle = edit.tree().resource(id);
     if (!bundle.is("bundle") || bundle.child("primitive") != null) {
-      throw new EditException("[" + id + "] is not a bundle, or already contains a resource");
+      throw new EditException("'" + id + "' is not a bundle, or already contains a resource");
     }
     Element inner = edit.tree().resource(resource);
     inner.detach();

@@ -6,6 +6,7 @@ import io.rulemaker.cib.crmsh.Statement;
 import io.rulemaker.cib.edit.ConfigurationEdit;
 import io.rulemaker.cib.edit.EditException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -64,12 +65,7 @@ public final class PcsConfigParser {
     return Lexer.firstWord(text).equals("pcs");
   }
 
-  /**
-   * Parses {@code pcs config} output or a pcs script.
-   *
-   * @param cib a CIB with an empty configuration
-   * @return the resulting configuration
-   */
+  /** Returns the configuration of an empty CIB after applying pcs output or a pcs script to it. */
   public static Element read(Element cib, String text) throws EditException {
     ConfigurationEdit edit = new ConfigurationEdit(cib);
     if (isScript(text)) {
@@ -98,7 +94,7 @@ public final class PcsConfigParser {
         change(edit, words);
       }
     } catch (EditException e) {
-      throw new EditException(e.kind(), "line " + command.line() + ": " + e.getMessage());
+      throw e.atLine(command.line());
     }
   }
 
@@ -121,7 +117,7 @@ public final class PcsConfigParser {
             && words.subList(0, 2).equals(List.of("constraint", "location"))
             && words.get(3).matches("prefers|avoids");
     if (location) {
-      words.subList(4, words.size()).forEach(place -> addNode(edit, place.split("=")[0]));
+      words.subList(4, words.size()).forEach(node -> addNode(edit, node.split("=")[0]));
     }
     if (words.get(0).equals("property")) {
       words.stream()
@@ -135,21 +131,22 @@ public final class PcsConfigParser {
 
   static void addNode(ConfigurationEdit edit, String name) {
     Element nodes = edit.result().getOrCreateChild("nodes");
-    if (nodes.children("node").stream().noneMatch(node -> name.equals(node.get("uname")))) {
+    if (nodes.child("node", "uname", name) == null) {
       String id = Integer.toString(nodes.children().size() + 1);
       nodes.add(new Element("node").set("id", id).set("uname", name));
     }
   }
 
   private void read() throws EditException {
-    boolean known = lines.stream().anyMatch(line -> line.heading().equals("Pacemaker Nodes"));
+    boolean hasPacemakerNodes =
+        lines.stream().anyMatch(line -> line.heading().equals("Pacemaker Nodes"));
     for (IndentedLine line : lines) {
       try {
-        if (!known || !line.heading().equals("Corosync Nodes")) {
+        if (!hasPacemakerNodes || !line.heading().equals("Corosync Nodes")) {
           section(line);
         }
       } catch (EditException e) {
-        throw new EditException(e.kind(), "line " + line.number() + ": " + e.getMessage());
+        throw e.atLine(line.number());
       }
     }
   }
@@ -171,9 +168,9 @@ public final class PcsConfigParser {
       }
       case "Fencing Levels" -> levels(line);
       case "Location Constraints" -> constraints.locations(line);
-      case "Ordering Constraints", "Order Constraints" -> constraints.orders(line);
-      case "Colocation Constraints" -> constraints.colocations(line);
-      case "Ticket Constraints" -> constraints.tickets(line);
+      case "Ordering Constraints", "Order Constraints" -> constraints.parse(line, "order");
+      case "Colocation Constraints" -> constraints.parse(line, "colocation", "add");
+      case "Ticket Constraints" -> constraints.parse(line, "ticket", "add");
       case "Alerts" -> alerts(line);
       case "Resources Defaults" -> defaults(line, List.of("resource", "defaults"));
       case "Operations Defaults" -> defaults(line, List.of("resource", "op", "defaults"));
@@ -198,13 +195,13 @@ public final class PcsConfigParser {
       case "Cluster Name", "Quorum" -> {} // Corosync settings
       default ->
           throw new EditException(
-              "[" + line.text() + "] is not a section heading of 'pcs config' output");
+              "'" + line.text() + "' is not a section heading of 'pcs config' output");
     }
   }
 
   /** Parses the nested lines, each of the form {@code NAME: VALUE} or {@code NAME=VALUE}. */
   private static Map<String, String> values(IndentedLine line) {
-    Map<String, String> values = new java.util.LinkedHashMap<>();
+    Map<String, String> values = new LinkedHashMap<>();
     for (IndentedLine pair : line.below()) {
       String[] parts = pair.text().split("[:=]", 2);
       if (parts.length == 2) {
@@ -214,7 +211,7 @@ public final class PcsConfigParser {
     return values;
   }
 
-  /** Parses defaults, given as plain values or as sets with an id. "No defaults set" is ignored. */
+  /** Parses defaults, given as plain values or as sets with an ID. "No defaults set" is ignored. */
   private void defaults(IndentedLine line, List<String> command) throws EditException {
     for (IndentedLine set : line.below()) {
       if (set.heading().startsWith("Meta Attrs")) {
@@ -271,21 +268,18 @@ public final class PcsConfigParser {
     }
   }
 
-  /**
-   * Parses alerts: {@code Alert: al (path=/usr/bin/x)} with nested options, meta options and
-   * recipients.
-   */
+  /** Parses alerts: {@code Alert: al (path=/usr/bin/x)} with nested options and recipients. */
   private void alerts(IndentedLine line) throws EditException {
     for (IndentedLine alert : line.below()) {
       if (alert.heading().equals("Alert")) {
-        String id = alert.plain().replaceFirst("Alert:\\s*", "");
+        String id = alert.label();
         PcsChange.apply(edit, withOptions(List.of("alert", "create", "id=" + id), alert));
         IndentedLine recipients = alert.child("Recipients");
-        for (IndentedLine childLine :
+        for (IndentedLine entry :
             recipients == null ? List.<IndentedLine>of() : recipients.below()) {
-          String recipient = "id=" + childLine.plain().replaceFirst("Recipient:\\s*", "");
+          String recipient = "id=" + entry.plain().replaceFirst("Recipient:\\s*", "");
           PcsChange.apply(
-              edit, withOptions(List.of("alert", "recipient", "add", id, recipient), childLine));
+              edit, withOptions(List.of("alert", "recipient", "add", id, recipient), entry));
         }
       }
     }

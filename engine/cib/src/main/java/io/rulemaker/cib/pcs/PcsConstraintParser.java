@@ -8,29 +8,24 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Parses constraints from the output of {@code pcs constraint config}. */
-final class PcsConstraintParser {
+record PcsConstraintParser(ConfigurationEdit edit) {
   /** Matches lines such as {@code resource 'web' prefers node 'n1' with score 50}. */
-  private static final Pattern PLACE =
+  private static final Pattern NODE_PREFERENCE =
       Pattern.compile(
           "resource (pattern )?'([^']+)' (prefers|avoids) node '([^']+)' with score (\\S+).*");
 
-  private final ConfigurationEdit edit;
-
-  PcsConstraintParser(ConfigurationEdit edit) {
-    this.edit = edit;
-  }
-
   void locations(IndentedLine section) throws EditException {
     for (IndentedLine line : section.below()) {
-      Matcher place = PLACE.matcher(line.text());
-      if (place.matches()) {
-        String score = place.group(5);
+      Matcher preference = NODE_PREFERENCE.matcher(line.text());
+      if (preference.matches()) {
+        String score = preference.group(5);
         location(
-            (place.group(1) == null ? "" : "regexp%") + place.group(2),
-            place.group(4),
-            place.group(3).equals("avoids") ? "-" + score : score,
+            (preference.group(1) == null ? "" : "regexp%") + preference.group(2),
+            preference.group(4),
+            preference.group(3).equals("avoids") ? "-" + score : score,
             line);
       } else if (line.text().startsWith("resource '")) {
         rules(line.plain(), line.remarks().get("id"), line);
@@ -48,26 +43,18 @@ final class PcsConstraintParser {
       switch (line.heading()) {
         case "Enabled on", "Disabled on" -> {
           if (!line.rest().isEmpty()) {
-            location(name, node(line), line.remarks().get("score"), line);
+            location(name, line.label(), line.remarks().get("score"), line);
           }
           for (IndentedLine node : line.below()) {
-            location(name, node(node), node.remarks().get("score"), node);
+            location(name, node.label(), node.remarks().get("score"), node);
           }
         }
-        case "Constraint" -> rules(name, line.plain().replaceFirst("Constraint:\\s*", ""), line);
+        case "Constraint" -> rules(name, line.label(), line);
         default ->
-            throw new EditException(
-                "line "
-                    + line.number()
-                    + ": ["
-                    + line.text()
-                    + "] is not a valid location constraint");
+            throw new EditException("'" + line.text() + "' is not a valid location constraint")
+                .atLine(line.number());
       }
     }
-  }
-
-  private static String node(IndentedLine line) {
-    return line.plain().replaceFirst("^[^:]*:\\s*", "");
   }
 
   private void location(String resource, String node, String score, IndentedLine line)
@@ -123,20 +110,9 @@ final class PcsConstraintParser {
             + (duration == null ? "" : duration.plain().replaceFirst("Duration:", ""));
   }
 
-  void orders(IndentedLine section) throws EditException {
-    each(section, List.of("constraint", "order"));
-  }
-
-  void colocations(IndentedLine section) throws EditException {
-    each(section, List.of("constraint", "colocation", "add"));
-  }
-
-  void tickets(IndentedLine section) throws EditException {
-    each(section, List.of("constraint", "ticket", "add"));
-  }
-
   /** Parses constraints that pcs prints in its own command syntax, with options in parentheses. */
-  private void each(IndentedLine section, List<String> command) throws EditException {
+  void parse(IndentedLine section, String... subcommand) throws EditException {
+    List<String> command = Stream.concat(Stream.of("constraint"), Stream.of(subcommand)).toList();
     for (IndentedLine line : section.below()) {
       if (line.heading().equals("Resource Sets")) {
         for (IndentedLine set : line.below()) {
@@ -144,9 +120,10 @@ final class PcsConstraintParser {
           words.addAll(List.of(set.plain().split("\\s+")));
           int last = set.text().lastIndexOf("(id:");
           if (last > 0) {
-            words.add(words.contains("setoptions") ? "" : "setoptions");
+            if (!words.contains("setoptions")) {
+              words.add("setoptions");
+            }
             words.add("id=" + set.text().substring(last + 4).replace(")", ""));
-            words.removeIf(String::isEmpty);
           }
           PcsChange.apply(edit, words);
         }

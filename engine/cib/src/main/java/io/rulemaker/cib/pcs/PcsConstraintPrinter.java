@@ -13,7 +13,7 @@ final class PcsConstraintPrinter {
   private final PcsOutputBuilder out;
 
   PcsConstraintPrinter(Element configuration, PcsOutputBuilder out) {
-    this.constraints = configuration.getOrCreateChild("constraints").children();
+    this.constraints = configuration.childrenOf("constraints");
     this.out = out;
   }
 
@@ -49,8 +49,8 @@ final class PcsConstraintPrinter {
 
   private void ofResource(String name, List<Element> locations) {
     out.add(1, name);
-    places("Enabled on:", locations.stream().filter(l -> !isBan(l)).toList());
-    places("Disabled on:", locations.stream().filter(l -> isBan(l)).toList());
+    nodeScores("Enabled on:", locations.stream().filter(l -> !isBan(l)).toList());
+    nodeScores("Disabled on:", locations.stream().filter(l -> isBan(l)).toList());
     for (Element location : locations) {
       if (location.child("rule") != null) {
         out.add(2, "Constraint: " + location.id() + discovery(location));
@@ -63,12 +63,12 @@ final class PcsConstraintPrinter {
     return location.get("score", "").startsWith("-");
   }
 
-  private void places(String heading, List<Element> locations) {
-    List<Element> places = locations.stream().filter(l -> l.has("node")).toList();
-    if (!places.isEmpty()) {
+  private void nodeScores(String heading, List<Element> locations) {
+    List<Element> nodeScores = locations.stream().filter(l -> l.has("node")).toList();
+    if (!nodeScores.isEmpty()) {
       out.add(2, heading);
     }
-    for (Element place : places) {
+    for (Element place : nodeScores) {
       String score = " (score:" + place.get("score") + ")";
       out.add(3, "Node: " + place.get("node") + score + discovery(place), place);
     }
@@ -80,7 +80,7 @@ final class PcsConstraintPrinter {
   }
 
   static void rule(Element rule, int level, PcsOutputBuilder out) {
-    String options = PcsOutputBuilder.formatInline(PcsOutputBuilder.attributes(rule, "id"));
+    String options = PcsOutputBuilder.sortedAttributes(rule, "id");
     out.add(level, "Rule: " + options, rule);
     for (Element part : rule.children()) {
       if (part.is("rule")) {
@@ -129,10 +129,8 @@ final class PcsConstraintPrinter {
       String kind =
           order.get("kind", order.get("score", "1").equals("0") ? "Optional" : "Mandatory");
       boolean oneWay = "false".equals(order.get("symmetrical"));
-      out.add(
-          1,
-          first + " then " + then + " (kind:" + kind + ")" + (oneWay ? " (non-symmetrical)" : ""),
-          order);
+      String annotations = " (kind:" + kind + ")" + (oneWay ? " (non-symmetrical)" : "");
+      out.add(1, first + " then " + then + annotations, order);
     }
     sets("rsc_order");
   }
@@ -160,14 +158,9 @@ final class PcsConstraintPrinter {
   void tickets() {
     out.add(0, "Ticket Constraints:");
     for (Element ticket : of("rsc_ticket", false)) {
-      String role =
-          ticket.has("rsc-role")
-              ? PcsOutputBuilder.role("rsc-role", ticket.get("rsc-role")) + " "
-              : "";
-      String options =
-          PcsOutputBuilder.formatInline(
-              PcsOutputBuilder.attributes(ticket, "id", "rsc", "rsc-role"));
-      out.add(1, role + ticket.get("rsc") + " " + options, ticket);
+      String role = PcsOutputBuilder.role("rsc-role", ticket.get("rsc-role", ""));
+      String options = PcsOutputBuilder.sortedAttributes(ticket, "id", "rsc", "rsc-role");
+      out.add(1, (role + " " + ticket.get("rsc")).stripLeading() + " " + options, ticket);
     }
     sets("rsc_ticket");
   }
@@ -182,17 +175,15 @@ final class PcsConstraintPrinter {
           constraint.children("resource_set").stream()
               .map(this::set)
               .collect(Collectors.joining(" "));
-      Map<String, String> options = PcsOutputBuilder.attributes(constraint, "id");
-      String optionsSuffix =
-          options.isEmpty() ? "" : " setoptions " + PcsOutputBuilder.formatInline(options);
-      out.add(2, sets + optionsSuffix, constraint);
+      String options = PcsOutputBuilder.sortedAttributes(constraint, "id");
+      out.add(2, sets + (options.isEmpty() ? "" : " setoptions " + options), constraint);
     }
   }
 
   private String set(Element set) {
     String names =
         set.children("resource_ref").stream().map(Element::id).collect(Collectors.joining(" "));
-    String options = PcsOutputBuilder.formatInline(PcsOutputBuilder.attributes(set, "id"));
+    String options = PcsOutputBuilder.sortedAttributes(set, "id");
     return "set " + names + (options.isEmpty() ? "" : " " + options) + out.id(set);
   }
 }

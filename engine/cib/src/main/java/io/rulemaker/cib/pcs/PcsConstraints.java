@@ -5,6 +5,7 @@ import io.rulemaker.cib.crmsh.CrmshLoader;
 import io.rulemaker.cib.edit.ConfigurationEdit;
 import io.rulemaker.cib.edit.EditException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -14,33 +15,19 @@ import java.util.Set;
  * Implements the {@code pcs constraint …} commands that change the configuration, in old and new
  * syntax.
  */
-final class PcsConstraints {
+record PcsConstraints(ConfigurationEdit edit, PcsArguments words) {
   private static final Set<String> ACTIONS = Set.of("start", "stop", "promote", "demote");
 
   private static final Set<String> ROLES =
       Set.of("started", "stopped", "master", "slave", "promoted", "unpromoted");
 
-  private final ConfigurationEdit edit;
-  private final PcsArguments words;
-
-  PcsConstraints(ConfigurationEdit edit, PcsArguments words) {
-    this.edit = edit;
-    this.words = words;
-  }
-
   String execute() throws EditException {
-    String kind = words.next("location, order, colocation, ticket or remove");
-    return switch (kind) {
+    return switch (words.verb("location", "order", "colocation", "ticket", "remove", "delete")) {
       case "location" -> location();
       case "order" -> order();
       case "colocation" -> colocation();
       case "ticket" -> ticket();
-      case "remove", "delete" -> delete(words.rest());
-      default ->
-          throw new EditException(
-              "unknown subcommand ["
-                  + kind
-                  + "]; expected location, order, colocation, ticket or remove");
+      default -> delete(words.rest());
     };
   }
 
@@ -74,18 +61,16 @@ final class PcsConstraints {
       return statement(statement);
     }
     String resource = resource(first);
-    String verb = words.next("prefers, avoids or rule");
+    String verb = words.verb("prefers", "avoids", "rule");
     if (verb.equals("rule")) {
       return rule(first, resource);
     }
-    if (!verb.equals("prefers") && !verb.equals("avoids")) {
-      throw new EditException("unknown keyword [" + verb + "]; expected prefers, avoids or rule");
-    }
-    List<String> made = new ArrayList<>();
-    for (String place : words.rest()) {
-      int equals = place.indexOf('=');
-      String node = equals < 0 ? place : place.substring(0, equals);
-      String score = equals < 0 ? "INFINITY" : place.substring(equals + 1);
+
+    List<String> created = new ArrayList<>();
+    for (String preference : words.rest()) {
+      String[] parts = preference.split("=", 2);
+      String node = parts[0];
+      String score = parts.length > 1 ? parts[1] : "INFINITY";
       if (verb.equals("avoids")) {
         score = score.startsWith("-") ? score.substring(1) : "-" + score;
       }
@@ -95,18 +80,15 @@ final class PcsConstraints {
           .getOrCreateChild("constraints")
           .removeChildren(old -> old.id() != null && old.id().startsWith(id + "-"));
       statement(List.of("location", id + "-" + score, resource, score + ":", node));
-      made.add(node + " (" + score + ")");
+      created.add(node + " (" + score + ")");
     }
-    if (made.isEmpty()) {
+    if (created.isEmpty()) {
       throw new EditException("the node is missing; expected NODE or NODE=SCORE");
     }
-    return first + " " + verb + " " + String.join(", ", made);
+    return first + " " + verb + " " + String.join(", ", created);
   }
 
-  /**
-   * Converts a pcs resource reference to crmsh syntax, in which a pattern is written between
-   * slashes.
-   */
+  /** Converts a pcs resource reference to crmsh syntax, which encloses a pattern in slashes. */
   private String resource(String text) throws EditException {
     if (text.startsWith("regexp%")) {
       return "/" + text.substring("regexp%".length()) + "/";
@@ -137,10 +119,10 @@ final class PcsConstraints {
 
   private String order() throws EditException {
     if (words.take("remove", "delete")) {
-      return forget("rsc_order", "first", "then");
+      return deleteBetween("rsc_order", "first", "then");
     }
     if (words.take("set")) {
-      return sets("rsc_order", "order", "action");
+      return sets("rsc_order", "order");
     }
     words.take("add");
     String first = name(ACTIONS);
@@ -167,7 +149,13 @@ final class PcsConstraints {
       }
     }
     if (id == null) {
-      id = "order-" + plain(first) + "-" + plain(then) + "-" + kind.toLowerCase(Locale.ROOT);
+      id =
+          "order-"
+              + withoutSuffix(first)
+              + "-"
+              + withoutSuffix(then)
+              + "-"
+              + kind.toLowerCase(Locale.ROOT);
     }
     List<String> statement = new ArrayList<>(List.of("order", id, kind + ":", first, then));
     statement.addAll(extraOptions);
@@ -203,35 +191,33 @@ final class PcsConstraints {
     };
   }
 
-  private static String plain(String name) {
+  private static String withoutSuffix(String name) {
     return name.replaceFirst(":.*", "");
   }
 
   private String colocation() throws EditException {
     if (words.take("remove", "delete")) {
-      return forget("rsc_colocation", "rsc", "with-rsc");
+      return deleteBetween("rsc_colocation", "rsc", "with-rsc");
     }
     if (words.take("set")) {
-      return sets("rsc_colocation", "colocation", "role");
+      return sets("rsc_colocation", "colocation");
     }
     words.take("add");
     String dependent = name(ROLES);
     words.take("with");
     String primary = name(ROLES);
-    String score = "INFINITY";
-    if (words.has() && !words.atPair()) {
-      score = words.next("the score");
-    }
+    String score = words.has() && !words.atPair() ? words.next("the score") : "INFINITY";
     Map<String, String> options = words.pairs();
     words.end();
     score = options.getOrDefault("score", score);
     if (options.containsKey("rsc-role")) {
-      dependent = plain(dependent) + ":" + role(options.get("rsc-role"));
+      dependent = withoutSuffix(dependent) + ":" + role(options.get("rsc-role"));
     }
     if (options.containsKey("with-rsc-role")) {
-      primary = plain(primary) + ":" + role(options.get("with-rsc-role"));
+      primary = withoutSuffix(primary) + ":" + role(options.get("with-rsc-role"));
     }
-    String id = "colocation-" + plain(dependent) + "-" + plain(primary) + "-" + score;
+    String id =
+        "colocation-" + withoutSuffix(dependent) + "-" + withoutSuffix(primary) + "-" + score;
     List<String> statement = new ArrayList<>();
     statement.addAll(List.of("colocation", options.getOrDefault("id", id), score + ":"));
     statement.addAll(List.of(dependent, primary));
@@ -242,48 +228,40 @@ final class PcsConstraints {
     return "colocated " + dependent + " with " + primary + " (score " + score + ")";
   }
 
-  /**
-   * Removes the constraints of this kind between two resources, or all that refer to a given name.
-   */
-  private String forget(String tag, String firstId, String secondId) throws EditException {
+  /** Removes the constraints of one kind between two resources, or all that refer to a name. */
+  private String deleteBetween(String tag, String firstId, String secondId) throws EditException {
     List<String> named = words.rest();
     Element constraints = edit.result().getOrCreateChild("constraints");
     int before = constraints.children().size();
-    constraints.removeChildren(
-        constraint ->
-            constraint.is(tag)
-                && (named.size() == 2
-                    ? named.get(0).equals(constraint.get(firstId))
-                        && named.get(1).equals(constraint.get(secondId))
-                    : named.contains(constraint.id())
-                        || named.contains(constraint.get(firstId))
-                        || named.contains(constraint.get(secondId))));
+    for (Element constraint : constraints.children(tag)) {
+      List<String> ends = Arrays.asList(constraint.get(firstId), constraint.get(secondId));
+      boolean mentioned =
+          named.contains(constraint.id()) || ends.stream().anyMatch(named::contains);
+      if (named.size() == 2 ? named.equals(ends) : mentioned) {
+        constraint.detach();
+      }
+    }
     if (constraints.children().size() == before) {
-      throw new EditException(
-          EditException.Kind.NO_SUCH_THING, "no such constraint exists between " + named);
+      throw EditException.notFound("no such constraint exists between " + named);
     }
     return "deleted the constraints between " + String.join(" and ", named);
   }
 
-  /**
-   * Parses {@code set R… [K=V…] [set R… [K=V…]]… [setoptions K=V…]}; the first word has already
-   * been consumed.
-   */
-  private String sets(String tag, String prefix, String suffix) throws EditException {
+  /** Parses {@code R… [K=V…] [set R… [K=V…]]… [setoptions K=V…]} after the word {@code set}. */
+  private String sets(String tag, String prefix) throws EditException {
     Element constraint = new Element(tag);
     List<String> names = new ArrayList<>();
     do {
       Element set = constraint.add(new Element("resource_set"));
-      while (words.has()
-          && !words.atPair()
-          && !List.of("set", "setoptions").contains(words.peek())) {
+      while (words.has() && !words.atPair() && !words.peek().matches("set|setoptions")) {
         String id = edit.tree().resource(words.next("the resource")).id();
-        set.add(new Element("resource_ref").set("id", id));
+        set.add("resource_ref", id);
         names.add(id);
       }
-      words
-          .pairs()
-          .forEach((name, value) -> set.set(name, name.equals("role") ? role(value) : value));
+      words.pairs().forEach(set::set);
+      if (set.has("role")) {
+        set.set("role", role(set.get("role")));
+      }
     } while (words.take("set"));
     if (words.take("setoptions")) {
       words.pairs().forEach(constraint::set);
@@ -310,23 +288,18 @@ final class PcsConstraints {
 
   private String ticket() throws EditException {
     if (words.take("remove", "delete")) {
-      return forget("rsc_ticket", "ticket", "rsc");
+      return deleteBetween("rsc_ticket", "ticket", "rsc");
     }
     if (words.take("set")) {
-      return sets("rsc_ticket", "ticket", "role");
+      return sets("rsc_ticket", "ticket");
     }
     words.take("add");
     String ticket = words.next("the ticket");
     String resource = name(ROLES);
     Map<String, String> options = words.pairs();
-    String id = options.remove("id");
-    List<String> statement =
-        new ArrayList<>(
-            List.of(
-                "rsc_ticket",
-                id == null ? "ticket-" + ticket + "-" + plain(resource) : id,
-                ticket + ":",
-                resource));
+    String id = options.getOrDefault("id", "ticket-" + ticket + "-" + withoutSuffix(resource));
+    options.remove("id");
+    List<String> statement = new ArrayList<>(List.of("rsc_ticket", id, ticket + ":", resource));
     options.forEach((name, value) -> statement.add(name + "=" + value));
     words.end();
     statement(statement);

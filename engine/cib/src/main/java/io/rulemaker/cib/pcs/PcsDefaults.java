@@ -10,25 +10,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Implements {@code pcs resource [op] defaults …}: the defaults for all resources or operations.
+ * Implements {@code pcs resource [op] defaults …}.
+ *
+ * @param section {@code rsc_defaults} or {@code op_defaults}
  */
-final class PcsDefaults {
+record PcsDefaults(ConfigurationEdit edit, PcsArguments words, String section) {
   private static final String BLOCK = "meta_attributes";
-
-  private final ConfigurationEdit edit;
-  private final PcsArguments words;
-  private final String section;
-
-  /**
-   * Creates a handler for one defaults section.
-   *
-   * @param section {@code rsc_defaults} or {@code op_defaults}
-   */
-  PcsDefaults(ConfigurationEdit edit, PcsArguments words, String section) {
-    this.edit = edit;
-    this.words = words;
-    this.section = section;
-  }
 
   /** Executes {@code [update] K=V…} or {@code set create|update|delete …}. */
   String execute() throws EditException {
@@ -36,17 +23,14 @@ final class PcsDefaults {
       return set();
     }
     words.take("update");
-    Map<String, String> pairs = words.pairs();
+    Map<String, String> pairs = words.updates();
     words.end();
     if (pairs.isEmpty()) {
-      throw new EditException("NAME=VALUE is missing after [defaults]");
+      throw new EditException("NAME=VALUE is missing after 'defaults'");
     }
     Element owner = edit.result().getOrCreateChild(section);
     String id = section.startsWith("op") ? "op-options" : "rsc-options";
-    pairs.forEach(
-        (name, value) ->
-            NameValueBlocks.set(
-                edit.tree(), owner, BLOCK, id, name, value.isEmpty() ? null : value));
+    pairs.forEach((name, value) -> NameValueBlocks.set(edit.tree(), owner, BLOCK, id, name, value));
     return "the defaults are now " + NameValueBlocks.all(owner, BLOCK);
   }
 
@@ -62,11 +46,7 @@ final class PcsDefaults {
     if (words.take("update")) {
       Element set = find(words.next("the id of the set"));
       words.take("meta");
-      words
-          .pairs()
-          .forEach(
-              (name, value) ->
-                  NameValueBlocks.set(edit.tree(), set, name, value.isEmpty() ? null : value));
+      words.updates().forEach((name, value) -> NameValueBlocks.set(edit.tree(), set, name, value));
       words.end();
       return "updated defaults set " + set.id();
     }
@@ -74,19 +54,15 @@ final class PcsDefaults {
     return create();
   }
 
-  /** Returns the defaults set with the given id; fails if there is none. */
+  /** Returns the defaults set with the given ID; fails if there is none. */
   private Element find(String id) throws EditException {
-    return edit.result().getOrCreateChild(section).children(BLOCK).stream()
-        .filter(set -> id.equals(set.id()))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                new EditException(
-                    EditException.Kind.NO_SUCH_THING,
-                    (section.startsWith("op") ? "operation" : "resource")
-                        + " defaults set ["
-                        + id
-                        + "] not found; run 'rulemaker config defaults' to list the sets"));
+    Element set = edit.result().getOrCreateChild(section).child(BLOCK, "id", id);
+    if (set == null) {
+      throw EditException.notFound(
+          "%s defaults set '%s' not found; run 'rulemaker config defaults' to list the sets"
+              .formatted(section.startsWith("op") ? "operation" : "resource", id));
+    }
+    return set;
   }
 
   /** Creates a set from {@code [id=ID] [score=N] [meta K=V…] [rule EXPRESSION]}. */
@@ -95,10 +71,7 @@ final class PcsDefaults {
     String given = values.remove("id");
     String score = values.remove("score");
     String id = given == null ? edit.tree().unusedId(section + "-" + BLOCK) : given;
-    if (edit.tree().find(id) != null) {
-      throw new EditException(
-          EditException.Kind.EXISTS, "id [" + id + "] already exists; choose another id");
-    }
+    edit.tree().requireUnusedId(id);
     List<String> statement = new ArrayList<>(List.of(section, "$id=" + id));
     if (score != null) {
       statement.add(score + ":");

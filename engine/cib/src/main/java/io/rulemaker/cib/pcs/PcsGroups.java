@@ -16,12 +16,7 @@ final class PcsGroups {
   private String before;
   private String after;
 
-  /**
-   * Creates a group editor.
-   *
-   * @param words the command, whose {@code --before} and {@code --after} options specify a position
-   *     in the group
-   */
+  /** Creates an editor that inserts at the command's {@code --before} or {@code --after}. */
   PcsGroups(ConfigurationEdit edit, PcsArguments words) {
     this.edit = edit;
     before = words.option("--before");
@@ -44,19 +39,14 @@ final class PcsGroups {
       List<String> statement = new ArrayList<>(List.of("group", id));
       statement.addAll(members);
       new CrmshLoader(edit.result(), false).statement(statement);
-    } else if (!group.is("group")) {
-      throw new EditException("[" + id + "] is a " + group.name() + ", not a group");
     } else {
-      int position = position(group);
+      int position = position(requireGroup(id));
       for (String name : members) {
         Element member = edit.tree().resource(name);
         if (!member.is("primitive") || ConfigurationTree.isResource(member.parent())) {
           throw new EditException(
-              "["
-                  + name
-                  + "] already belongs to ["
-                  + member.parent().id()
-                  + "]; remove it first with 'rulemaker resource ungroup'");
+              "'%s' already belongs to '%s'; remove it first with 'rulemaker resource ungroup'"
+                  .formatted(name, member.parent().id()));
         }
         member.detach();
         group.insert(position++, member);
@@ -66,6 +56,14 @@ final class PcsGroups {
     return "group " + id + " contains " + String.join(", ", members);
   }
 
+  private Element requireGroup(String id) throws EditException {
+    Element group = edit.tree().resource(id);
+    if (!group.is("group")) {
+      throw new EditException("'" + id + "' is a " + group.name() + ", not a group");
+    }
+    return group;
+  }
+
   private int position(Element group) throws EditException {
     if (before == null && after == null) {
       return group.children().size();
@@ -73,7 +71,7 @@ final class PcsGroups {
     Element other = edit.tree().resource(before == null ? after : before);
     int position = group.children().indexOf(other);
     if (position < 0) {
-      throw new EditException("[" + other.id() + "] is not in group [" + group.id() + "]");
+      throw new EditException("'" + other.id() + "' is not in group '" + group.id() + "'");
     }
     return before == null ? position + 1 : position;
   }
@@ -83,23 +81,20 @@ final class PcsGroups {
    * all of them are given, the group is dissolved.
    */
   String removeFromGroup(String id, List<String> members) throws EditException {
-    Element group = edit.tree().resource(id);
-    if (!group.is("group")) {
-      throw new EditException("[" + id + "] is a " + group.name() + ", not a group");
-    }
-    Set<Element> leaving = new LinkedHashSet<>();
+    Element group = requireGroup(id);
+    Set<Element> removed = new LinkedHashSet<>();
     for (String name : members) {
       Element member = edit.tree().resource(name);
       if (member.parent() != group) {
-        throw new EditException("[" + name + "] is not in group [" + id + "]");
+        throw new EditException("'" + name + "' is not in group '" + id + "'");
       }
-      leaving.add(member);
+      removed.add(member);
     }
-    if (leaving.isEmpty() || leaving.size() == group.children("primitive").size()) {
+    if (removed.isEmpty() || removed.size() == group.children("primitive").size()) {
       edit.delete(id);
       return "removed group " + id;
     }
-    for (Element member : leaving) {
+    for (Element member : removed) {
       Element outer = group.parent();
       member.detach();
       outer.insert(outer.children().indexOf(group) + 1, member);

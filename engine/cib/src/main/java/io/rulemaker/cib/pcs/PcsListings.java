@@ -2,33 +2,19 @@ package io.rulemaker.cib.pcs;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.ConfigurationTree;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 
 /** Prints alerts, permissions, tags, and node and resource attributes in the format of pcs. */
-final class PcsListings {
-  private final Element configuration;
-  private final PcsOutputBuilder out;
-
-  PcsListings(Element configuration, PcsOutputBuilder out) {
-    this.configuration = configuration;
-    this.out = out;
-  }
-
-  private List<Element> children(String section) {
-    return configuration.getOrCreateChild(section).children();
-  }
+record PcsListings(Element configuration, PcsOutputBuilder out) {
 
   void alerts() {
     out.add(0, "Alerts:");
-    if (children("alerts").isEmpty()) {
+    if (configuration.childrenOf("alerts").isEmpty()) {
       out.add(0, " No alerts defined");
     }
-    for (Element alert : children("alerts")) {
+    for (Element alert : configuration.childrenOf("alerts")) {
       out.add(0, " Alert: " + alert.id() + " (path=" + alert.get("path") + ")");
       options(alert, "  ");
       List<Element> recipients = alert.children("recipient");
@@ -44,14 +30,13 @@ final class PcsListings {
   }
 
   private void options(Element owner, String indent) {
-    for (Element block : owner.children("instance_attributes")) {
-      out.add(
-          0, indent + "Options: " + PcsOutputBuilder.formatInline(PcsOutputBuilder.pairs(block)));
-    }
-    for (Element block : owner.children("meta_attributes")) {
-      out.add(
-          0,
-          indent + "Meta options: " + PcsOutputBuilder.formatInline(PcsOutputBuilder.pairs(block)));
+    blocks(owner, "instance_attributes", indent + "Options: ");
+    blocks(owner, "meta_attributes", indent + "Meta options: ");
+  }
+
+  private void blocks(Element owner, String tag, String heading) {
+    for (Element block : owner.children(tag)) {
+      out.add(0, heading + PcsOutputBuilder.formatInline(PcsOutputBuilder.pairs(block)));
     }
   }
 
@@ -59,49 +44,48 @@ final class PcsListings {
   void permissions(boolean enabled) {
     out.add(0, enabled ? "ACLs are enabled" : "ACLs are disabled, run 'pcs acl enable' to enable");
     out.space();
-    holders("User: ", "acl_target");
-    holders("Group: ", "acl_group");
-    for (Element role : configuration.getOrCreateChild("acls").children("acl_role")) {
+    assignees("User: ", "acl_target");
+    assignees("Group: ", "acl_group");
+    for (Element role : configuration.childrenOf("acls", "acl_role")) {
       out.add(0, "Role: " + role.id());
       if (role.has("description")) {
         out.add(1, "Description: " + role.get("description"));
       }
       for (Element permission : role.children("acl_permission")) {
-        String object =
-            permission.has("xpath")
-                ? "xpath " + permission.get("xpath")
-                : permission.has("reference")
-                    ? "id " + permission.get("reference")
-                    : PcsOutputBuilder.formatInline(
-                        PcsOutputBuilder.attributes(permission, "id", "kind"));
         out.add(
             1,
-            "Permission: " + permission.get("kind") + " " + object + " (" + permission.id() + ")");
+            "Permission: %s %s (%s)"
+                .formatted(permission.get("kind"), target(permission), permission.id()));
       }
     }
   }
 
-  private void holders(String kind, String tag) {
-    for (Element holder : configuration.getOrCreateChild("acls").children(tag)) {
-      out.add(0, kind + holder.id());
+  private static String target(Element permission) {
+    if (permission.has("xpath")) {
+      return "xpath " + permission.get("xpath");
+    }
+    return permission.has("reference")
+        ? "id " + permission.get("reference")
+        : PcsOutputBuilder.sortedAttributes(permission, "id", "kind");
+  }
+
+  private void assignees(String kind, String tag) {
+    for (Element assignee : configuration.childrenOf("acls", tag)) {
+      out.add(0, kind + assignee.id());
       out.add(
-          1, "Roles: " + String.join(" ", holder.children().stream().map(Element::id).toList()));
+          1, "Roles: " + String.join(" ", assignee.children().stream().map(Element::id).toList()));
     }
   }
 
-  /**
-   * Prints tags with the ids that they reference.
-   *
-   * @param level the indentation of the tag names, in spaces
-   */
+  /** Prints tags, indented by the given number of spaces, with the IDs that they reference. */
   void tags(int level) {
     String indent = " ".repeat(level);
-    if (children("tags").isEmpty()) {
+    if (configuration.childrenOf("tags").isEmpty()) {
       out.add(0, " No tags defined");
     }
-    for (Element tag : children("tags")) {
+    for (Element tag : configuration.childrenOf("tags")) {
       out.add(0, indent + tag.id());
-      tag.children().forEach(thing -> out.add(0, indent + "  " + thing.id()));
+      tag.children().forEach(reference -> out.add(0, indent + "  " + reference.id()));
     }
   }
 
@@ -113,9 +97,8 @@ final class PcsListings {
    * @param names the nodes or resources to show; empty for all
    */
   void values(String kind, String block, List<String> names) {
-    String what = block.equals("utilization") ? "Utilization" : "Attributes";
-    out.add(
-        0, kind.substring(0, 1).toUpperCase(Locale.ROOT) + kind.substring(1) + " " + what + ":");
+    String owners = kind.equals("node") ? "Node" : "Resource";
+    out.add(0, owners + (block.equals("utilization") ? " Utilization:" : " Attributes:"));
     for (Element owner : owners(kind)) {
       String name = owner.get("uname", owner.id());
       Map<String, String> pairs = new TreeMap<>();
@@ -128,8 +111,8 @@ final class PcsListings {
 
   private List<Element> owners(String kind) {
     return kind.equals("node")
-        ? children("nodes")
-        : within(configuration.getOrCreateChild("resources"), ConfigurationTree::isResource);
+        ? configuration.childrenOf("nodes")
+        : new ConfigurationTree(configuration).resources();
   }
 
   /** Prints the constraints that refer to each of the given resources. */
@@ -137,8 +120,8 @@ final class PcsListings {
     for (String resource : resources) {
       out.add(0, "Resource: " + resource);
       List<Element> found =
-          children("constraints").stream()
-              .filter(each -> !within(each, part -> names(part, resource)).isEmpty())
+          configuration.childrenOf("constraints").stream()
+              .filter(each -> refersTo(each, resource))
               .toList();
       found.forEach(constraint -> out.add(1, constraint.id()));
       if (found.isEmpty()) {
@@ -147,20 +130,9 @@ final class PcsListings {
     }
   }
 
-  private static boolean names(Element part, String resource) {
-    return part.is("resource_ref") && resource.equals(part.id())
-        || List.of("rsc", "with-rsc", "first", "then").stream()
-            .anyMatch(attribute -> resource.equals(part.get(attribute)));
-  }
-
-  private static List<Element> within(Element top, Predicate<Element> wanted) {
-    List<Element> found = new ArrayList<>();
-    top.walk(
-        element -> {
-          if (wanted.test(element)) {
-            found.add(element);
-          }
-        });
-    return found;
+  private static boolean refersTo(Element constraint, String resource) {
+    return !constraint
+        .findAll(part -> !ConfigurationTree.referencesTo(resource, part).isEmpty())
+        .isEmpty();
   }
 }

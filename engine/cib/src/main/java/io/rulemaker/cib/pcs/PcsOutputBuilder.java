@@ -10,22 +10,17 @@ import java.util.stream.Collectors;
 /** Builds text in the pcs output format, indented by two spaces per level. */
 final class PcsOutputBuilder {
   private final StringBuilder text = new StringBuilder();
-  private final boolean ids;
+  private final boolean showIds;
 
-  /**
-   * Creates an empty buffer.
-   *
-   * @param ids whether to print ids
-   */
-  PcsOutputBuilder(boolean ids) {
-    this.ids = ids;
+  PcsOutputBuilder(boolean showIds) {
+    this.showIds = showIds;
   }
 
   void add(int level, String line) {
     text.append("  ".repeat(level)).append(line.stripTrailing()).append('\n');
   }
 
-  /** Adds a line, followed by the element's id if ids are enabled. */
+  /** Adds a line, followed by the element's ID if IDs are enabled. */
   void add(int level, String line, Element shown) {
     add(level, line + id(shown));
   }
@@ -38,7 +33,7 @@ final class PcsOutputBuilder {
   }
 
   String id(Element shown) {
-    return ids && shown.id() != null ? " (id:" + shown.id() + ")" : "";
+    return showIds && shown.id() != null ? " (id:" + shown.id() + ")" : "";
   }
 
   /** Returns the {@code NAME=VALUE} pairs of a block, sorted by name. */
@@ -54,32 +49,37 @@ final class PcsOutputBuilder {
     return name + "=" + (value.matches("\\S+") ? value : "\"" + value + "\"");
   }
 
+  /** Adds one {@code NAME=VALUE} line per pair. */
+  void addPairs(int level, Map<String, String> pairs) {
+    pairs.forEach((name, value) -> add(level, pair(name, value)));
+  }
+
   static String formatInline(Map<String, String> pairs) {
     return pairs.entrySet().stream()
         .map(pair -> pair(pair.getKey(), pair.getValue()))
         .collect(Collectors.joining(" "));
   }
 
-  /**
-   * Returns an element's attributes sorted by name, except the given ones, with legacy role names
-   * replaced.
-   */
-  static Map<String, String> attributes(Element element, String... without) {
+  /** Returns an element's attributes sorted by name, with legacy role names replaced. */
+  static Map<String, String> attributes(Element element, String... excluded) {
     Map<String, String> pairs = new TreeMap<>();
     element.forEachAttribute((name, value) -> pairs.put(name, role(name, value)));
-    pairs.keySet().removeAll(List.of(without));
+    pairs.keySet().removeAll(List.of(excluded));
     return pairs;
+  }
+
+  /** Formats {@link #attributes} on one line. */
+  static String sortedAttributes(Element element, String... excluded) {
+    return formatInline(attributes(element, excluded));
   }
 
   /** Returns an attribute value, replacing a legacy role name with the current one. */
   static String role(String attribute, String value) {
-    boolean named = attribute.endsWith("role");
-    return named && value.equals("Master")
-        ? "Promoted"
-        : named && value.equals("Slave") ? "Unpromoted" : value;
+    Map<String, String> current = Map.of("Master", "Promoted", "Slave", "Unpromoted");
+    return attribute.endsWith("role") ? current.getOrDefault(value, value) : value;
   }
 
-  /** Formats an element's attributes on one line, in their original order and without the id. */
+  /** Formats an element's attributes on one line, in their original order and without the ID. */
   static String written(Element element) {
     Map<String, String> pairs = new LinkedHashMap<>();
     element.forEachAttribute(pairs::put);

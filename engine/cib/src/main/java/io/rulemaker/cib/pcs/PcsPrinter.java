@@ -18,13 +18,9 @@ public final class PcsPrinter {
 
   private final Element configuration;
 
-  /**
-   * Creates a printer.
-   *
-   * @param configuration the {@code <configuration>} element
-   */
+  /** Creates a printer for a {@code <configuration>} element. */
   public PcsPrinter(Element configuration) {
-    this.configuration = configuration.copy();
+    this.configuration = configuration;
   }
 
   /** Returns the whole configuration as {@code pcs config} prints it. */
@@ -33,7 +29,9 @@ public final class PcsPrinter {
     Map<String, String> options = properties();
     out.add(0, "Cluster Name: " + options.getOrDefault("cluster-name", ""));
     String nodes =
-        children("nodes").stream().map(n -> n.get("uname")).collect(Collectors.joining(" "));
+        configuration.childrenOf("nodes").stream()
+            .map(n -> n.get("uname"))
+            .collect(Collectors.joining(" "));
     for (String kind : List.of("Corosync Nodes:", "Pacemaker Nodes:")) {
       out.add(0, kind);
       out.add(0, " " + nodes);
@@ -68,8 +66,8 @@ public final class PcsPrinter {
    * Returns one section as the corresponding pcs command prints it.
    *
    * @param name the section, such as {@code constraint} or {@code property}
-   * @param words the items to show, such as ids; empty for all
-   * @param ids whether constraints are shown with their ids
+   * @param words the items to show, such as IDs; empty for all
+   * @param ids whether constraints are shown with their IDs
    * @return the text; null if there is no such section
    */
   public String section(String name, List<String> words, boolean ids) {
@@ -77,9 +75,10 @@ public final class PcsPrinter {
     PcsConstraintPrinter constraints = new PcsConstraintPrinter(configuration, out);
     PcsListings listings = new PcsListings(configuration, out);
     switch (name) {
-      case "resource" -> resources(r -> words.isEmpty() && !isDevice(r) || named(words, r), 0, out);
+      case "resource" ->
+          resources(r -> words.isEmpty() && !isDevice(r) || words.contains(r.id()), 0, out);
       case "stonith" -> {
-        resources(r -> words.isEmpty() && isDevice(r) || named(words, r), 0, out);
+        resources(r -> words.isEmpty() && isDevice(r) || words.contains(r.id()), 0, out);
         if (words.isEmpty()) {
           out.space();
           out.add(0, "Fencing Levels:");
@@ -102,12 +101,9 @@ public final class PcsPrinter {
       case "utilization" -> listings.values("resource", "utilization", words);
       case "references" -> listings.references(words);
       case "group" -> {
-        for (Element group : all("group")) {
-          String members =
-              group.children("primitive").stream()
-                  .map(Element::id)
-                  .collect(Collectors.joining(" "));
-          out.add(0, group.id() + ": " + members);
+        for (Element group : configuration.findAll(each -> each.is("group"))) {
+          List<String> members = group.children("primitive").stream().map(Element::id).toList();
+          out.add(0, group.id() + ": " + String.join(" ", members));
         }
       }
       case "tag" -> listings.tags(0);
@@ -118,41 +114,18 @@ public final class PcsPrinter {
     return out.toString();
   }
 
-  private List<Element> children(String section) {
-    return configuration.getOrCreateChild(section).children();
-  }
-
-  private List<Element> all(String tag) {
-    List<Element> found = new ArrayList<>();
-    configuration.walk(
-        element -> {
-          if (element.is(tag)) {
-            found.add(element);
-          }
-        });
-    return found;
-  }
-
   private static boolean isDevice(Element resource) {
     return "stonith".equals(resource.get("class"));
   }
 
-  private static boolean named(List<String> ids, Element resource) {
-    return ids.contains(resource.id());
-  }
-
   private void resources(Predicate<Element> wanted, int level, PcsOutputBuilder out) {
     List<Element> found = new ArrayList<>();
-    for (Element top : children("resources")) {
+    for (Element top : configuration.childrenOf("resources")) {
       if (wanted.test(top)) {
         found.add(top);
       } else {
-        top.walk(
-            inner -> {
-              if (inner != top && ConfigurationTree.isResource(inner) && wanted.test(inner)) {
-                found.add(inner);
-              }
-            });
+        found.addAll(
+            top.findAll(inner -> ConfigurationTree.isResource(inner) && wanted.test(inner)));
       }
     }
     found.sort(Comparator.comparing((Element each) -> ORDER.indexOf(each.name())));
@@ -178,22 +151,19 @@ public final class PcsPrinter {
     blocks(resource, "instance_attributes", "Attributes", level + 1, out);
     blocks(resource, "meta_attributes", "Meta Attributes", level + 1, out);
     blocks(resource, "utilization", "Utilization", level + 1, out);
-    Element operations = resource.child("operations");
-    if (operations != null && !operations.children("op").isEmpty()) {
+    List<Element> operations = resource.childrenOf("operations", "op");
+    if (!operations.isEmpty()) {
       out.add(level + 1, "Operations:");
-      operations.children("op").forEach(operation -> operation(operation, level + 2, out));
+      operations.forEach(operation -> operation(operation, level + 2, out));
     }
-    resource.children().stream()
-        .filter(ConfigurationTree::isResource)
-        .forEach(child -> resource(child, level + 1, out));
+    ConfigurationTree.members(resource).forEach(child -> resource(child, level + 1, out));
   }
 
   private static void blocks(
       Element owner, String tag, String heading, int level, PcsOutputBuilder out) {
     for (Element block : owner.children(tag)) {
       out.add(level, heading + ": " + block.id());
-      PcsOutputBuilder.pairs(block)
-          .forEach((name, value) -> out.add(level + 1, PcsOutputBuilder.pair(name, value)));
+      out.addPairs(level + 1, PcsOutputBuilder.pairs(block));
     }
   }
 
@@ -202,7 +172,7 @@ public final class PcsPrinter {
     Map<String, String> pairs =
         new LinkedHashMap<>(PcsOutputBuilder.attributes(operation, "id", "name"));
     operation.children().forEach(block -> pairs.putAll(PcsOutputBuilder.pairs(block)));
-    pairs.forEach((name, value) -> out.add(level + 1, PcsOutputBuilder.pair(name, value)));
+    out.addPairs(level + 1, pairs);
   }
 
   private static void bundle(Element bundle, int level, PcsOutputBuilder out) {
@@ -232,7 +202,7 @@ public final class PcsPrinter {
 
   private void levels(int indent, PcsOutputBuilder out) {
     Map<String, Map<Integer, String>> targets = new LinkedHashMap<>();
-    for (Element level : children("fencing-topology")) {
+    for (Element level : configuration.childrenOf("fencing-topology")) {
       String target =
           level.has("target-pattern")
               ? "Target (regexp): " + level.get("target-pattern")
@@ -251,33 +221,29 @@ public final class PcsPrinter {
   }
 
   private void defaults(String section, int level, PcsOutputBuilder out) {
-    if (children(section).isEmpty()) {
+    if (configuration.childrenOf(section).isEmpty()) {
       out.add(level, "No defaults set");
     }
-    for (Element set : children(section)) {
+    for (Element set : configuration.childrenOf(section)) {
       String score = set.has("score") ? " score=" + set.get("score") : "";
       out.add(level, "Meta Attrs: " + set.id() + score);
-      PcsOutputBuilder.pairs(set)
-          .forEach((name, value) -> out.add(level + 1, PcsOutputBuilder.pair(name, value)));
+      out.addPairs(level + 1, PcsOutputBuilder.pairs(set));
       set.children("rule").forEach(rule -> PcsConstraintPrinter.rule(rule, level + 1, out));
     }
   }
 
   private Map<String, String> properties() {
     Map<String, String> properties = new TreeMap<>();
-    children("crm_config")
+    configuration
+        .childrenOf("crm_config")
         .forEach(set -> PcsOutputBuilder.pairs(set).forEach(properties::putIfAbsent));
     return properties;
   }
 
   private void properties(List<String> names, PcsOutputBuilder out) {
     out.add(0, "Cluster Properties:");
-    properties()
-        .forEach(
-            (name, value) -> {
-              if (names.isEmpty() || names.contains(name)) {
-                out.add(0, " " + name + ": " + value);
-              }
-            });
+    Map<String, String> shown = properties();
+    shown.keySet().removeIf(name -> !names.isEmpty() && !names.contains(name));
+    shown.forEach((name, value) -> out.add(0, " " + name + ": " + value));
   }
 }

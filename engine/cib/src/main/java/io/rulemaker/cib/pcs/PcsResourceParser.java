@@ -7,20 +7,11 @@ import java.util.List;
 import java.util.Map;
 
 /** Parses resources from the output of {@code pcs resource config}. */
-final class PcsResourceParser {
-  private final ConfigurationEdit edit;
+record PcsResourceParser(ConfigurationEdit edit) {
 
-  PcsResourceParser(ConfigurationEdit edit) {
-    this.edit = edit;
-  }
-
-  /**
-   * Creates a resource and all its children.
-   *
-   * @return the resource id
-   */
+  /** Creates a resource and all its children, and returns its ID. */
   String read(IndentedLine line) throws EditException {
-    String id = line.plain().replaceFirst("^[^:]*:\\s*", "").split("\\s", 2)[0];
+    String id = line.label().split("\\s", 2)[0];
     switch (line.heading()) {
       case "Resource" -> primitive(id, line, List.of());
       case "Group" -> {
@@ -38,12 +29,8 @@ final class PcsResourceParser {
       }
       case "Bundle" -> bundle(id, line);
       default ->
-          throw new EditException(
-              "line "
-                  + line.number()
-                  + ": ["
-                  + line.text()
-                  + "] is not a resource in 'pcs config' format");
+          throw new EditException("'" + line.text() + "' is not a resource in 'pcs config' format")
+              .atLine(line.number());
     }
     return id;
   }
@@ -140,9 +127,8 @@ final class PcsResourceParser {
         case "Port Mapping", "Storage Mapping" -> {
           for (IndentedLine mapping : part.below()) {
             words.add(part.heading().equals("Port Mapping") ? "port-map" : "storage-map");
-            words =
-                PcsConfigParser.words(
-                    words, IndentedLine.pairs(mapping.text().replaceFirst(" \\(.*", "")));
+            String withoutId = mapping.text().replaceFirst(" \\(.*", "");
+            words = PcsConfigParser.words(words, IndentedLine.pairs(withoutId));
           }
         }
         default -> {}
@@ -152,7 +138,7 @@ final class PcsResourceParser {
     meta(id, line);
     IndentedLine inner = line.child("Resource");
     if (inner != null) {
-      String resource = inner.plain().replaceFirst("^[^:]*:\\s*", "").split("\\s", 2)[0];
+      String resource = inner.label().split("\\s", 2)[0];
       primitive(resource, inner, List.of("bundle", id));
     }
   }

@@ -10,12 +10,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Implements the {@code pcs resource …} and {@code pcs stonith …} commands that change the
- * configuration.
+ * Implements the {@code pcs resource …} and {@code pcs stonith …} configuration commands.
+ *
+ * @param devices true for {@code pcs stonith}
  */
-final class PcsResources {
+record PcsResources(ConfigurationEdit edit, PcsArguments words, boolean devices) {
   /** The interval of the default monitor added to a new resource that does not specify one. */
-  private static final String MONITOR = "10s";
+  private static final String MONITOR_INTERVAL = "10s";
 
   private static final String DEVICE_MONITOR_INTERVAL = "60s";
 
@@ -23,56 +24,25 @@ final class PcsResources {
   private static final Map<String, String> LEGACY_NAME_MAP =
       Map.of("master-max", "promoted-max", "master-node-max", "promoted-node-max");
 
-  private final ConfigurationEdit edit;
-  private final PcsArguments words;
-  private final boolean devices;
-
-  PcsResources(ConfigurationEdit edit, PcsArguments words, boolean devices) {
-    this.edit = edit;
-    this.words = words;
-    this.devices = devices;
-  }
-
   String execute() throws EditException {
     String verb = words.next("the subcommand");
-    switch (verb) {
-      case "create" -> {
-        return create();
-      }
-      case "update" -> {
-        return update();
-      }
-      case "delete", "remove" -> {
-        return delete(words.rest());
-      }
-      case "clone", "promotable", "master" -> {
-        return copies(verb);
-      }
-      case "unclone" -> {
-        return unclone();
-      }
-      case "group" -> {
-        return group();
-      }
-      case "bundle" -> {
-        return new PcsBundles(edit, words).execute();
-      }
-      case "ungroup" -> {
-        return new PcsGroups(edit, words).removeFromGroup(words.next("the group"), words.rest());
-      }
-      case "op" -> {
-        return operation();
-      }
-      case "defaults" -> {
-        return new PcsDefaults(edit, words, "rsc_defaults").execute();
-      }
-      case "level" -> {
-        return new PcsFencingLevels(edit, words).execute();
-      }
+    return switch (verb) {
+      case "create" -> create();
+      case "update" -> update();
+      case "delete", "remove" -> delete(words.rest());
+      case "clone", "promotable", "master" -> createClone(verb);
+      case "unclone" -> unclone();
+      case "group" -> group();
+      case "bundle" -> new PcsBundles(edit, words).execute();
+      case "ungroup" ->
+          new PcsGroups(edit, words).removeFromGroup(words.next("the group"), words.rest());
+      case "op" -> operation();
+      case "defaults" -> new PcsDefaults(edit, words, "rsc_defaults").execute();
+      case "level" -> new PcsFencingLevels(edit, words).execute();
       default ->
           throw new EditException(
-              "[" + verb + "] is not a configuration subcommand; see 'rulemaker resource --help'");
-    }
+              "'" + verb + "' is not a configuration subcommand; see 'rulemaker resource --help'");
+    };
   }
 
   private void statement(List<String> statement) throws EditException {
@@ -81,12 +51,12 @@ final class PcsResources {
 
   private String create() throws EditException {
     String id = words.next("the id");
-    String agent = words.next("the agent, such as ocf:heartbeat:IPaddr2,");
+    String agent = words.next("the agent (such as ocf:heartbeat:IPaddr2)");
     List<String> primitive = new ArrayList<>(List.of("primitive", id));
     primitive.add(devices && !agent.contains(":") ? "stonith:" + agent : agent);
     words.take("params"); // crmsh syntax, also found in old pcs documentation
     addPairs(primitive, "params", words.pairs());
-    List<String> copies = List.of();
+    List<String> clone = List.of();
     boolean monitored = words.option("--no-default-ops") != null;
     PcsGroups groups = new PcsGroups(edit, words);
     String group = words.option("--group");
@@ -106,32 +76,35 @@ final class PcsResources {
       } else if (words.take("bundle")) {
         bundle = words.next("the bundle");
       } else if (isCloneKeyword(words.peek())) {
-        copies = buildCloneStatement(words.next("clone"), id);
+        clone = buildCloneStatement(words.next("clone"), id);
       } else {
         words.end();
       }
     }
     if (!monitored) {
       primitive.addAll(
-          List.of("op", "monitor", "interval=" + (devices ? DEVICE_MONITOR_INTERVAL : MONITOR)));
+          List.of(
+              "op",
+              "monitor",
+              "interval=" + (devices ? DEVICE_MONITOR_INTERVAL : MONITOR_INTERVAL)));
     }
     statement(primitive);
     if (words.option("--disabled") != null) {
       edit.meta(id, "target-role", "Stopped");
     }
     for (String option : List.of("--clone", "--master", "--promotable")) {
-      copies = words.option(option) == null ? copies : buildCloneStatement(option.substring(2), id);
+      clone = words.option(option) == null ? clone : buildCloneStatement(option.substring(2), id);
     }
-    if (!copies.isEmpty()) {
-      statement(copies);
+    if (!clone.isEmpty()) {
+      statement(clone);
     }
     if (group != null) {
       groups.putInto(group, List.of(id));
     }
     if (bundle != null) {
-      PcsBundles.fill(edit, bundle, id);
+      PcsBundles.addMember(edit, bundle, id);
     }
-    edit.tree().resource(id); // checks that the resource exists
+    edit.tree().resource(id); // Marks the resource as affected by this change.
     return "created " + id;
   }
 
@@ -173,11 +146,8 @@ final class PcsResources {
     return statement;
   }
 
-  /**
-   * Executes {@code clone R [ID] [meta] [K=V…]}, {@code promotable R …} or {@code master [ID] R
-   * [K=V…]}.
-   */
-  private String copies(String verb) throws EditException {
+  /** Executes {@code clone|promotable R [ID] [meta] [K=V…]} or {@code master [ID] R [K=V…]}. */
+  private String createClone(String verb) throws EditException {
     String first = words.next("the resource");
     List<String> statement;
     if (verb.equals("master") && edit.tree().findResource(first) == null && words.has()) {
@@ -198,7 +168,7 @@ final class PcsResources {
     Element resource = edit.tree().resource(id);
     Element clone = resource.is("clone") ? resource : ConfigurationTree.enclosingClone(resource);
     if (clone == null) {
-      throw new EditException("[" + id + "] is not part of a clone");
+      throw new EditException("'" + id + "' is not part of a clone");
     }
     edit.delete(clone.id());
     return "removed clone " + clone.id();
@@ -208,24 +178,21 @@ final class PcsResources {
     String id = words.next("the id");
     Element resource = edit.tree().resource(id);
     boolean collective = !resource.is("primitive");
-    for (Map.Entry<String, String> pair : words.pairs().entrySet()) {
+    for (Map.Entry<String, String> pair : words.updates().entrySet()) {
+      String name = pair.getKey();
       if (collective) {
-        edit.meta(
-            id,
-            LEGACY_NAME_MAP.getOrDefault(pair.getKey(), pair.getKey()),
-            orNull(pair.getValue()));
+        edit.meta(id, LEGACY_NAME_MAP.getOrDefault(name, name), pair.getValue());
       } else {
-        edit.parameter(id, pair.getKey(), orNull(pair.getValue()));
+        edit.parameter(id, name, pair.getValue());
       }
     }
     while (words.has()) {
       if (words.take("meta")) {
-        for (Map.Entry<String, String> pair : words.pairs().entrySet()) {
-          edit.meta(id, pair.getKey(), orNull(pair.getValue()));
+        for (Map.Entry<String, String> pair : words.updates().entrySet()) {
+          edit.meta(id, pair.getKey(), pair.getValue());
         }
       } else if (words.take("op")) {
-        String name = words.next("the name of the operation");
-        setOperation(resource, name, words.pairs());
+        setOperation(resource, words.next("the name of the operation"));
       } else {
         words.end();
       }
@@ -233,36 +200,27 @@ final class PcsResources {
     return "updated " + id;
   }
 
-  private static String orNull(String value) {
-    return value.isEmpty() ? null : value;
-  }
-
   /** Updates the first operation with the given name, or adds one if there is none. */
-  private void setOperation(Element resource, String name, Map<String, String> pairs)
-      throws EditException {
-    for (Element op : resource.getOrCreateChild("operations").children("op")) {
-      if (name.equals(op.get("name"))) {
-        pairs.forEach((key, value) -> op.set(key, orNull(value)));
-        return;
-      }
+  private void setOperation(Element resource, String name) throws EditException {
+    Element op = resource.getOrCreateChild("operations").child("op", "name", name);
+    if (op == null) {
+      addOperation(resource, name, words.pairs());
+    } else {
+      words.updates().forEach(op::set);
     }
-    addOperation(resource, name, pairs);
   }
 
   private void addOperation(Element resource, String name, Map<String, String> pairs)
       throws EditException {
     if (!resource.is("primitive")) {
       throw new EditException(
-          "[" + resource.id() + "] is not a primitive; only primitives have operations");
+          "'" + resource.id() + "' is not a primitive; only primitives have operations");
     }
     String interval = pairs.getOrDefault("interval", "0s");
-    Element op =
-        new Element("op")
-            .set("id", edit.tree().unusedId(resource.id() + "-" + name + "-" + interval))
-            .set("name", name)
-            .set("interval", interval);
+    String id = edit.tree().unusedId(resource.id() + "-" + name + "-" + interval);
+    Element op = resource.getOrCreateChild("operations").add("op", id);
+    op.set("name", name).set("interval", interval);
     pairs.forEach(op::set);
-    resource.getOrCreateChild("operations").add(op);
   }
 
   private String operation() throws EditException {
@@ -292,9 +250,8 @@ final class PcsResources {
                 && pairs.entrySet().stream()
                     .allMatch(pair -> pair.getValue().equals(op.get(pair.getKey()))));
     if (operations.children().size() == before) {
-      throw new EditException(
-          EditException.Kind.NO_SUCH_THING,
-          "resource [" + resource.id() + "] has no operation [" + name + "] with " + pairs);
+      throw EditException.notFound(
+          "resource '" + resource.id() + "' has no operation '" + name + "' with " + pairs);
     }
     return "removed operation " + name + " from " + resource.id();
   }
@@ -313,28 +270,22 @@ final class PcsResources {
   }
 
   private static List<String> primitives(Element resource) {
-    List<String> ids = new ArrayList<>();
     if (resource.is("primitive") || resource.is("bundle")) {
-      ids.add(resource.id());
-    } else {
-      resource.children().stream()
-          .filter(ConfigurationTree::isResource)
-          .forEach(child -> ids.addAll(primitives(child)));
+      return List.of(resource.id());
     }
-    return ids;
+    return ConfigurationTree.members(resource).stream()
+        .flatMap(member -> primitives(member).stream())
+        .toList();
   }
 
   private String group() throws EditException {
-    String verb = words.next("add, remove or delete");
+    String verb = words.verb("add", "remove", "delete");
     String group = words.next("the group");
     List<String> members = words.rest();
     return switch (verb) {
       case "add" -> new PcsGroups(edit, words).putInto(group, members);
       case "remove" -> new PcsGroups(edit, words).removeFromGroup(group, members);
-      case "delete" -> delete(List.of(group));
-      default ->
-          throw new EditException(
-              "unknown subcommand [" + verb + "]; expected add, remove or delete");
+      default -> delete(List.of(group));
     };
   }
 }

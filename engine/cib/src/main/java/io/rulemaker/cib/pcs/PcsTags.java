@@ -6,39 +6,25 @@ import io.rulemaker.cib.edit.EditException;
 import java.util.List;
 
 /** Implements {@code pcs tag …}. A tag is a name for a set of resources. */
-final class PcsTags {
-  private final ConfigurationEdit edit;
-  private final PcsArguments words;
-
-  PcsTags(ConfigurationEdit edit, PcsArguments words) {
-    this.edit = edit;
-    this.words = words;
-  }
+record PcsTags(ConfigurationEdit edit, PcsArguments words) {
 
   /** Runs {@code create TAG R…}, {@code remove TAG…} or {@code update TAG [add R…] [remove R…]}. */
   String execute() throws EditException {
-    String verb = words.next("create, update or remove");
-    return switch (verb) {
+    return switch (words.verb("create", "update", "remove", "delete")) {
       case "create" -> create(words.next("the id of the tag"));
       case "update" -> update(find(words.next("the id of the tag")));
-      case "remove", "delete" -> {
+      default -> {
         List<String> ids = words.rest();
         for (String id : ids) {
           find(id).detach();
         }
         yield "deleted " + String.join(", ", ids);
       }
-      default ->
-          throw new EditException(
-              "unknown subcommand [" + verb + "]; expected create, update or remove");
     };
   }
 
   private String create(String id) throws EditException {
-    if (edit.tree().find(id) != null) {
-      throw new EditException(
-          EditException.Kind.EXISTS, "id [" + id + "] already exists; choose another id");
-    }
+    edit.tree().requireUnusedId(id);
     Element tag = new Element("tag").set("id", id);
     add(tag, words.rest());
     edit.result().getOrCreateChild("tags").add(tag);
@@ -47,10 +33,10 @@ final class PcsTags {
 
   private void add(Element tag, List<String> resources) throws EditException {
     if (resources.isEmpty()) {
-      throw new EditException("the resources are missing after [" + tag.id() + "]");
+      throw new EditException("the resources are missing after '" + tag.id() + "'");
     }
     for (String resource : resources) {
-      tag.add(new Element("obj_ref").set("id", edit.tree().resource(resource).id()));
+      tag.add("obj_ref", edit.tree().resource(resource).id());
     }
   }
 
@@ -72,9 +58,8 @@ final class PcsTags {
   private Element find(String id) throws EditException {
     Element found = edit.tree().find(id);
     if (found == null || !found.is("tag")) {
-      throw new EditException(
-          EditException.Kind.NO_SUCH_THING,
-          "tag [" + id + "] not found; run 'configure show tag' to list the tags");
+      throw EditException.notFound(
+          "tag '" + id + "' not found; run 'configure show tag' to list the tags");
     }
     return found;
   }

@@ -3,6 +3,7 @@ package io.rulemaker.cib.text;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibReader;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.cib.crmsh.CrmshLoader;
 import io.rulemaker.cib.edit.EditException;
 import io.rulemaker.cib.pcs.PcsConfigParser;
@@ -42,24 +43,21 @@ public final class ClusterReader {
     return CibReader.read(file, in -> read(in, file.toString(), defaultStatus));
   }
 
-  /**
-   * Reads a stream to its end. The caller must close it.
-   *
-   * @param name the name of the source, for messages
-   */
+  /** Reads a stream to its end without closing it. The name identifies it in error messages. */
   public static Element read(InputStream in, String name, Status defaultStatus)
       throws CibException {
     try {
       BufferedInputStream plain = new BufferedInputStream(CibReader.decompressed(in));
       if (isEmpty(plain)) {
         throw new CibException(
-            "Cannot read ["
+            "Cannot read '"
                 + name
-                + "]: the file is empty: expected a CIB, or a crmsh or pcs configuration");
+                + "': the file is empty; expected a CIB, or a crmsh or pcs configuration");
       }
-      Element cib = isText(plain) ? cluster(text(plain, name), name) : CibReader.read(plain, name);
+      Element cib =
+          isText(plain) ? parseText(text(plain, name), name) : CibReader.read(plain, name);
       if (defaultStatus == Status.NODES_UP && neverRan(cib)) {
-        nodesUp(cib);
+        markNodesOnline(cib);
       }
       return cib;
     } catch (IOException e) {
@@ -84,7 +82,7 @@ public final class ClusterReader {
     byte[] bytes = in.readNBytes(MAX_TEXT_BYTES);
     if (in.read() >= 0) {
       throw new CibException(
-          "Cannot read [" + name + "]: a text configuration is limited to 16 MiB; use CIB XML");
+          "Cannot read '" + name + "': a text configuration is limited to 16 MiB; use CIB XML");
     }
     return new String(bytes, StandardCharsets.UTF_8);
   }
@@ -112,31 +110,27 @@ public final class ClusterReader {
     return CrmshLoader.recognizes(text) || PcsConfigParser.recognizes(text);
   }
 
-  private static Element cluster(String written, String name) throws CibException {
-    String plain =
-        written.startsWith("\uFEFF")
-            ? written.substring(1)
-            : written; // some editors add a byte order mark
+  private static Element parseText(String written, String name) throws CibException {
+    // Some editors add a byte order mark.
+    String plain = written.startsWith("\uFEFF") ? written.substring(1) : written;
     String cleaned = PastedTextCleaner.clean(plain);
     String text =
         isSupportedSyntax(cleaned) ? cleaned : PastedTextCleaner.cleanWithRootPrompt(plain);
-    Element cib = new Element("cib").set("validate-with", "pacemaker-4.0");
+    Element cib = new Element("cib").set("validate-with", SchemaUpgrade.LATEST_SCHEMA);
     Element configuration = cib.add(new Element("configuration"));
     for (String section : new String[] {"crm_config", "nodes", "resources", "constraints"}) {
       configuration.add(new Element(section));
     }
     if (!isSupportedSyntax(text)) {
       throw new CibException(
-          "Cannot read ["
+          "Cannot read '"
               + name
-              + "]: unrecognized format: expected a CIB in XML, or a crmsh or pcs"
+              + "': unrecognized format; expected a CIB in XML, or a crmsh or pcs"
               + " configuration");
     }
     try {
       if (PcsConfigParser.recognizes(text)) {
-        configuration = PcsConfigParser.read(cib, text);
-        cib.removeChildren(old -> true);
-        cib.add(configuration);
+        configuration.replaceWith(PcsConfigParser.read(cib, text));
       } else {
         new CrmshLoader(configuration, false).load(text);
       }
@@ -156,7 +150,7 @@ public final class ClusterReader {
         && Stream.of("have-quorum", "dc-uuid", "execution-date").noneMatch(cib::has);
   }
 
-  private static void nodesUp(Element cib) {
+  private static void markNodesOnline(Element cib) {
     cib.set("have-quorum", "1");
     for (Element node :
         cib.getOrCreateChild("configuration").getOrCreateChild("nodes").children("node")) {

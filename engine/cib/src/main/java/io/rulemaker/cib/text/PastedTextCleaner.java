@@ -2,6 +2,7 @@ package io.rulemaker.cib.text;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -23,13 +24,13 @@ final class PastedTextCleaner {
 
   private static final Pattern EMAIL_QUOTE_PREFIX = Pattern.compile("^\\s*(?:>\\s?)+");
 
-  private static final Pattern TYPOGRAPHIC_CHARACTERS =
+  private static final Pattern TYPOGRAPHIC_QUOTES =
       Pattern.compile("(?<=[=\\s])[“”„″]([^“”„″\"]*)[“”″]|(?<=[=\\s])[‘’‚′]([^‘’‚′']*)[‘’′]");
 
   private static final Pattern HERE_DOCUMENT =
       Pattern.compile("^(?=.*\\bcrm\\b).*<<-?\\s*['\"]?(\\w+)['\"]?.*$");
 
-  private static final Pattern ANNOTATION_PATTERN =
+  private static final Pattern TRAILING_COMMENT =
       Pattern.compile(
           "^(\\s*(?:sudo\\s+)?(?:crm|pcs)\\s(?:[^\"'#]|\"[^\"]*\"|'[^']*'|#\\S)*?)\\s#\\s.*$");
 
@@ -48,11 +49,8 @@ final class PastedTextCleaner {
       } else if (!line.stripLeading().startsWith("#")) {
         line = PROMPT.matcher(line).replaceFirst("");
       }
-      line =
-          TYPOGRAPHIC_CHARACTERS
-              .matcher(line)
-              .replaceAll(found -> quote(found.group(1), found.group(2)));
-      line = ANNOTATION_PATTERN.matcher(line).replaceFirst("$1");
+      line = TYPOGRAPHIC_QUOTES.matcher(line).replaceAll(PastedTextCleaner::withPlainQuotes);
+      line = TRAILING_COMMENT.matcher(line).replaceFirst("$1");
       Matcher document = HERE_DOCUMENT.matcher(line);
       if (end == null && document.matches()) {
         end = document.group(1);
@@ -72,7 +70,8 @@ final class PastedTextCleaner {
     return clean(ROOT.matcher(text).replaceAll(""));
   }
 
-  private static String quote(String doubled, String single) {
-    return Matcher.quoteReplacement(doubled == null ? "'" + single + "'" : '"' + doubled + '"');
+  private static String withPlainQuotes(MatchResult quoted) {
+    return Matcher.quoteReplacement(
+        quoted.group(1) == null ? "'" + quoted.group(2) + "'" : '"' + quoted.group(1) + '"');
   }
 }

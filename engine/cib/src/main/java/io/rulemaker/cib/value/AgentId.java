@@ -14,7 +14,7 @@ public record AgentId(String standard, String provider, String type) {
   }
 
   /**
-   * Returns whether the id is valid: its class is known and it has a provider if the class requires
+   * Returns whether the ID is valid: its class is known and it has a provider if the class requires
    * one.
    */
   public boolean isPossible() {
@@ -31,7 +31,7 @@ public record AgentId(String standard, String provider, String type) {
   }
 
   /**
-   * Parses an agent id such as {@code ocf:heartbeat:IPaddr2} or {@code lsb:nmb}.
+   * Parses an agent ID such as {@code ocf:heartbeat:IPaddr2} or {@code lsb:nmb}.
    *
    * @throws IllegalArgumentException with a user-facing message if the text is malformed
    */
@@ -40,7 +40,7 @@ public record AgentId(String standard, String provider, String type) {
     boolean ocf = parts[0].equals("ocf");
     if (parts.length != (ocf ? 3 : 2) || parts[parts.length - 1].isEmpty()) {
       throw new IllegalArgumentException(
-          "invalid agent [" + text + "]; expected ocf:PROVIDER:TYPE, lsb:NAME or systemd:UNIT");
+          "invalid agent '" + text + "'; expected ocf:PROVIDER:TYPE, lsb:NAME or systemd:UNIT");
     }
     return new AgentId(parts[0], ocf ? parts[1] : null, parts[parts.length - 1]);
   }

@@ -69,11 +69,8 @@ public final class Dates {
       return LocalDate.EPOCH;
     }
     int year = number(matcher, "y");
-    if (matcher.group("mo") != null) {
-      return LocalDate.of(year, number(matcher, "mo"), number(matcher, "d"));
-    }
-    if (matcher.group("mo2") != null) {
-      return LocalDate.of(year, number(matcher, "mo2"), number(matcher, "d2"));
+    if (matcher.group("mo") != null || matcher.group("mo2") != null) {
+      return LocalDate.of(year, either(matcher, "mo", "mo2"), either(matcher, "d", "d2"));
     }
     if (matcher.group("yd") != null) {
       return LocalDate.ofYearDay(year, number(matcher, "yd"));
@@ -82,9 +79,6 @@ public final class Dates {
     long week = number(matcher, "w");
     IsoFields.WEEK_OF_WEEK_BASED_YEAR.rangeRefinedBy(inYear).checkValidValue(week, null);
     int weekday = number(matcher, "wd");
-    if (weekday < 1 || weekday > 7) {
-      throw new DateTimeException("day of week");
-    }
     return inYear.with(IsoFields.WEEK_OF_WEEK_BASED_YEAR, week).with(DayOfWeek.of(weekday));
   }
 

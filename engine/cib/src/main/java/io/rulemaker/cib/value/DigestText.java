@@ -16,7 +16,12 @@ public final class DigestText {
 
   /** Returns the digest of the parameters in hexadecimal. */
   public static String digest(SortedMap<String, String> parameters) {
-    return md5(element(parameters));
+    try {
+      byte[] text = element(parameters).getBytes(StandardCharsets.UTF_8);
+      return HexFormat.of().formatHex(MessageDigest.getInstance("MD5").digest(text));
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("MD5 is not available in this Java runtime", e);
+    }
   }
 
   /** Returns the text to hash: a space, the XML element with sorted attributes, and a newline. */
@@ -43,15 +48,6 @@ public final class DigestText {
         case '\r' -> into.append("&#13;");
         default -> into.append(c);
       }
-    }
-  }
-
-  private static String md5(String text) {
-    try {
-      MessageDigest md5 = MessageDigest.getInstance("MD5");
-      return HexFormat.of().formatHex(md5.digest(text.getBytes(StandardCharsets.UTF_8)));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("MD5 is not available in this Java runtime", e);
     }
   }
 }

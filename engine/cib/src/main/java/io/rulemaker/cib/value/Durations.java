@@ -21,9 +21,10 @@ public final class Durations {
   /** Parses an interval into ms. Returns empty if it is missing, invalid or negative. */
   public static OptionalLong interval(String text) {
     OptionalLong ms = text != null && text.startsWith("P") ? parseIsoDuration(text) : timeout(text);
-    return ms.isPresent() && ms.getAsLong() < 0
-        ? OptionalLong.empty()
-        : ms.isPresent() ? OptionalLong.of(Math.min(ms.getAsLong(), MAX_INTERVAL_MS)) : ms;
+    if (ms.isEmpty() || ms.getAsLong() < 0) {
+      return OptionalLong.empty();
+    }
+    return OptionalLong.of(Math.min(ms.getAsLong(), MAX_INTERVAL_MS));
   }
 
   /** Parses an interval into ms. Returns 0 if it is missing, invalid or negative. */
@@ -44,7 +45,7 @@ public final class Durations {
     long value = number.getAsLong();
     String unit = unit(text);
     if (unit.isEmpty() || unit.startsWith("s")) {
-      return OptionalLong.of(times(value, SECOND_MS));
+      return OptionalLong.of(saturatedMultiply(value, SECOND_MS));
     }
     if (unit.startsWith("ms")) {
       return number;
@@ -53,15 +54,14 @@ public final class Durations {
       return OptionalLong.of(value / 1000);
     }
     if (unit.startsWith("m")) {
-      return OptionalLong.of(times(value, MINUTE_MS));
+      return OptionalLong.of(saturatedMultiply(value, MINUTE_MS));
     }
-    return unit.startsWith("h") ? OptionalLong.of(times(value, HOUR_MS)) : OptionalLong.empty();
+    return unit.startsWith("h")
+        ? OptionalLong.of(saturatedMultiply(value, HOUR_MS))
+        : OptionalLong.empty();
   }
 
-  /**
-   * Converts milliseconds to seconds. 1 to 999 ms become 1 s; larger values are rounded half up
-   * (CF-8).
-   */
+  /** Converts ms to seconds, rounding half up, except that 1 to 999 ms become 1 s (CF-8). */
   public static long toSeconds(long ms) {
     if (ms > 0 && ms < 1000) {
       return 1;
@@ -98,7 +98,7 @@ public final class Durations {
       if (unitMs == 0) {
         return OptionalLong.empty();
       }
-      total = plus(total, times(Integers.magnitude(text, at, end), unitMs));
+      total = saturatedAdd(total, saturatedMultiply(Integers.magnitude(text, at, end), unitMs));
       any = true;
       at = end + 1;
     }
@@ -122,16 +122,15 @@ public final class Durations {
     };
   }
 
-  private static long times(long a, long b) {
-    long high = Math.multiplyHigh(a, b);
-    long low = a * b;
-    if ((high == 0 && low >= 0) || (high == -1 && low < 0)) {
-      return low;
+  private static long saturatedMultiply(long value, long unitMs) {
+    try {
+      return Math.multiplyExact(value, unitMs);
+    } catch (ArithmeticException overflow) {
+      return value < 0 ? Long.MIN_VALUE : Long.MAX_VALUE;
     }
-    return a < 0 ? Long.MIN_VALUE : Long.MAX_VALUE;
   }
 
-  private static long plus(long a, long b) {
+  private static long saturatedAdd(long a, long b) {
     return a > Long.MAX_VALUE - b ? Long.MAX_VALUE : a + b;
   }
 }

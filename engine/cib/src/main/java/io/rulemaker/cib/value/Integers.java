@@ -2,10 +2,7 @@ package io.rulemaker.cib.value;
 
 import java.util.OptionalLong;
 
-/**
- * Parses integers in the CIB. Only the leading digits count; trailing characters are ignored
- * (CF-5).
- */
+/** Parses integers in the CIB. Characters after the leading digits are ignored (CF-5). */
 public final class Integers {
   private Integers() {}
 
@@ -30,20 +27,13 @@ public final class Integers {
     return OptionalLong.of(negative ? -magnitude : magnitude);
   }
 
-  /**
-   * Like {@link #parse}, but clamps to the range of an int and returns a default if the text is
-   * missing or invalid.
-   */
+  /** Parses and clamps to the range of an int. Returns the default if there are no digits. */
   public static int parse(String text, int otherwise) {
     OptionalLong value = parse(text);
     return value.isPresent() ? limit(value.getAsLong()) : otherwise;
   }
 
-  /**
-   * Parses a count. Negative and invalid values are treated as 0 (CL-2).
-   *
-   * @param absent the value to return if the text is null
-   */
+  /** Parses a count: {@code absent} for null, and 0 for a negative or invalid value (CL-2). */
   public static int count(String text, int absent) {
     return text == null ? absent : Math.max(0, parse(text, 0));
   }

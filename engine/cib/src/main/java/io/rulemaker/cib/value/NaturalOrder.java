@@ -1,5 +1,8 @@
 package io.rulemaker.cib.value;
 
+import static io.rulemaker.cib.value.Integers.endOfDigits;
+import static io.rulemaker.cib.value.Integers.isDigit;
+
 import java.util.Comparator;
 
 /**
@@ -38,18 +41,6 @@ public final class NaturalOrder implements Comparator<String> {
       }
     }
     return Integer.compare(a.length() - i, b.length() - j);
-  }
-
-  private static boolean isDigit(char c) {
-    return c >= '0' && c <= '9';
-  }
-
-  private static int endOfDigits(String text, int from) {
-    int end = from;
-    while (end < text.length() && isDigit(text.charAt(end))) {
-      end++;
-    }
-    return end;
   }
 
   private static int compareDigits(String a, int i, int endI, String b, int j, int endJ) {

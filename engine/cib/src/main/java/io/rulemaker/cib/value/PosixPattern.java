@@ -18,7 +18,7 @@ public final class PosixPattern {
    * The maximum expression length in characters, with counted repetitions expanded. Matching time
    * also grows with this length.
    */
-  private static final int LONGEST = 4_000;
+  private static final int MAX_LENGTH = 4_000;
 
   private final Pattern pattern;
 
@@ -26,17 +26,13 @@ public final class PosixPattern {
     this.pattern = pattern;
   }
 
-  /**
-   * Compiles an expression.
-   *
-   * @param anyCase whether matching ignores case
-   * @return the pattern, or null if the expression is invalid or too long
-   */
-  public static PosixPattern compile(String expression, boolean anyCase) {
-    if (expression.length() > LONGEST || length(expression) > LONGEST) {
+  /** Compiles an expression. Returns null if it is invalid or too long. */
+  public static PosixPattern compile(String expression, boolean ignoreCase) {
+    if (expression.length() > MAX_LENGTH || length(expression) > MAX_LENGTH) {
       return null;
     }
-    int flags = Pattern.DOTALL | Pattern.LONGEST_MATCH | (anyCase ? Pattern.CASE_INSENSITIVE : 0);
+    int flags =
+        Pattern.DOTALL | Pattern.LONGEST_MATCH | (ignoreCase ? Pattern.CASE_INSENSITIVE : 0);
     try {
       return new PosixPattern(Pattern.compile(expression, flags));
     } catch (PatternSyntaxException | StackOverflowError e) {
@@ -49,8 +45,8 @@ public final class PosixPattern {
    * xxx}); infinite on overflow.
    */
   private static double length(String expression) {
-    Deque<double[]> groups =
-        new ArrayDeque<>(); // per open group: its total length and the length of its last element
+    // For each open group: its total length and the length of its last element.
+    Deque<double[]> groups = new ArrayDeque<>();
     groups.push(new double[2]);
     for (int i = 0; i < expression.length(); i++) {
       double[] group = groups.peek();
@@ -93,10 +89,7 @@ public final class PosixPattern {
     return pattern.matcher(text).find();
   }
 
-  /**
-   * Returns the first match followed by its groups (null for an unmatched group), or null if there
-   * is no match.
-   */
+  /** Returns the first match and its groups (null for an unmatched group), or null if none. */
   public List<String> match(String text) {
     Matcher matcher = pattern.matcher(text);
     if (!matcher.find()) {

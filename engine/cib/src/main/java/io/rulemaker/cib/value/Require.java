@@ -17,19 +17,13 @@ public final class Require {
    */
   public static final int MAX_PROCESS_STRING_BYTES = (128 << 10) - 1024;
 
-  /**
-   * An upper bound that no cluster reaches: at one election per second it would take thousands of
-   * years.
-   */
+  /** No cluster reaches this bound: at one election per second it would take millions of years. */
   private static final long MAX_VALID_EPOCH = 1L << 50;
 
   /** The maximum length of a name, in characters. */
   private static final int MAX_NAME_LENGTH = 1024;
 
-  /**
-   * Thrown if a field has an invalid value. The message is a single line for whoever supplied the
-   * value.
-   */
+  /** Thrown if a field has an invalid value. The message is a single line for the user. */
   public static final class InvalidFieldException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 
@@ -55,7 +49,7 @@ public final class Require {
         || value.length() > MAX_NAME_LENGTH
         || value.chars().anyMatch(Character::isISOControl)) {
       throw new InvalidFieldException(
-          "invalid " + field + " [" + shown(value) + "]: expected a single non-empty line");
+          "invalid " + field + " '" + abbreviate(value) + "': expected a single non-empty line");
     }
     return value;
   }
@@ -69,12 +63,8 @@ public final class Require {
   public static String textOrNull(String value, String field) {
     if (value != null && !fitsProcessLimit(value)) {
       throw new InvalidFieldException(
-          field
-              + " ["
-              + shown(value)
-              + "] exceeds ["
-              + MAX_PROCESS_STRING_BYTES
-              + "] bytes, the limit for passing a value to a process");
+          "%s '%s' exceeds %s bytes, the limit for passing a value to a process"
+              .formatted(field, abbreviate(value), MAX_PROCESS_STRING_BYTES));
     }
     return value;
   }
@@ -88,7 +78,7 @@ public final class Require {
   /** Requires a number that is not negative. */
   public static long nonNegative(long value, String field) {
     if (value < 0) {
-      throw new InvalidFieldException(field + " [" + value + "] is negative");
+      throw new InvalidFieldException(field + " '" + value + "' is negative");
     }
     return value;
   }
@@ -99,7 +89,7 @@ public final class Require {
    */
   public static long epoch(long value, String field) {
     if (value > MAX_VALID_EPOCH) {
-      throw new InvalidFieldException(field + " [" + value + "] is outside the valid range");
+      throw new InvalidFieldException(field + " '" + value + "' is outside the valid range");
     }
     return nonNegative(value, field);
   }
@@ -118,27 +108,22 @@ public final class Require {
     return List.copyOf(values);
   }
 
-  /**
-   * Returns an immutable copy of a list, or an empty list for null, because older versions omit the
-   * field.
-   */
+  /** Like {@link #all(List, String)}, but accepts null, because older versions omit the field. */
   public static <T> List<T> copyOrEmpty(List<T> values, String field) {
     return values == null ? List.of() : all(values, field);
   }
 
   /** Returns an immutable copy of a map; neither it nor an entry may be null. */
   public static <V> Map<String, V> all(Map<String, V> values, String field) {
-    present(values, field)
-        .forEach(
-            (name, value) -> {
-              present(name, "a name in " + field);
-              present(value, "[" + name + "] of " + field);
-            });
+    for (Map.Entry<String, V> entry : present(values, field).entrySet()) {
+      present(entry.getKey(), "a name in " + field);
+      present(entry.getValue(), "'" + entry.getKey() + "' of " + field);
+    }
     return Map.copyOf(values);
   }
 
   /** Truncates a string and replaces its control characters, for use in error messages. */
-  private static String shown(String text) {
+  private static String abbreviate(String text) {
     String line = text.replaceAll("\\p{Cntrl}", "?");
     return line.length() > 60 ? line.substring(0, 60) + "…" : line;
   }

@@ -32,27 +32,17 @@ public final class Score {
     return (int) Math.max(-INFINITY, Math.min(INFINITY, value));
   }
 
-  /**
-   * Parses a score (CF-6): {@code INFINITY}, {@code +INFINITY} or {@code -INFINITY}
-   * (case-sensitive), a health color (case-insensitive), or leading digits. Returns empty for
-   * anything else.
-   *
-   * @param colours the scores of the health colors
-   */
-  public static OptionalInt parse(String text, HealthScores colours) {
-    switch (text == null ? "" : text.toLowerCase(Locale.ROOT)) {
-      case "red":
-        return OptionalInt.of(colours.red());
-      case "yellow":
-        return OptionalInt.of(colours.yellow());
-      case "green":
-        return OptionalInt.of(colours.green());
-      default:
-        return parse(text);
-    }
+  /** Like {@link #parse(String)}, but also accepts a health color, ignoring case (CF-6). */
+  public static OptionalInt parse(String text, HealthScores colors) {
+    return switch (text == null ? "" : text.toLowerCase(Locale.ROOT)) {
+      case "red" -> OptionalInt.of(colors.red());
+      case "yellow" -> OptionalInt.of(colors.yellow());
+      case "green" -> OptionalInt.of(colors.green());
+      default -> parse(text);
+    };
   }
 
-  /** Parses a score without accepting health colors. Returns empty if the text is invalid. */
+  /** Parses {@code [+-]INFINITY} (case-sensitive) or leading digits; empty for anything else. */
   public static OptionalInt parse(String text) {
     switch (text == null ? "" : text) {
       case "INFINITY", "+INFINITY":

@@ -5,7 +5,7 @@ import java.util.List;
 
 /**
  * A stable top-down merge sort that accepts any comparator. Some orders in the specification are
- * not consistent total orders (history entries without call ids, clone instances). The java.util
+ * not consistent total orders (history entries without call IDs, clone instances). The java.util
  * sort may throw on these, and its result would depend on its merge strategy. Here the result is
  * well defined: ranges are split at floor(n/2), and the left of two equal elements comes first.
  */

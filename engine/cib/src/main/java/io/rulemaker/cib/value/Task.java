@@ -1,11 +1,10 @@
 package io.rulemaker.cib.value;
 
-import java.util.HashMap;
+import java.util.Arrays;
 import java.util.Map;
+import java.util.stream.Collectors;
 
-/**
- * The task of an action. Its string form is the name used in histories, in graphs and by executors.
- */
+/** The task of an action. Its string form is the name used in histories, graphs and executors. */
 public enum Task {
   START("start"),
   STOP("stop"),
@@ -42,13 +41,8 @@ public enum Task {
   /** An agent-specific operation, or a pseudo-action with its own name. */
   OTHER("other");
 
-  private static final Map<String, Task> BY_TEXT = new HashMap<>();
-
-  static {
-    for (Task task : values()) {
-      BY_TEXT.put(task.text, task);
-    }
-  }
+  private static final Map<String, Task> BY_TEXT =
+      Arrays.stream(values()).collect(Collectors.toMap(Task::toString, task -> task));
 
   private final String text;
 
@@ -61,10 +55,7 @@ public enum Task {
     return BY_TEXT.getOrDefault(text, OTHER);
   }
 
-  /**
-   * Returns whether the task can make a resource multiple active if another node is still running
-   * it.
-   */
+  /** Returns whether the task can cause split brain if another node still runs the resource. */
   public boolean isActivating() {
     return this == START || this == PROMOTE || this == MIGRATE_TO || this == MIGRATE_FROM;
   }

@@ -7,7 +7,7 @@ package io.rulemaker.cib.value;
  * @param action the number of the action in its graph
  * @param transition the transition number; -1 for an operation that no transition requested
  * @param targetRc the return code that counts as success
- * @param controller the id of the controller that scheduled the transition; a UUID in a live
+ * @param controller the ID of the controller that scheduled the transition; a UUID in a live
  *     cluster
  */
 public record TransitionKey(int action, long transition, int targetRc, String controller) {
@@ -38,10 +38,7 @@ public record TransitionKey(int action, long transition, int targetRc, String co
     }
   }
 
-  /**
-   * Parses only the expected return code, without allocating a key. Returns -1 if the text is
-   * malformed.
-   */
+  /** Parses only the expected return code of a key; returns -1 if the text is malformed. */
   public static int targetRc(String text) {
     if (text == null) {
       return UNREADABLE;

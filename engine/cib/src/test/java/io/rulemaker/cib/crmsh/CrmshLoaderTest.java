@@ -364,37 +364,38 @@ monitor a:Promoted 7s:30s
 
   @Test
   void omitsLineNumberInErrorForPreSplitStatement() {
-    EditException refusal =
+    EditException error =
         assertThrows(
             EditException.class,
             () ->
                 new CrmshLoader(configuration, false)
                     .statement(List.of("location", "l", "a", "much", "n1")));
     assertEquals(
-        "invalid score [much]; expected inf:, -inf: or a number followed by a colon",
-        refusal.getMessage());
+        "invalid score 'much'; expected inf:, -inf: or a number followed by a colon",
+        error.getMessage());
   }
 
   @Test
   void rejectsInvalidStatementsWithLineNumber() throws EditException {
     load(MEMBERS + "group g a");
-    assertRefused("line 1: the agent, such as ocf:heartbeat:IPaddr2, is missing", "primitive x");
-    assertRefused("line 2: unknown statement [primitve]", "\nprimitve x lsb:x");
-    assertRefused("line 1: [a] already exists", "primitive a lsb:a");
-    assertRefused("line 1: id [g] is already used by <group id=\"g\">", "location g b 1: n1");
-    assertRefused("line 1: [zz] is listed in [h] but is not configured", "group h zz");
-    assertRefused("line 1: [a] already belongs to [g]; run 'delete g' first", "group h a");
-    assertRefused(
-        "line 1: a rule cannot mix [and] and [or]",
+    assertRejected("line 1: the agent (such as ocf:heartbeat:IPaddr2) is missing", "primitive x");
+    assertRejected("line 2: unknown statement 'primitve'", "\nprimitve x lsb:x");
+    assertRejected("line 1: 'a' already exists", "primitive a lsb:a");
+    assertRejected("line 1: id 'g' is already used by <group id=\"g\">", "location g b 1: n1");
+    assertRejected("line 1: 'zz' is listed in 'h' but is not configured", "group h zz");
+    assertRejected("line 1: 'a' already belongs to 'g'; run 'delete g' first", "group h a");
+    assertRejected(
+        "line 1: a rule cannot mix 'and' and 'or'",
         "location l a rule 1: x eq 1 and y eq 2 or z eq 3");
-    assertRefused("line 1: invalid comparison [is]", "location l a rule 1: x is 1");
-    assertRefused("line 1: unexpected [junk]", "order o a b x=1 junk");
-    assertRefused("line 1: NAME=VALUE is missing", "property");
-    assertRefused("line 3: unterminated quote [\"]", "\n\nprimitive x lsb:x params a=\"b");
-    assertRefused("line 1: [T] must be followed by a colon", "rsc_ticket r T a");
-    assertRefused("line 1: id [zz] not found in the configuration", "delete zz");
-    assertRefused("line 1: invalid agent [lsb:x:y]", "primitive x lsb:x:y");
-    assertRefused("line 1: <lrm> cannot be configured on its own", "xml <lrm id=\"1\"/>");
+    assertRejected("line 1: invalid comparison 'is'", "location l a rule 1: x is 1");
+    assertRejected("line 1: unexpected 'junk'", "order o a b x=1 junk");
+    assertRejected("line 1: NAME=VALUE is missing", "property");
+    assertRejected(
+        "line 3: unterminated quote; close it with \"", "\n\nprimitive x lsb:x params a=\"b");
+    assertRejected("line 1: 'T' must be followed by a colon", "rsc_ticket r T a");
+    assertRejected("line 1: id 'zz' not found in the configuration", "delete zz");
+    assertRejected("line 1: invalid agent 'lsb:x:y'", "primitive x lsb:x:y");
+    assertRejected("line 1: <lrm> cannot be configured on its own", "xml <lrm id=\"1\"/>");
   }
 
   /** Published examples list their statements in arbitrary order. */
@@ -435,17 +436,17 @@ monitor a:Promoted 7s:30s
   @Test
   void rejectsDuplicateDefinitionAndReportsBothLines() throws EditException {
     String members = "primitive a lsb:a\nprimitive b lsb:b\n";
-    String second = "line 4: [x] is already defined on line 3";
-    assertRefused(second, members + "colocation x inf: a b:Promoted\ncolocation x inf: a b");
-    assertRefused(second, members + "primitive x lsb:x\nprimitive x lsb:y");
-    assertRefused(second, members + "group x a\ntag x: b");
-    assertRefused(second, members + "property x: a=1\nproperty $id=x a=2");
-    assertRefused(
-        "line 2: [node n1] is already defined on line 1", "node 1: n1\nnode $id=2 n1:member");
-    assertRefused(
-        "line 2: [fencing_topology] is", "fencing_topology n1: a\nfencing_topology n2: a");
-    assertRefused(
-        "line 2: [property no-quorum-policy] is already defined on line 1",
+    String second = "line 4: 'x' is already defined on line 3";
+    assertRejected(second, members + "colocation x inf: a b:Promoted\ncolocation x inf: a b");
+    assertRejected(second, members + "primitive x lsb:x\nprimitive x lsb:y");
+    assertRejected(second, members + "group x a\ntag x: b");
+    assertRejected(second, members + "property x: a=1\nproperty $id=x a=2");
+    assertRejected(
+        "line 2: 'node n1' is already defined on line 1", "node 1: n1\nnode $id=2 n1:member");
+    assertRejected(
+        "line 2: 'fencing_topology' is", "fencing_topology n1: a\nfencing_topology n2: a");
+    assertRejected(
+        "line 2: 'property no-quorum-policy' is already defined on line 1",
         "property no-quorum-policy=stop\nproperty a=1 no-quorum-policy=ignore");
     load(members + "property a=1\nproperty b=2\ndelete a\nprimitive a lsb:other\nnode b");
     assertTrue(xml("resources").contains("type=\"other\""));
@@ -534,7 +535,7 @@ monitor a:Promoted 7s:30s
 </acl_target>
 """,
         xml("acls").replace("&apos;", "'"));
-    assertRefused("line 1: invalid permission target [nothing]", "role r read nothing");
+    assertRejected("line 1: invalid permission target 'nothing'", "role r read nothing");
   }
 
   /** The input imitates text copied from a terminal or a web page. */
@@ -557,8 +558,8 @@ monitor a:Promoted 7s:30s
     assertTrue(xml("crm_config").contains("value=\"ignore\""));
   }
 
-  private void assertRefused(String beginning, String text) {
+  private void assertRejected(String prefix, String text) {
     String message = assertThrows(EditException.class, () -> load(text)).getMessage();
-    assertTrue(message.startsWith(beginning), message);
+    assertTrue(message.startsWith(prefix), message);
   }
 }

@@ -102,7 +102,7 @@ class CrmshRoundTripTest extends CrmshTest {
   }
 
   @Test
-  void printsNestedRulesAndAclsAsXml() throws EditException {
+  void fallsBackToXmlForElementsThatCrmshCannotExpress() throws EditException {
     configuration.add(
         read(
             """

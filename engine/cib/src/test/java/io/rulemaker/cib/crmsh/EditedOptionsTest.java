@@ -36,7 +36,7 @@ class EditedOptionsTest extends CrmshTest {
     String all = new CrmshPrinter(edit.result()).all();
     assertFalse(all.contains("stonith-enabled"), all);
     assertTrue(all.contains("no-quorum-policy=stop"), all);
-    assertTrue(all.contains("symmetric-cluster=true"), all + " was set meanwhile");
+    assertTrue(all.contains("symmetric-cluster=true"), "a concurrent change must be kept: " + all);
   }
 
   @Test

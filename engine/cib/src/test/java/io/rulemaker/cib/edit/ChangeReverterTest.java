@@ -19,10 +19,11 @@ class ChangeReverterTest {
         "<configuration>" + text + "</configuration>", "the test", "configuration");
   }
 
-  private static void assertLeaves(String left, String after, String current) throws CibException {
+  private static void assertRevertsTo(String expected, String after, String current)
+      throws CibException {
     Element changed = read(current);
     ChangeReverter.apply(changed, read(BEFORE), read(after));
-    assertEquals(CibWriter.write(read(left)), CibWriter.write(changed));
+    assertEquals(CibWriter.write(read(expected)), CibWriter.write(changed));
   }
 
   @Test
@@ -36,17 +37,17 @@ class ChangeReverterTest {
           "<constraints><rsc_order id='new'/></constraints>" + BEFORE,
           "",
         }) {
-      assertLeaves(BEFORE, after, after);
+      assertRevertsTo(BEFORE, after, after);
     }
   }
 
   @Test
   void keepsLaterChanges() throws CibException {
     String after = BEFORE.replace("1s", "2s").replace("<primitive id='a'/>", "");
-    assertLeaves(
+    assertRevertsTo(
         BEFORE.replace("id='c'", "id='c' type='z'").replace("1s", "9s"),
         after,
         after.replace("id='c'", "id='c' type='z'").replace("2s", "9s"));
-    assertLeaves(BEFORE, after, BEFORE); // the change was reverted already
+    assertRevertsTo(BEFORE, after, BEFORE); // The change has already been reverted.
   }
 }

@@ -78,10 +78,10 @@ class ConfigurationEditTest {
   @Test
   void rejectsUnknownNamesAndListsKnownOnes() {
     assertEquals(
-        "resource [wbe] is not configured; configured resources: [web, httpd]",
+        "resource 'wbe' is not configured; configured resources: [web, httpd]",
         assertThrows(EditException.class, () -> edit().move("wbe", "s1")).getMessage());
     assertEquals(
-        "node [s3] is not configured; configured nodes: [s1, s2]",
+        "node 's3' is not configured; configured nodes: [s1, s2]",
         assertThrows(EditException.class, () -> edit().ban("web", "s3")).getMessage());
   }
 }

@@ -53,7 +53,7 @@ class PlacementEditTest {
   }
 
   @Test
-  void moveRemovesOnlyBanFromTargetNode() throws EditException {
+  void moveRemovesBanFromTargetNodeAndKeepsOtherBans() throws EditException {
     edit.ban("web", "n1").ban("web", "n2").move("web", "n2");
     assertEquals(
         """

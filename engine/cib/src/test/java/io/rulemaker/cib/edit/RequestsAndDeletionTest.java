@@ -17,21 +17,21 @@ class RequestsAndDeletionTest {
   }
 
   @Test
-  void appliesRequestForCloneChildToClone() throws EditException {
+  void setsTargetRoleOfCloneChildOnClone() throws EditException {
     assertEquals("ping-clone", edit.request("ping", "target-role", "Stopped"));
     assertEquals("Stopped", meta("ping-clone", "target-role"));
     assertNull(meta("ping", "target-role"));
   }
 
   @Test
-  void appliesRequestToCloneChildThatHasOwnValue() throws EditException {
+  void setsTargetRoleOnCloneChildThatHasItsOwn() throws EditException {
     edit.meta("ping", "target-role", "Started");
     assertEquals("ping", edit.request("ping", "target-role", "Stopped"));
     assertEquals("Stopped", meta("ping", "target-role"));
   }
 
   @Test
-  void requestOnGroupRemovesMemberValues() throws EditException {
+  void settingTargetRoleOnGroupRemovesItFromMembers() throws EditException {
     edit.request("apache", "target-role", "Stopped");
     edit.request("web", "target-role", "Started");
     assertNull(meta("apache", "target-role"));
@@ -107,13 +107,13 @@ class RequestsAndDeletionTest {
   @Test
   void rejectsDeletingUnknownIdOrTemplateInUse() throws EditException {
     EditException unknown = assertThrows(EditException.class, () -> edit.delete("zz"));
-    assertEquals(EditException.Kind.NO_SUCH_THING, unknown.kind());
+    assertEquals(EditException.Kind.NOT_FOUND, unknown.kind());
     edit.result()
         .getOrCreateChild("resources")
         .add(new Element("template").set("id", "t").set("type", "Dummy"));
     edit.tree().resource("db").set("template", "t");
     assertEquals(
-        "template [t] is used by resource [db]; delete the resource first",
+        "template 't' is used by resource 'db'; delete the resource first",
         assertThrows(EditException.class, () -> edit.delete("t")).getMessage());
   }
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Verifies that only a correct pcs command removes anything. */
+/** Tests that pcs commands remove only what they name, and that invalid ones remove nothing. */
 class PcsRemovalTest {
   private static ConfigurationEdit cluster() throws CibException {
     String text =
@@ -26,6 +26,10 @@ class PcsRemovalTest {
         primitive pdu stonith:fence_dummy
         group g a b
         fencing_topology n1: pdu
+        node db
+        node db-2
+        location location-c-db-2-50 c 50: db-2
+        role ops read status
         """;
     return new ConfigurationEdit(ClusterReader.parse(text, "test", Status.NODES_UP));
   }
@@ -38,13 +42,13 @@ class PcsRemovalTest {
 
   @ParameterizedTest
   @CsvSource({
-    "stonith level ad 1 n1 pdu, unknown subcommand [ad]",
-    "resource op ad a monitor, unknown subcommand [ad]",
-    "resource group remove g a c, [c] is not in group [g]",
+    "stonith level ad 1 n1 pdu, unknown subcommand 'ad'",
+    "resource op ad a monitor, unknown subcommand 'ad'",
+    "resource group remove g a c, 'c' is not in group 'g'",
     "resource ungroup c, not a group",
-    "resource ungroup g a c, [c] is not in group [g]"
+    "resource ungroup g a c, 'c' is not in group 'g'"
   })
-  void rejectsMistake(String command, String expected) {
+  void rejectsInvalidRemovalCommand(String command, String expected) {
     String message = assertThrows(EditException.class, () -> after(command)).getMessage();
     assertTrue(message.contains(expected), message);
   }

@@ -56,8 +56,7 @@ class PcsRulesTest {
             "resource defaults set update T meta priority=2",
             "resource defaults set delete db")) {
       String output = assertThrows(EditException.class, () -> after(command)).getMessage();
-      assertTrue(
-          output.matches("(operation|resource) defaults set \\[\\w+] not found; .*"), output);
+      assertTrue(output.matches("(operation|resource) defaults set '\\w+' not found; .*"), output);
     }
     assertThrows(EditException.class, () -> after("resource defaults set create id=S meta a=1"));
   }

@@ -81,8 +81,8 @@ class PcsConfigParserTest {
 
   @Test
   void reportsUnrecognizedInputWithLineNumber() {
-    CibException odd =
+    CibException error =
         assertThrows(CibException.class, () -> read("Resources:\n Sauce: x (class=ocf type=y)\n"));
-    assertTrue(odd.getMessage().contains("line 2: [Sauce: x"), odd.getMessage());
+    assertTrue(error.getMessage().contains("line 2: 'Sauce: x"), error.getMessage());
   }
 }

@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class HashOrderTest {
-  /** The expected orders were observed in decisions of the C scheduler. */
+  /** The expected orders were observed in decisions of {@code crm_simulate}. */
   @Test
   void ordersSmallKeySetsByHashSlot() {
     assertEquals(List.of("pcmk-4", "pcmk-1"), HashOrder.of(List.of("pcmk-1", "pcmk-4")));

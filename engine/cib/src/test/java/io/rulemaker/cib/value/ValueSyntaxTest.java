@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the parsing of CIB values (CF-4 to CF-9). */
 class ValueSyntaxTest {
-  private static final HealthScores COLOURS = new HealthScores(-Score.INFINITY, -10, 5);
+  private static final HealthScores COLORS = new HealthScores(-Score.INFINITY, -10, 5);
 
   @ParameterizedTest
   @ValueSource(strings = {"true", "ON", "yes", "Y", "1"})
@@ -63,13 +63,13 @@ class ValueSyntaxTest {
     "-12,-12"
   })
   void parsesScores(String text, int score) {
-    assertEquals(OptionalInt.of(score), Score.parse(text, COLOURS));
+    assertEquals(OptionalInt.of(score), Score.parse(text, COLORS));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"infinity", "", "blue"})
   void rejectsInvalidScores(String text) {
-    assertEquals(OptionalInt.empty(), Score.parse(text, COLOURS));
+    assertEquals(OptionalInt.empty(), Score.parse(text, COLORS));
   }
 
   @ParameterizedTest

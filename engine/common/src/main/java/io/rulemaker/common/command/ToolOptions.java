@@ -15,8 +15,8 @@ public final class ToolOptions {
   private static final String IGNORED = "-";
 
   private final Map<String, String> values = new LinkedHashMap<>();
-  private final List<String> others = new ArrayList<>();
-  private final Map<String, Known> known;
+  private final List<String> positional = new ArrayList<>();
+  private final Map<String, Definition> known;
 
   /** Thrown when a command line cannot be parsed. */
   public static final class UsageException extends Exception {
@@ -31,9 +31,9 @@ public final class ToolOptions {
    * An option definition; {@code argument} is {@code -} for no argument, {@code :} for a required
    * one and {@code ?} for an optional one.
    */
-  private record Known(String name, char argument) {}
+  private record Definition(String name, char argument) {}
 
-  private ToolOptions(Map<String, Known> known) {
+  private ToolOptions(Map<String, Definition> known) {
     this.known = known;
   }
 
@@ -47,8 +47,8 @@ public final class ToolOptions {
    */
   public static ToolOptions parse(List<String> arguments, String known) throws UsageException {
     ToolOptions options = read(arguments, known);
-    if (!options.others.isEmpty()) {
-      throw new UsageException("unexpected argument [" + options.others.get(0) + "]");
+    if (!options.positional.isEmpty()) {
+      throw new UsageException("unexpected argument '" + options.positional.get(0) + "'");
     }
     return options;
   }
@@ -70,35 +70,35 @@ public final class ToolOptions {
             words.add(value);
           }
         });
-    words.addAll(options.others);
+    words.addAll(options.positional);
     return words;
   }
 
   private static ToolOptions read(List<String> arguments, String known) throws UsageException {
     ToolOptions result = new ToolOptions(table(known));
-    List<String> left = new ArrayList<>(arguments);
-    while (!left.isEmpty()) {
-      String word = left.remove(0);
+    List<String> remaining = new ArrayList<>(arguments);
+    while (!remaining.isEmpty()) {
+      String word = remaining.remove(0);
       if (word.startsWith("--")) {
-        result.parseLongOption(word, left);
+        result.parseLongOption(word, remaining);
       } else if (word.startsWith("-") && word.length() > 1) {
-        result.parseShortOption(word, left);
+        result.parseShortOption(word, remaining);
       } else {
-        result.others.add(word);
+        result.positional.add(word);
       }
     }
     result.values.remove(IGNORED);
     return result;
   }
 
-  private static Map<String, Known> table(String known) {
-    Map<String, Known> options = new HashMap<>();
+  private static Map<String, Definition> table(String known) {
+    Map<String, Definition> options = new HashMap<>();
     for (String entry : known.split(" ")) {
       char last = entry.charAt(entry.length() - 1);
       char argument = last == ':' || last == '?' ? last : '-';
       String text = entry.substring(2, argument == '-' ? entry.length() : entry.length() - 1);
       String[] names = text.split(",");
-      Known option = new Known(names[0], argument);
+      Definition option = new Definition(names[0], argument);
       options.put("-" + entry.charAt(0), option);
       for (String name : names) {
         options.put("--" + name, option);
@@ -107,48 +107,49 @@ public final class ToolOptions {
     return options;
   }
 
-  private void parseLongOption(String word, List<String> left) throws UsageException {
+  private void parseLongOption(String word, List<String> remaining) throws UsageException {
     int equals = word.indexOf('=');
-    Known option = find(equals < 0 ? word : word.substring(0, equals));
+    Definition option = find(equals < 0 ? word : word.substring(0, equals));
     if (equals >= 0) {
       values.put(option.name(), word.substring(equals + 1));
     } else {
-      values.put(option.name(), argument(option, word, left));
+      values.put(option.name(), argument(option, word, remaining));
     }
   }
 
-  private void parseShortOption(String word, List<String> left) throws UsageException {
+  private void parseShortOption(String word, List<String> remaining) throws UsageException {
     for (int i = 1; i < word.length(); i++) {
-      Known option = find("-" + word.charAt(i));
+      Definition option = find("-" + word.charAt(i));
       String rest = word.substring(i + 1);
       if (option.argument() == '-') {
         values.put(option.name(), "");
         continue;
       }
-      values.put(option.name(), rest.isEmpty() ? argument(option, word, left) : rest);
+      values.put(option.name(), rest.isEmpty() ? argument(option, word, remaining) : rest);
       return;
     }
   }
 
-  private Known find(String name) throws UsageException {
-    Known option = known.get(name);
+  private Definition find(String name) throws UsageException {
+    Definition option = known.get(name);
     if (option == null) {
       throw new UsageException(
-          "option [" + name + "] is not supported by this compatibility command");
+          "option '" + name + "' is not supported by this compatibility command");
     }
     return option;
   }
 
-  private static String argument(Known option, String word, List<String> left)
+  private static String argument(Definition option, String word, List<String> remaining)
       throws UsageException {
-    boolean none = left.isEmpty() || option.argument() == '?' && left.get(0).startsWith("-");
+    boolean none =
+        remaining.isEmpty() || option.argument() == '?' && remaining.get(0).startsWith("-");
     if (option.argument() == '-' || none && option.argument() == '?') {
       return "";
     }
     if (none) {
-      throw new UsageException("option [" + word + "] requires a value");
+      throw new UsageException("option '" + word + "' requires a value");
     }
-    return left.remove(0);
+    return remaining.remove(0);
   }
 
   public boolean has(String name) {

@@ -85,7 +85,7 @@ public final class YamlFile {
         String pointer = parser.getParsingContext().pathAsPointer().toString();
         int line = parser.currentTokenLocation().getLineNr();
         if (lines.putIfAbsent(pointer, line) != null && token == JsonToken.FIELD_NAME) {
-          throw errorAt(line, "duplicate key [" + parser.currentName() + "]; remove one", null);
+          throw errorAt(line, "duplicate key '" + parser.currentName() + "'; remove one", null);
         }
         if (parser.getParsingContext().inRoot()) {
           return;
@@ -122,7 +122,7 @@ public final class YamlFile {
         String field = step.getFieldName();
         at =
             field == null ? at.appendIndex(Math.max(0, step.getIndex())) : at.appendProperty(field);
-        key = field == null ? key : "[" + field + "]";
+        key = field == null ? key : "'" + field + "'";
       }
       throw errorAt(line(at.toString()), describe(key, e), e);
     } catch (JsonProcessingException e) {
@@ -147,14 +147,14 @@ public final class YamlFile {
 
   /** Returns an error that names a key and continues with a predicate such as "is required". */
   public YamlException invalid(String pointer, String predicate) {
-    return error(pointer, "[" + pointer.substring(pointer.lastIndexOf('/') + 1) + "] " + predicate);
+    return error(pointer, "'" + pointer.substring(pointer.lastIndexOf('/') + 1) + "' " + predicate);
   }
 
   /** Describes an unknown word, with the closest valid word and all valid words. */
   public static String unknown(String kind, String word, Collection<?> valid) {
     List<String> words = valid.stream().map(String::valueOf).sorted().toList();
-    String hint = WordSuggester.of(word, words).map(w -> " (did you mean [" + w + "]?)").orElse("");
-    return "unknown %s [%s]%s; expected one of: %s"
+    String hint = WordSuggester.of(word, words).map(w -> " (did you mean '" + w + "'?)").orElse("");
+    return "unknown %s '%s'%s; expected one of: %s"
         .formatted(kind, word, hint, String.join(", ", words));
   }
 
@@ -177,7 +177,7 @@ public final class YamlFile {
             "value",
             format.getValue().toString(),
             MAPPER.convertValue(type.getEnumConstants(), List.class))
-        : key + " must be " + expected(type) + ", but is [" + format.getValue() + "]";
+        : key + " must be " + expected(type) + ", but is '" + format.getValue() + "'";
   }
 
   private static String expected(Class<?> type) {
