@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- One knowledge base a phase; its policies are the .drl files of the folder of the same name. -->
+<!-- One knowledge base per phase, built from the .drl files in the directory of that name. -->
 <kmodule xmlns="http://www.drools.org/xsd/kmodule">
   <kbase name="observe" packages="io.rulemaker.policies.observe"/>
   <kbase name="place" packages="io.rulemaker.policies.place"/>

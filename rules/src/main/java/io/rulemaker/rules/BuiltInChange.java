@@ -34,47 +34,48 @@ public record BuiltInChange(String file, CompiledPolicy.Change change) {
     if (!policy.overridesBuiltIn()) {
       return List.of();
     }
-    List<String> problems = new ArrayList<>();
     Optional<Phase> phase = Phase.ofPackage(policy.packageName());
     if (phase.isEmpty()) {
-      problems.add(
-          policy.file()
-              + ":1: package '"
-              + policy.packageName()
-              + "' has no built-in rules; list them with 'rulemaker policy rules'");
-      return problems;
+      return List.of(
+          "%s:1: package '%s' has no built-in rules; list them with 'rulemaker policy rules'"
+              .formatted(policy.file(), policy.packageName()));
     }
     String text = BuiltInTexts.ofPackage(policy.packageName());
     List<BuiltInTexts.Rule> rules = BuiltInTexts.rules(text);
-    Set<String> protecting =
+    Set<String> protectedTypes =
         CompiledPolicy.concluded(text, name -> rules.contains(new BuiltInTexts.Rule(name, true)));
+    List<String> problems = new ArrayList<>();
     for (CompiledPolicy.Change change : policy.changes()) {
-      String rule = "rule '" + change.rule() + "'";
-      String wrong = null;
-      if (phase.get() == Phase.CONTROL) {
-        wrong = rule + " counts votes or failures and cannot be overridden; remove it";
-      } else if (!change.on()
-          && rules.stream().noneMatch(each -> each.name().equals(change.rule()))) {
-        wrong =
-            rule
-                + " is disabled, but no built-in rule has that name; list them with 'rulemaker"
-                + " policy rules'";
-      } else if (!change.endangers()
-          && rules.contains(new BuiltInTexts.Rule(change.rule(), true))) {
-        wrong =
-            rule
-                + " prevents a resource from being active on several nodes; add @EndangersData"
-                + " after its name to override it anyway";
-      } else if (!change.endangers() && !disjoint(change.concludes(), protecting)) {
-        wrong =
-            rule
-                + " inserts a conclusion that affects split-brain protection; add"
-                + " @EndangersData after its name to accept the risk";
-      }
-      if (wrong != null) {
-        problems.add(policy.file() + ":" + change.line() + ": " + wrong);
-      }
+      String prefix = policy.file() + ":" + change.line() + ": rule '" + change.rule() + "' ";
+      problem(change, phase.get(), rules, protectedTypes)
+          .ifPresent(problem -> problems.add(prefix + problem));
     }
     return problems;
+  }
+
+  private static Optional<String> problem(
+      CompiledPolicy.Change change,
+      Phase phase,
+      List<BuiltInTexts.Rule> rules,
+      Set<String> protectedTypes) {
+    if (phase == Phase.CONTROL) {
+      return Optional.of("counts votes or failures and cannot be overridden; remove it");
+    }
+    if (!change.on() && !change.replaces()) {
+      return Optional.of(
+          "is disabled, but no built-in rule has that name; list them with"
+              + " 'rulemaker policy rules'");
+    }
+    if (!change.endangers() && rules.contains(new BuiltInTexts.Rule(change.rule(), true))) {
+      return Optional.of(
+          "prevents a resource from being active on several nodes; add @EndangersData"
+              + " after its name to override it anyway");
+    }
+    if (!change.endangers() && !disjoint(change.concludes(), protectedTypes)) {
+      return Optional.of(
+          "inserts a conclusion that affects split-brain protection; add"
+              + " @EndangersData after its name to accept the risk");
+    }
+    return Optional.empty();
   }
 }

@@ -11,9 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Provides the source text of the built-in policies, so that operators can read and override them.
- */
+/** The source text of the built-in policies, which operators can read and override. */
 public final class BuiltInTexts {
   private static final String DIRECTORY = "/META-INF/policies/";
 
@@ -21,23 +19,19 @@ public final class BuiltInTexts {
 
   private BuiltInTexts() {}
 
-  /**
-   * Returns the source text of each file, keyed by file name, such as {@code place/stickiness.drl}.
-   */
+  /** Returns the text of each file, keyed by a name such as {@code place/stickiness.drl}. */
   public static SortedMap<String, String> all() {
     SortedMap<String, String> texts = new TreeMap<>();
-    read("files").lines().forEach(file -> texts.put(file, read(file)));
+    read(DIRECTORY + "files").lines().forEach(file -> texts.put(file, read(DIRECTORY + file)));
     return texts;
   }
 
-  private static String read(String file) {
-    try (InputStream in = BuiltInTexts.class.getResourceAsStream(DIRECTORY + file)) {
+  /** Reads a resource that the build generates from the built-in policies. */
+  static String read(String resource) {
+    try (InputStream in = BuiltInTexts.class.getResourceAsStream(resource)) {
       if (in == null) {
         throw new IllegalStateException(
-            "Missing built-in policy source "
-                + DIRECTORY
-                + file
-                + "; build the rules module with Maven");
+            "Missing resource '" + resource + "'; build the rules module with Maven");
       }
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {
@@ -45,12 +39,7 @@ public final class BuiltInTexts {
     }
   }
 
-  /**
-   * A rule declared in a policy's source text.
-   *
-   * @param name the rule name
-   * @param protectsData whether the rule is annotated with {@code ProtectsData}
-   */
+  /** The name of a rule, and whether it is annotated with {@code ProtectsData}. */
   public record Rule(String name, boolean protectsData) {}
 
   /** Returns all built-in policy files. */
@@ -65,10 +54,7 @@ public final class BuiltInTexts {
             && source.text().contains("rule \"" + rule.rule() + "\"");
   }
 
-  /**
-   * Returns the concatenated source text of all files in a package, or an empty string if there are
-   * none.
-   */
+  /** Returns the concatenated text of all files in a package; empty if there are none. */
   static String ofPackage(String name) {
     return all().values().stream()
         .filter(text -> text.startsWith("package " + name + ";"))

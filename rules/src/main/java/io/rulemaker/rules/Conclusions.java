@@ -24,7 +24,7 @@ public final class Conclusions {
   /**
    * Adds a conclusion with the rule that derived it.
    *
-   * @param from the facts that the rule matched; null if no caller needs reasons
+   * @param from the facts that the rule matched; null if justifications are not needed
    */
   void add(Object fact, Derivation derivation, List<Object> from) {
     byType.computeIfAbsent(fact.getClass(), type -> new ArrayList<>()).add(fact);
@@ -57,11 +57,11 @@ public final class Conclusions {
     addIf(other, (fact, rule) -> true);
   }
 
-  /** Adds those conclusions of another run that a filter accepts, with their rules. */
-  public void addIf(Conclusions other, BiPredicate<Object, Derivation> wanted) {
+  /** Adds the conclusions of another run that match a filter. */
+  public void addIf(Conclusions other, BiPredicate<Object, Derivation> filter) {
     other.byType.values().stream()
         .flatMap(Collection::stream)
-        .filter(fact -> wanted.test(fact, other.derivations.get(fact)))
+        .filter(fact -> filter.test(fact, other.derivations.get(fact)))
         .forEach(fact -> add(fact, other.derivations.get(fact), other.matched.get(fact)));
   }
 
@@ -71,10 +71,7 @@ public final class Conclusions {
     return (List<T>) byType.getOrDefault(type, List.of());
   }
 
-  /**
-   * Returns the single conclusion of a type that a phase draws at most once, or empty if there is
-   * none.
-   */
+  /** Returns the conclusion of a type that a phase draws at most once; empty if there is none. */
   public <T> Optional<T> only(Class<T> type) {
     List<T> all = of(type);
     if (all.size() > 1) {
@@ -84,8 +81,8 @@ public final class Conclusions {
   }
 
   /** Passes each conclusion with its rule to a consumer. */
-  public void each(BiConsumer<Object, Derivation> taker) {
-    derivations.forEach(taker);
+  public void each(BiConsumer<Object, Derivation> consumer) {
+    derivations.forEach(consumer);
   }
 
   /** Returns the rules that drew at least one conclusion. */

@@ -9,9 +9,7 @@ import java.util.Optional;
  * its rules see only the facts passed to it, so no rule depends on firing order.
  */
 public enum Phase {
-  /**
-   * Determines the cluster state: node condition, quorum, interpretation of failures, and health.
-   */
+  /** Determines the cluster state: node condition, quorum, the meaning of failures, and health. */
   OBSERVE,
   /** Derives scores, bans and colocations from configuration and history. */
   PLACE,

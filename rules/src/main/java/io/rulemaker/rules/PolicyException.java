@@ -4,7 +4,7 @@ import java.util.List;
 
 /**
  * Thrown when a user policy is invalid. Each problem is reported on one line, in the format {@code
- * file:line: problem [value]; remedy}.
+ * file:line: problem; remedy}.
  */
 public final class PolicyException extends Exception {
   private static final long serialVersionUID = 1L;

@@ -16,30 +16,25 @@ public final class PolicyFailure extends RuntimeException {
   /**
    * Creates the failure of a rule.
    *
-   * @param file the file that contains the rule
    * @param line the 1-based line at which the rule, or the part that failed, begins
-   * @param rule the rule name
-   * @param what the fact, the problem and the remedy
+   * @param detail the text after the rule name: the fact, the problem and the remedy
    * @param cause the underlying exception, or null
    */
-  public PolicyFailure(String file, int line, String rule, String what, Throwable cause) {
-    super(file + ":" + line + ": rule '" + rule + "'" + what, cause);
+  public PolicyFailure(String file, int line, String rule, String detail, Throwable cause) {
+    super(file + ":" + line + ": rule '" + rule + "'" + detail, cause);
     this.file = file;
     this.line = line;
     this.rule = rule;
   }
 
-  /** Returns the file of the rule. */
   public String file() {
     return file;
   }
 
-  /** Returns the line where the rule, or its failed part, begins. */
   public int line() {
     return line;
   }
 
-  /** Returns the name of the rule. */
   public String rule() {
     return rule;
   }

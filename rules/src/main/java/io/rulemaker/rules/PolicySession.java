@@ -25,10 +25,7 @@ import org.kie.api.runtime.rule.FactHandle;
  * use. Not thread-safe.
  */
 public final class PolicySession implements AutoCloseable {
-  /**
-   * Prevents the knowledge base from referencing its sessions, so that unused ones can be
-   * garbage-collected.
-   */
+  /** Keeps the knowledge base from referencing its sessions, so they can be garbage-collected. */
   private static final KieSessionConfiguration CONFIGURATION = configuration();
 
   private final KieSession session;
@@ -37,7 +34,7 @@ public final class PolicySession implements AutoCloseable {
   private final Conclusions conclusions = new Conclusions();
   private final Map<Object, FactHandle> handles = new IdentityHashMap<>();
 
-  /** The facts that the firing rule matched; null if no caller needs reasons. */
+  /** The facts that the firing rule matched; null if justifications are not needed. */
   private List<Object> matched;
 
   /**
@@ -45,13 +42,13 @@ public final class PolicySession implements AutoCloseable {
    *
    * @param limits supplies, for each decision, a runner that executes the rules within an
    *     evaluation budget
-   * @param reasons whether to keep the facts from which conclusions are drawn
+   * @param keepMatches whether to keep the facts from which conclusions are drawn
    */
   PolicySession(
       KieBase base,
       Function<Rule, Derivation> derivations,
       Supplier<Consumer<Runnable>> limits,
-      boolean reasons) {
+      boolean keepMatches) {
     this.session = base.newKieSession(CONFIGURATION, null);
     this.newLimits = limits;
     this.limits = limits.get();
@@ -69,7 +66,7 @@ public final class PolicySession implements AutoCloseable {
             conclusions.remove(event.getOldObject());
           }
         });
-    if (reasons) {
+    if (keepMatches) {
       session.addEventListener(
           new DefaultAgendaEventListener() {
             @Override
@@ -95,15 +92,15 @@ public final class PolicySession implements AutoCloseable {
   /**
    * Updates the facts and runs the rules.
    *
-   * @param gone previously inserted facts to remove, compared by identity
-   * @param now the facts to insert, in any order
+   * @param removed previously inserted facts to remove, compared by identity
+   * @param added the facts to insert, in any order
    * @throws PolicyFailure if a user rule fails or exceeds its limits
    */
-  public void change(Collection<?> gone, Collection<?> now) {
+  public void change(Collection<?> removed, Collection<?> added) {
     limits.accept(
         () -> {
-          gone.forEach(fact -> session.delete(handles.remove(fact)));
-          now.forEach(fact -> handles.put(fact, session.insert(fact)));
+          removed.forEach(fact -> session.delete(handles.remove(fact)));
+          added.forEach(fact -> handles.put(fact, session.insert(fact)));
           session.fireAllRules();
         });
   }

@@ -1,27 +1,15 @@
 package io.rulemaker.rules;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.drools.model.Model;
-import org.drools.model.impl.ModelImpl;
-import org.drools.modelcompiler.KieBaseBuilder;
-import org.kie.api.KieBase;
 import org.kie.api.definition.rule.Rule;
 
 /**
@@ -30,40 +18,28 @@ import org.kie.api.definition.rule.Rule;
  * bases are built on first use.
  */
 public final class PolicySet {
-  private static final String MODEL_INDEX =
-      "META-INF/kie/io.rulemaker/rulemaker-rules/drools-model";
-
-  /**
-   * Bounds the memory used by cached answers. Far above the number of distinct queries seen in
-   * practice.
-   */
-  private static final int MAX_ANSWERS = 20_000;
-
-  /** The unmodified built-in knowledge bases, created on first use. */
-  private static final Map<Phase, KieBase> UNCHANGED = new ConcurrentHashMap<>();
-
   private static final PolicySet BUILT_IN =
-      new PolicySet(new BuiltIn(Map.of(), null), null, facts -> facts, () -> false, null);
+      new PolicySet(new BuiltInRules(Map.of(), null), null, facts -> facts, () -> false, null);
 
-  private final BuiltIn builtIn;
+  private final BuiltInRules builtIn;
   private final UserPolicies user;
   private final UnaryOperator<List<Object>> factOrder;
-  private final BooleanSupplier over;
+  private final BooleanSupplier cancelled;
 
   /** The callback for conclusions of built-in rules, or null if there is none. */
-  private final BiConsumer<Object, Derivation> witness;
+  private final BiConsumer<Object, Derivation> listener;
 
   private PolicySet(
-      BuiltIn builtIn,
+      BuiltInRules builtIn,
       UserPolicies user,
       UnaryOperator<List<Object>> factOrder,
-      BooleanSupplier over,
-      BiConsumer<Object, Derivation> witness) {
+      BooleanSupplier cancelled,
+      BiConsumer<Object, Derivation> listener) {
     this.builtIn = builtIn;
     this.user = user;
     this.factOrder = factOrder;
-    this.over = over;
-    this.witness = witness;
+    this.cancelled = cancelled;
+    this.listener = listener;
   }
 
   /** Returns the built-in policies. */
@@ -71,70 +47,61 @@ public final class PolicySet {
     return BUILT_IN;
   }
 
-  /**
-   * Returns a copy with the given user policies, which supplement or override the built-in ones.
-   */
+  /** Returns a copy with user policies, which supplement or override the built-in ones. */
   public PolicySet with(UserPolicies policies) {
-    BuiltIn changed = policies.changeBuiltIn() ? new BuiltIn(builtIn.replaced, policies) : builtIn;
-    return new PolicySet(changed, policies, factOrder, over, witness);
+    BuiltInRules changed = policies.hasOverrides() ? builtIn.withOverrides(policies) : builtIn;
+    return new PolicySet(changed, policies, factOrder, cancelled, listener);
   }
 
-  /**
-   * Returns a copy without the supplementary user policies. Overrides of built-in rules are kept.
-   */
+  /** Returns a copy without the supplementary user rules. Overrides of built-in rules are kept. */
   public PolicySet withoutUser() {
-    return new PolicySet(builtIn, null, factOrder, over, witness);
+    return new PolicySet(builtIn, null, factOrder, cancelled, listener);
   }
 
   /**
    * Returns a copy that reports the conclusions of overridden built-in rules to a callback.
    *
-   * @param witness receives each such conclusion with its rule, possibly more than once
+   * @param listener receives each such conclusion with its rule, possibly more than once
    */
-  public PolicySet tellingChanges(BiConsumer<Object, Derivation> witness) {
-    if (builtIn.changes == null) {
+  public PolicySet withOverrideListener(BiConsumer<Object, Derivation> listener) {
+    if (builtIn.overrides() == null) {
       return this;
     }
     BiConsumer<Object, Derivation> changesOnly =
         (fact, rule) -> {
-          if (builtIn.changes.has(rule)) {
-            witness.accept(fact, rule);
+          if (builtIn.overrides().has(rule)) {
+            listener.accept(fact, rule);
           }
         };
-    return new PolicySet(
-        builtIn,
-        user,
-        factOrder,
-        over,
-        this.witness == null ? changesOnly : this.witness.andThen(changesOnly));
+    return withListener(this.listener == null ? changesOnly : this.listener.andThen(changesOnly));
   }
 
   /**
    * Returns a copy that reports all conclusions of the built-in rules to a callback.
    *
-   * @param witness receives each conclusion with its rule, possibly more than once
+   * @param listener receives each conclusion with its rule, possibly more than once
    */
-  public PolicySet tellingAll(BiConsumer<Object, Derivation> witness) {
-    return new PolicySet(builtIn, user, factOrder, over, witness);
+  public PolicySet withListener(BiConsumer<Object, Derivation> listener) {
+    return new PolicySet(builtIn, user, factOrder, cancelled, listener);
   }
 
   /**
    * Bisects the overrides of built-in rules to find the one that causes a failure: the first that
    * fails in combination with those before it.
    *
-   * @param works tests a policy set that contains a subset of the overrides
+   * @param succeeds tests a policy set that contains a subset of the overrides
    * @return empty if there are no overrides or the test also fails without them
    */
-  public Optional<BuiltInChange> culprit(Predicate<PolicySet> works) {
+  public Optional<BuiltInChange> findFailingOverride(Predicate<PolicySet> succeeds) {
     List<BuiltInChange> all = changes();
-    if (all.isEmpty() || !works.test(changingOnly(List.of()))) {
+    if (all.isEmpty() || !succeeds.test(withOnlyOverrides(List.of()))) {
       return Optional.empty();
     }
     int good = 0;
     int bad = all.size();
     while (bad - good > 1) {
       int middle = (good + bad) / 2;
-      if (works.test(changingOnly(all.subList(0, middle)))) {
+      if (succeeds.test(withOnlyOverrides(all.subList(0, middle)))) {
         good = middle;
       } else {
         bad = middle;
@@ -143,14 +110,10 @@ public final class PolicySet {
     return Optional.of(all.get(good));
   }
 
-  private PolicySet changingOnly(List<BuiltInChange> some) {
-    UserPolicies fewer = builtIn.changes.changingOnly(some);
-    return new PolicySet(
-        new BuiltIn(builtIn.replaced, fewer.changeBuiltIn() ? fewer : null),
-        user == null ? null : fewer,
-        factOrder,
-        over,
-        null);
+  private PolicySet withOnlyOverrides(List<BuiltInChange> kept) {
+    UserPolicies fewer = builtIn.overrides().withOnlyOverrides(kept);
+    BuiltInRules rules = builtIn.withOverrides(fewer.hasOverrides() ? fewer : null);
+    return new PolicySet(rules, user == null ? null : fewer, factOrder, cancelled, null);
   }
 
   /**
@@ -159,15 +122,7 @@ public final class PolicySet {
    * @throws IllegalArgumentException if the phase has no rule of that name
    */
   public PolicySet without(Phase phase, String rule) {
-    KieBase base = load(phase);
-    if (base.getRule(phase.packageName(), rule) == null) {
-      throw new IllegalArgumentException("No rule '" + rule + "' in phase " + phase);
-    }
-    base.removeRule(phase.packageName(), rule);
-    Map<Phase, KieBase> map = new EnumMap<>(Phase.class);
-    map.putAll(builtIn.replaced);
-    map.put(phase, base);
-    return new PolicySet(new BuiltIn(map, builtIn.changes), user, factOrder, over, witness);
+    return new PolicySet(builtIn.without(phase, rule), user, factOrder, cancelled, listener);
   }
 
   /**
@@ -175,24 +130,25 @@ public final class PolicySet {
    * decision depends on fact order.
    */
   public PolicySet withFactOrder(UnaryOperator<List<Object>> order) {
+    // The copy starts with an empty answer cache.
     return new PolicySet(
-        new BuiltIn(builtIn.replaced, builtIn.changes), user, order, over, witness);
+        builtIn.withOverrides(builtIn.overrides()), user, order, cancelled, listener);
   }
 
   /**
    * Returns a copy whose user rules abort with a {@link PolicyFailure} once their result is no
    * longer needed.
    *
-   * @param over the cancellation check, polled periodically by the thread that computes the
+   * @param cancelled the cancellation check, polled periodically by the thread that computes the
    *     decision
    */
-  public PolicySet stoppedWhen(BooleanSupplier over) {
-    return new PolicySet(builtIn, user, factOrder, over, witness);
+  public PolicySet withCancellation(BooleanSupplier cancelled) {
+    return new PolicySet(builtIn, user, factOrder, cancelled, listener);
   }
 
   /** Returns the names of the built-in rules of a phase, sorted. */
   public static List<String> ruleNames(Phase phase) {
-    return load(phase).getKiePackages().stream()
+    return BuiltInRules.load(phase).getKiePackages().stream()
         .flatMap(kiePackage -> kiePackage.getRules().stream())
         .map(Rule::getName)
         .sorted()
@@ -201,15 +157,12 @@ public final class PolicySet {
 
   /** Returns the user's overrides of built-in rules, sorted by phase and name. */
   public List<BuiltInChange> changes() {
-    return builtIn.changes == null ? List.of() : builtIn.changes.changes();
+    return builtIn.overrides() == null ? List.of() : builtIn.overrides().changes();
   }
 
-  /**
-   * Returns whether the built-in rules of a phase are overridden. Overriding rules may match any
-   * fact.
-   */
+  /** Returns whether built-in rules of a phase are overridden. Overrides may match any fact. */
   public boolean changes(Phase phase) {
-    return builtIn.isChanged(phase);
+    return builtIn.isOverridden(phase);
   }
 
   /** Returns the user policies, if any are loaded. */
@@ -225,12 +178,13 @@ public final class PolicySet {
   /**
    * Runs the built-in rules of a phase, optionally keeping the justification of each conclusion.
    *
-   * @param reasons whether to keep the facts that rules matched, for {@link #because}
+   * @param keepMatches whether to keep the facts that rules matched, for {@link #justify}
    */
-  public Conclusions derive(Phase phase, Collection<?> facts, boolean reasons) {
-    Conclusions conclusions = run(phase, factOrder.apply(new ArrayList<>(facts)), reasons);
-    if (witness != null) {
-      conclusions.each(witness);
+  public Conclusions derive(Phase phase, Collection<?> facts, boolean keepMatches) {
+    Conclusions conclusions =
+        builtIn.run(phase, factOrder.apply(new ArrayList<>(facts)), cancelled, keepMatches);
+    if (listener != null) {
+      conclusions.each(listener);
     }
     return conclusions;
   }
@@ -239,10 +193,10 @@ public final class PolicySet {
    * Returns the justification of a conclusion, or empty if no rule drew it.
    *
    * @param conclusions a result of these policies
-   * @param demand one of these conclusions, compared by identity
+   * @param conclusion one of these conclusions, compared by identity
    */
-  public Optional<Because> because(Conclusions conclusions, Object demand) {
-    Derivation rule = conclusions.derivationOf(demand);
+  public Optional<Justification> justify(Conclusions conclusions, Object conclusion) {
+    Derivation rule = conclusions.derivationOf(conclusion);
     if (rule == null) {
       return Optional.empty();
     }
@@ -250,7 +204,7 @@ public final class PolicySet {
             user == null ? Stream.empty() : user.sources().stream(), BuiltInTexts.sources())
         .filter(source -> BuiltInTexts.has(source, rule))
         .findFirst()
-        .map(source -> Because.of(rule.rule(), source, conclusions.matchedFor(demand)));
+        .map(source -> Justification.of(rule.rule(), source, conclusions.matchedFor(conclusion)));
   }
 
   /**
@@ -260,7 +214,7 @@ public final class PolicySet {
    * @throws PolicyFailure if a rule fails
    */
   public Conclusions deriveUser(Collection<?> facts) {
-    return user == null ? new Conclusions() : standingUser().derive(facts);
+    return user == null ? new Conclusions() : newUserEvaluator().derive(facts);
   }
 
   /**
@@ -268,8 +222,8 @@ public final class PolicySet {
    *
    * @throws IllegalStateException if there are no user policies
    */
-  public StandingPolicies standingUser() {
-    return new StandingPolicies(user, openUser(), factOrder);
+  public IncrementalEvaluator newUserEvaluator() {
+    return new IncrementalEvaluator(user, openUser(), factOrder);
   }
 
   /**
@@ -289,7 +243,7 @@ public final class PolicySet {
     if (user == null) {
       throw new IllegalStateException("No custom policies are loaded");
     }
-    return user.open(over);
+    return user.open(cancelled);
   }
 
   /**
@@ -301,30 +255,19 @@ public final class PolicySet {
    */
   @SuppressWarnings("unchecked")
   public <T> List<T> ask(Phase phase, Record shape, Class<T> answer) {
-    Question question = new Question(phase, shape, answer);
-    Answers known = builtIn.answers.get(question);
-    if (known == null) {
-      if (builtIn.answers.size() >= MAX_ANSWERS) {
-        builtIn.answers.clear();
-      }
-      Conclusions conclusions = run(phase, List.of(shape), false);
-      List<T> all = List.copyOf(conclusions.of(answer));
-      List<Derivation> rules = all.stream().map(conclusions::derivationOf).toList();
-      known = new Answers(all, rules);
-      builtIn.answers.put(question, known);
+    BuiltInRules.Answers answers = builtIn.ask(phase, shape, answer, cancelled);
+    for (int i = 0; listener != null && i < answers.rules().size(); i++) {
+      listener.accept(answers.facts().get(i), answers.rules().get(i));
     }
-    for (int i = 0; witness != null && i < known.rules.size(); i++) {
-      witness.accept(known.facts.get(i), known.rules.get(i));
-    }
-    return (List<T>) known.facts;
+    return (List<T>) answers.facts();
   }
 
   /** Like {@link #ask}, for rules with at most one answer; null if there is none. */
   public <T> T askOne(Phase phase, Record shape, Class<T> answer) {
     List<T> all = ask(phase, shape, answer);
     if (all.size() > 1) {
-      String what = "rules reach conflicting conclusions for " + shape + ": " + all;
-      throw failure(phase, what, () -> run(phase, List.of(shape), false).rules());
+      String problem = "rules reach conflicting conclusions for " + shape + ": " + all;
+      throw failure(phase, shape, problem, builtIn);
     }
     return all.isEmpty() ? null : all.get(0);
   }
@@ -333,8 +276,8 @@ public final class PolicySet {
   public <T> T answer(Phase phase, Record shape, Class<T> answer) {
     T one = askOne(phase, shape, answer);
     if (one == null) {
-      String what = "no rule concludes a " + answer.getSimpleName() + " for " + shape;
-      throw failure(phase, what, () -> BUILT_IN.run(phase, List.of(shape), false).rules());
+      String problem = "no rule concludes a " + answer.getSimpleName() + " for " + shape;
+      throw failure(phase, shape, problem, BUILT_IN.builtIn);
     }
     return one;
   }
@@ -343,122 +286,20 @@ public final class PolicySet {
    * Returns the exception for a missing or contradictory answer. Unless the user overrode one of
    * the rules involved, this indicates a bug.
    *
-   * @param concerned the rules that answer the query, or did so before they were overridden
+   * @param suspects the rules to rerun to find out which of them answer the query
    */
-  private RuntimeException failure(Phase phase, String what, Supplier<Set<Derivation>> concerned) {
-    if (builtIn.changes != null) {
-      Map<String, BuiltInChange> changes = builtIn.changes.changes(phase);
-      for (Derivation rule : concerned.get()) {
+  private RuntimeException failure(
+      Phase phase, Record shape, String problem, BuiltInRules suspects) {
+    if (builtIn.overrides() != null) {
+      Map<String, BuiltInChange> changes = builtIn.overrides().changes(phase);
+      for (Derivation rule : suspects.run(phase, List.of(shape), cancelled, false).rules()) {
         BuiltInChange change = changes.get(rule.rule());
         if (change != null) {
           return new PolicyFailure(
-              change.file(), change.change().line(), rule.rule(), ": " + what, null);
+              change.file(), change.change().line(), rule.rule(), ": " + problem, null);
         }
       }
     }
-    return new IllegalStateException(what);
-  }
-
-  private record Question(Phase phase, Record shape, Class<?> answer) {}
-
-  /** Cached answers and the rule that produced each. */
-  private record Answers(List<?> facts, List<Derivation> rules) {}
-
-  /**
-   * The built-in policies of one policy set, with their answer cache.
-   *
-   * @param replaced knowledge bases from which a rule has been removed
-   * @param changes the user's overrides, or null if there are none
-   * @param changed knowledge bases with the overrides applied, created on first use
-   */
-  private record BuiltIn(
-      Map<Phase, KieBase> replaced,
-      UserPolicies changes,
-      Map<Phase, KieBase> changed,
-      Map<Question, Answers> answers) {
-    BuiltIn(Map<Phase, KieBase> replaced, UserPolicies changes) {
-      this(replaced, changes, new ConcurrentHashMap<>(), new ConcurrentHashMap<>());
-    }
-
-    boolean isChanged(Phase phase) {
-      return changes != null && !changes.changes(phase).isEmpty();
-    }
-
-    KieBase base(Phase phase) {
-      KieBase other = replaced.get(phase);
-      if (other != null) {
-        return other;
-      }
-      return isChanged(phase)
-          ? changed.computeIfAbsent(
-              phase, each -> KieBaseBuilder.createKieBaseFromModel(model(each, changes)))
-          : UNCHANGED.computeIfAbsent(phase, PolicySet::load);
-    }
-  }
-
-  private Conclusions run(Phase phase, Collection<?> facts, boolean reasons) {
-    KieBase base = builtIn.base(phase);
-    try (PolicySession session =
-        builtIn.isChanged(phase)
-            ? builtIn.changes.open(base, over, reasons)
-            : new PolicySession(
-                base,
-                rule -> new Derivation(rule.getPackageName(), rule.getName()),
-                () -> Runnable::run,
-                reasons)) {
-      session.change(List.of(), facts);
-      return session.conclusions();
-    }
-  }
-
-  private static KieBase load(Phase phase) {
-    return KieBaseBuilder.createKieBaseFromModel(models(phase));
-  }
-
-  /** Returns the built-in rules of a phase, with user rules replacing those of the same name. */
-  static ModelImpl model(Phase phase, UserPolicies changes) {
-    ModelImpl changed = new ModelImpl(phase.packageName());
-    for (Model model : models(phase)) {
-      model.getTypeMetaDatas().forEach(changed::addTypeMetaData);
-      model.getRules().stream()
-          .filter(rule -> !changes.changes(phase).containsKey(rule.getName()))
-          .forEach(changed::addRule);
-    }
-    changes.changed(phase).forEach(changed::addRule);
-    return changed;
-  }
-
-  /** Returns the compiled policies of a phase; an empty model if it has none. */
-  private static List<Model> models(Phase phase) {
-    String prefix = phase.packageName() + ".";
-    return modelNames().stream()
-        .filter(name -> name.startsWith(prefix))
-        .map(PolicySet::instantiate)
-        .toList();
-  }
-
-  private static Model instantiate(String className) {
-    try {
-      return (Model)
-          Class.forName(className, true, PolicySet.class.getClassLoader())
-              .getDeclaredConstructor()
-              .newInstance();
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("Cannot load the built-in policies: " + className, e);
-    }
-  }
-
-  private static List<String> modelNames() {
-    try (InputStream in = PolicySet.class.getClassLoader().getResourceAsStream(MODEL_INDEX)) {
-      if (in == null) {
-        throw new IllegalStateException(
-            "Missing compiled built-in policies ("
-                + MODEL_INDEX
-                + "); build the rules module with Maven");
-      }
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().skip(1).toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return new IllegalStateException(problem);
   }
 }

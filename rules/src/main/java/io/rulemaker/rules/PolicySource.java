@@ -1,7 +1,7 @@
 package io.rulemaker.rules;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,7 +32,7 @@ public record PolicySource(String file, String text) {
         } else {
           sources.add(new PolicySource(path.toString(), Files.readString(path)));
         }
-      } catch (java.nio.charset.CharacterCodingException e) {
+      } catch (CharacterCodingException e) {
         problems.add(path + ": not UTF-8 text; save the policy as UTF-8");
       } catch (IOException e) {
         problems.add(
@@ -52,7 +52,7 @@ public record PolicySource(String file, String text) {
     try (Stream<Path> entries = Files.list(directory)) {
       List<Path> files = entries.filter(file -> file.toString().endsWith(".drl")).sorted().toList();
       for (Path file : files) {
-        into.add(new PolicySource(file.toString(), Files.readString(file, StandardCharsets.UTF_8)));
+        into.add(new PolicySource(file.toString(), Files.readString(file)));
       }
     }
   }

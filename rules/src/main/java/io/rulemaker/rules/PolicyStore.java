@@ -32,44 +32,36 @@ public final class PolicyStore {
   /** The file in a set's directory that lists the original paths of its policies, one per line. */
   private static final String ORIGINS = "origins";
 
-  private final Path folder;
+  private final Path directory;
   private final Map<String, PolicySet> compiled = new HashMap<>();
-  private List<Kept> kept = new ArrayList<>();
+  private List<StoredSet> stored = new ArrayList<>();
 
   /** A persisted set, stored in the directory {@code NUMBER-NAME}. */
-  private record Kept(long number, String name, Path folder) {}
+  private record StoredSet(long number, String name, Path directory) {}
 
-  /**
-   * Creates a store. Call {@link #open} to load it.
-   *
-   * @param folder the directory in which sets are stored; no other process may write to it
-   */
-  public PolicyStore(Path folder) {
-    this.folder = folder;
+  /** Creates a store in a directory that no other process writes to. Call {@link #open} next. */
+  public PolicyStore(Path directory) {
+    this.directory = directory;
   }
 
-  /**
-   * Loads the list of stored sets.
-   *
-   * @throws IOException if the directory cannot be read
-   */
+  /** Loads the list of stored sets, creating the directory if necessary. */
   public synchronized void open() throws IOException {
-    Files.createDirectories(folder);
-    kept = new ArrayList<>();
-    try (Stream<Path> folders = Files.list(folder)) {
-      for (Path each : folders.toList()) {
+    Files.createDirectories(directory);
+    stored = new ArrayList<>();
+    try (Stream<Path> entries = Files.list(directory)) {
+      for (Path each : entries.toList()) {
         String[] parts = each.getFileName().toString().split("-", 2);
         if (parts.length == 2 && parts[0].matches("\\d{1,18}")) {
-          kept.add(new Kept(Long.parseLong(parts[0]), parts[1], each));
+          stored.add(new StoredSet(Long.parseLong(parts[0]), parts[1], each));
         }
       }
     }
-    kept.sort(Comparator.comparingLong(Kept::number).reversed());
+    stored.sort(Comparator.comparingLong(StoredSet::number).reversed());
   }
 
   /** Returns the names of all sets, newest first. A set without policies has the empty name. */
   public synchronized List<String> names() {
-    return kept.stream().map(Kept::name).toList();
+    return stored.stream().map(StoredSet::name).toList();
   }
 
   /**
@@ -82,9 +74,9 @@ public final class PolicyStore {
     if (known != null) {
       return known;
     }
-    for (Kept one : kept) {
+    for (StoredSet one : stored) {
       if (one.name().equals(name)) {
-        PolicySet set = compile(read(one.folder()));
+        PolicySet set = compile(read(one.directory()));
         compiled.put(name, set);
         return set;
       }
@@ -93,10 +85,10 @@ public final class PolicyStore {
   }
 
   /** Reads the policies in a set's directory and labels them with their original paths. */
-  private static List<PolicySource> read(Path folder) throws PolicyException {
-    List<PolicySource> sources = PolicySource.read(List.of(folder));
+  private static List<PolicySource> read(Path directory) throws PolicyException {
+    List<PolicySource> sources = PolicySource.read(List.of(directory));
     try {
-      List<String> origins = Files.readAllLines(folder.resolve(ORIGINS));
+      List<String> origins = Files.readAllLines(directory.resolve(ORIGINS));
       return IntStream.range(0, sources.size())
           .mapToObj(i -> new PolicySource(origins.get(i), sources.get(i).text()))
           .toList();
@@ -124,16 +116,13 @@ public final class PolicyStore {
 
   private synchronized void put(String name, PolicySet set, List<PolicySource> sources)
       throws IOException {
-    if (kept.isEmpty() || !kept.get(0).name().equals(name)) {
-      keep(name, sources);
+    if (stored.isEmpty() || !stored.get(0).name().equals(name)) {
+      persist(name, sources);
     }
     compiled.putIfAbsent(name, set);
   }
 
-  /**
-   * Returns the name of the set with these policies: a digest of their texts, or an empty string if
-   * there are none.
-   */
+  /** Returns the name of a set: a digest of its policies, or an empty string if it has none. */
   public static String nameOf(List<PolicySource> sources) {
     if (sources.isEmpty()) {
       return "";
@@ -152,9 +141,9 @@ public final class PolicyStore {
   }
 
   /** Persists a set atomically: after a power failure it exists either completely or not at all. */
-  private void keep(String set, List<PolicySource> sources) throws IOException {
-    long number = kept.isEmpty() ? 1 : kept.get(0).number() + 1;
-    Path unfinished = folder.resolve("unfinished");
+  private void persist(String set, List<PolicySource> sources) throws IOException {
+    long number = stored.isEmpty() ? 1 : stored.get(0).number() + 1;
+    Path unfinished = directory.resolve("unfinished");
     delete(unfinished);
     Files.createDirectories(unfinished);
     for (int i = 0; i < sources.size(); i++) {
@@ -168,15 +157,15 @@ public final class PolicyStore {
     Files.write(origins, sources.stream().map(PolicySource::file).toList());
     force(origins);
     force(unfinished);
-    Path finished = folder.resolve(number + "-" + set);
+    Path finished = directory.resolve(number + "-" + set);
     Files.move(unfinished, finished, StandardCopyOption.ATOMIC_MOVE);
-    force(folder);
-    List<Kept> others = new ArrayList<>(kept);
-    kept.add(0, new Kept(number, set, finished));
+    force(directory);
+    List<StoredSet> others = new ArrayList<>(stored);
+    stored.add(0, new StoredSet(number, set, finished));
     for (int i = 0; i < others.size(); i++) {
       if (i >= MAX_RETAINED - 1 || others.get(i).name().equals(set)) {
-        kept.remove(others.get(i));
-        Files.move(others.get(i).folder(), unfinished, StandardCopyOption.ATOMIC_MOVE);
+        stored.remove(others.get(i));
+        Files.move(others.get(i).directory(), unfinished, StandardCopyOption.ATOMIC_MOVE);
         delete(unfinished); // renamed first, so that a partly deleted set never looks complete
       }
     }
@@ -189,15 +178,15 @@ public final class PolicyStore {
     }
   }
 
-  private static void delete(Path folder) throws IOException {
-    if (!Files.exists(folder)) {
+  private static void delete(Path directory) throws IOException {
+    if (!Files.exists(directory)) {
       return;
     }
-    try (Stream<Path> files = Files.list(folder)) {
+    try (Stream<Path> files = Files.list(directory)) {
       for (Path file : files.toList()) {
         Files.delete(file);
       }
     }
-    Files.delete(folder);
+    Files.delete(directory);
   }
 }

@@ -1,9 +1,9 @@
 package io.rulemaker.rules;
 
 import io.rulemaker.rules.language.CompiledPolicy;
+import io.rulemaker.rules.language.EvaluationBudget;
 import io.rulemaker.rules.language.RecursionDetector;
 import io.rulemaker.rules.language.RuleFailure;
-import io.rulemaker.rules.language.Work;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -32,48 +32,46 @@ public final class UserPolicies {
   /** The rules that supplement, rather than override, the built-in ones. */
   private final Map<org.drools.model.Rule, Derivation> supplementary = new LinkedHashMap<>();
 
-  private final Map<Phase, List<org.drools.model.Rule>> changed = new EnumMap<>(Phase.class);
+  private final Map<Phase, List<org.drools.model.Rule>> overriding = new EnumMap<>(Phase.class);
   private final Map<Phase, Map<String, BuiltInChange>> changes = new EnumMap<>(Phase.class);
   private final Map<String, Derivation> derivations = new HashMap<>();
   private final Map<Derivation, Integer> lines = new HashMap<>();
-  private final List<String> warnings = new ArrayList<>();
+
   private final List<CompiledPolicy> policies;
   private final List<PolicySource> sources;
-  private final int size;
-  private final boolean lookingAhead;
-  private final Set<Derivation> relating = new HashSet<>();
+
+  private final boolean needsStatusPass;
+  private final Set<Derivation> placementDependent = new HashSet<>();
   private final Map<Class<? extends Record>, Boolean> matched = new ConcurrentHashMap<>();
   private KieBase base;
 
   private UserPolicies(Collection<PolicySource> sources, List<CompiledPolicy> policies) {
     this.policies = policies;
     this.sources = List.copyOf(sources);
-    for (CompiledPolicy policy : policies) {
-      policy
-          .rules()
-          .forEach(
-              (rule, name) -> {
-                Derivation derivation = new Derivation(policy.file(), name);
-                if (policy.overridesBuiltIn()) {
-                  changed.computeIfAbsent(phase(policy), phase -> new ArrayList<>()).add(rule);
-                } else {
-                  supplementary.put(rule, derivation);
-                }
-                derivations.put(rule.getPackage() + "/" + rule.getName(), derivation);
-              });
-      policy.lines().forEach((name, line) -> lines.put(new Derivation(policy.file(), name), line));
-      policy
-          .changes()
-          .forEach(
-              change ->
-                  changes
-                      .computeIfAbsent(phase(policy), phase -> new TreeMap<>())
-                      .put(change.rule(), new BuiltInChange(policy.file(), change)));
-      policy.relatingPlaces().forEach(name -> relating.add(new Derivation(policy.file(), name)));
-      warnings.addAll(policy.warnings());
+    policies.forEach(this::add);
+    this.needsStatusPass = CompiledPolicy.needsStatusPass(policies);
+  }
+
+  private void add(CompiledPolicy policy) {
+    for (Map.Entry<org.drools.model.Rule, String> entry : policy.rules().entrySet()) {
+      org.drools.model.Rule rule = entry.getKey();
+      Derivation derivation = new Derivation(policy.file(), entry.getValue());
+      if (policy.overridesBuiltIn()) {
+        overriding.computeIfAbsent(phase(policy), phase -> new ArrayList<>()).add(rule);
+      } else {
+        supplementary.put(rule, derivation);
+      }
+      derivations.put(rule.getPackage() + "/" + rule.getName(), derivation);
     }
-    this.lookingAhead = CompiledPolicy.lookAhead(policies);
-    this.size = (int) derivations.values().stream().distinct().count();
+    for (CompiledPolicy.Change change : policy.changes()) {
+      changes
+          .computeIfAbsent(phase(policy), phase -> new TreeMap<>())
+          .put(change.rule(), new BuiltInChange(policy.file(), change));
+    }
+    policy.lines().forEach((name, line) -> lines.put(new Derivation(policy.file(), name), line));
+    policy
+        .placementDependentRules()
+        .forEach(name -> placementDependent.add(new Derivation(policy.file(), name)));
   }
 
   private static Phase phase(CompiledPolicy policy) {
@@ -112,33 +110,29 @@ public final class UserPolicies {
    * Opens a session with no facts. The session throws a {@link PolicyFailure} if a rule fails or
    * the rules together exceed their limits.
    *
-   * @param over returns true once the result is no longer needed
+   * @param cancelled returns true once the result is no longer needed
    */
-  PolicySession open(BooleanSupplier over) {
-    return open(base(), over, true);
+  PolicySession open(BooleanSupplier cancelled) {
+    return open(base(), cancelled, true);
   }
 
   /**
    * Opens a session on a knowledge base that contains rules of these policies, such as overrides of
    * built-in rules.
    *
-   * @param reasons whether to keep the facts from which conclusions are drawn
+   * @param keepMatches whether to keep the facts from which conclusions are drawn
    */
-  PolicySession open(KieBase knowledge, BooleanSupplier over, boolean reasons) {
-    return new PolicySession(knowledge, this::derivation, () -> limits(new Work(over)), reasons);
+  PolicySession open(KieBase knowledge, BooleanSupplier cancelled, boolean keepMatches) {
+    return new PolicySession(
+        knowledge, this::derivation, () -> limits(new EvaluationBudget(cancelled)), keepMatches);
   }
 
-  private static Consumer<Runnable> limits(Work work) {
+  private static Consumer<Runnable> limits(EvaluationBudget budget) {
     return rules -> {
       try {
-        work.run(rules);
-      } catch (RuleFailure failure) {
-        throw new PolicyFailure(
-            failure.file(),
-            failure.line(),
-            failure.rule(),
-            failure.getMessage(),
-            failure.getCause());
+        budget.run(rules);
+      } catch (RuleFailure e) {
+        throw new PolicyFailure(e.file(), e.line(), e.rule(), e.getMessage(), e.getCause());
       }
     };
   }
@@ -146,7 +140,7 @@ public final class UserPolicies {
   private synchronized KieBase base() {
     if (base == null) {
       ModelImpl model =
-          matchConclusions() ? PolicySet.model(Phase.PLACE, this) : new ModelImpl("user");
+          matchConclusions() ? BuiltInRules.model(Phase.PLACE, this) : new ModelImpl("user");
       supplementary.keySet().forEach(model::addRule);
       base = KieBaseBuilder.createKieBaseFromModel(model);
     }
@@ -155,13 +149,13 @@ public final class UserPolicies {
 
   /** Returns the file (or built-in package) and declared name of a rule. */
   private Derivation derivation(Rule rule) {
-    Derivation own = derivations.get(rule.getPackageName() + "/" + rule.getName());
-    return own != null ? own : new Derivation(rule.getPackageName(), rule.getName());
+    String key = rule.getPackageName() + "/" + rule.getName();
+    return derivations.getOrDefault(key, Derivation.ofBuiltIn(rule));
   }
 
   /** Returns the rules that replace or extend the built-in ones of a phase. */
-  List<org.drools.model.Rule> changed(Phase phase) {
-    return changed.getOrDefault(phase, List.of());
+  List<org.drools.model.Rule> overridingRules(Phase phase) {
+    return overriding.getOrDefault(phase, List.of());
   }
 
   /** Returns the overrides of the built-in rules of a phase, keyed by rule name. */
@@ -175,23 +169,21 @@ public final class UserPolicies {
   }
 
   /** Returns a copy that keeps only the given overrides of built-in rules. */
-  UserPolicies changingOnly(Collection<BuiltInChange> some) {
+  UserPolicies withOnlyOverrides(Collection<BuiltInChange> kept) {
     UserPolicies fewer = new UserPolicies(sources, policies);
-    fewer.changes.values().forEach(each -> each.values().retainAll(some));
+    fewer.changes.values().forEach(each -> each.values().retainAll(kept));
     fewer.changes.values().removeIf(Map::isEmpty);
-    fewer.changed.forEach(
-        (phase, rules) ->
-            rules.removeIf(
-                rule ->
-                    !fewer
-                        .changes(phase)
-                        .containsKey(
-                            derivations.get(rule.getPackage() + "/" + rule.getName()).rule())));
+    fewer.overriding.forEach(
+        (phase, rules) -> rules.removeIf(rule -> !fewer.changes(phase).containsKey(nameOf(rule))));
     return fewer;
   }
 
+  private String nameOf(org.drools.model.Rule rule) {
+    return derivations.get(rule.getPackage() + "/" + rule.getName()).rule();
+  }
+
   /** Returns whether these policies override built-in rules. */
-  public boolean changeBuiltIn() {
+  boolean hasOverrides() {
     return !changes.isEmpty();
   }
 
@@ -200,24 +192,18 @@ public final class UserPolicies {
     return derivations.containsValue(rule);
   }
 
-  /**
-   * Returns whether a rule belongs to these policies and supplements, rather than overrides, the
-   * built-in ones.
-   */
-  boolean isBeside(Derivation rule) {
+  /** Returns whether a rule belongs to these policies and does not override a built-in rule. */
+  boolean isSupplementary(Derivation rule) {
     return supplementary.containsValue(rule);
   }
 
-  /** Returns the files of these policies. */
   public List<PolicySource> sources() {
     return sources;
   }
 
-  /**
-   * Returns warnings about valid but suspicious policies, as {@code file:line: problem; remedy}.
-   */
+  /** Returns warnings about valid but suspicious rules, as {@code file:line: problem; remedy}. */
   public List<String> warnings() {
-    return List.copyOf(warnings);
+    return policies.stream().flatMap(policy -> policy.warnings().stream()).toList();
   }
 
   /**
@@ -237,16 +223,16 @@ public final class UserPolicies {
    * that affects how the status is interpreted, such as the meaning of a failure, itself depends on
    * the status.
    */
-  public boolean lookAhead() {
-    return lookingAhead;
+  public boolean needsStatusPass() {
+    return needsStatusPass;
   }
 
   /**
    * Returns the rules that place resources relative to the placement of others. Their conclusions
    * change during placement.
    */
-  public Set<Derivation> relatingPlaces() {
-    return Collections.unmodifiableSet(relating);
+  public Set<Derivation> placementDependentRules() {
+    return Collections.unmodifiableSet(placementDependent);
   }
 
   /**
@@ -257,16 +243,12 @@ public final class UserPolicies {
     return policies.stream().anyMatch(CompiledPolicy::matchesOnPlacement);
   }
 
-  /**
-   * Returns whether any rule matches facts of the given type. Expensive facts are collected only if
-   * so.
-   */
+  /** Returns whether any rule matches facts of a type. Expensive facts are collected only then. */
   public boolean match(Class<? extends Record> fact) {
     return matched.computeIfAbsent(
         fact, type -> policies.stream().anyMatch(policy -> policy.matches(type)));
   }
 
-  /** Returns all rules. */
   public Set<Derivation> rules() {
     return new HashSet<>(derivations.values());
   }
@@ -278,6 +260,6 @@ public final class UserPolicies {
 
   /** Returns the number of rules. */
   public int size() {
-    return size;
+    return rules().size();
   }
 }

@@ -50,7 +50,7 @@ class BuiltInChangeTest {
     return BuiltInTexts.all().keySet();
   }
 
-  /** Changes the wording of each rule, but not its meaning. */
+  /** Changes the text of each rule without changing its meaning, so that it is an override. */
   static String reworded(String text) {
     return text.replaceAll("(?m)^when$", "when ;");
   }
@@ -66,13 +66,13 @@ class BuiltInChangeTest {
     assertEquals(List.of(), compile(copy).changes(), "an unmodified copy is not an override");
     String changed = reworded(copy);
     if (file.startsWith("control/")) {
-      String refused = assertThrows(PolicyException.class, () -> compile(changed)).getMessage();
-      assertTrue(refused.contains("cannot be overridden"), refused);
+      String error = assertThrows(PolicyException.class, () -> compile(changed)).getMessage();
+      assertTrue(error.contains("cannot be overridden"), error);
       return;
     }
     if (copy.contains("@ProtectsData")) {
-      String refused = assertThrows(PolicyException.class, () -> compile(changed)).getMessage();
-      assertTrue(refused.contains("@EndangersData"), refused);
+      String error = assertThrows(PolicyException.class, () -> compile(changed)).getMessage();
+      assertTrue(error.contains("@EndangersData"), error);
     }
     UserPolicies copied = compile(changed.replace("@ProtectsData", "@EndangersData"));
     assertEquals(List.of(), copied.warnings());
@@ -96,7 +96,7 @@ class BuiltInChangeTest {
 
   @Test
   void replacesBuiltInRuleOfSameName() throws PolicyException {
-    PolicySet mine =
+    PolicySet policies =
         PolicySet.builtIn()
             .with(
                 compile(
@@ -105,7 +105,9 @@ class BuiltInChangeTest {
                         .replace("$score, \"stick", "2 * $score, \"stick")));
     List<Derivation> derivations = new ArrayList<>();
     Conclusions changed =
-        mine.tellingChanges((fact, rule) -> derivations.add(rule)).derive(Phase.PLACE, WEB);
+        policies
+            .withOverrideListener((fact, rule) -> derivations.add(rule))
+            .derive(Phase.PLACE, WEB);
     assertEquals(
         List.of(new Stickiness("web", "n1", 14, "stickiness")), changed.of(Stickiness.class));
     assertEquals(
@@ -124,33 +126,34 @@ class BuiltInChangeTest {
                 + rule
                 + "\" enabled false when then end");
     OrderSetting setting = new OrderSetting(null, false, "unset");
-    PolicySet mine = PolicySet.builtIn().with(off);
+    PolicySet policies = PolicySet.builtIn().with(off);
     assertEquals(1, PolicySet.builtIn().derive(Phase.ORDER, List.of(setting)).rules().size() - 1);
-    assertEquals(1, mine.derive(Phase.ORDER, List.of(setting)).rules().size());
-    assertEquals("disabled by mine.drl:1", mine.changes().get(0).toString());
+    assertEquals(1, policies.derive(Phase.ORDER, List.of(setting)).rules().size());
+    assertEquals("disabled by mine.drl:1", policies.changes().get(0).toString());
   }
 
   @Test
-  void blamesDisabledRuleForMissingAnswer() throws PolicyException {
-    PolicySet mine =
+  void attributesMissingAnswerToDisabledRule() throws PolicyException {
+    PolicySet policies =
         PolicySet.builtIn()
             .with(
                 compile(
                     "package io.rulemaker.policies.order;\n"
                         + "rule \"any other ordering is mandatory\" enabled false when then end"));
     OrderSetting setting = new OrderSetting("Mandatory", false, "unset");
-    assertNull(mine.askOne(Phase.ORDER, setting, OrderStrictness.class));
+    assertNull(policies.askOne(Phase.ORDER, setting, OrderStrictness.class));
     PolicyFailure failure =
         assertThrows(
-            PolicyFailure.class, () -> mine.answer(Phase.ORDER, setting, OrderStrictness.class));
+            PolicyFailure.class,
+            () -> policies.answer(Phase.ORDER, setting, OrderStrictness.class));
     assertEquals("mine.drl", failure.file());
     assertEquals(2, failure.line());
     assertEquals("any other ordering is mandatory", failure.rule());
   }
 
   @Test
-  void blamesAddedRuleForContradiction() throws PolicyException {
-    PolicySet mine =
+  void attributesConflictingAnswersToAddedRule() throws PolicyException {
+    PolicySet policies =
         PolicySet.builtIn()
             .with(
                 compile(
@@ -163,7 +166,7 @@ class BuiltInChangeTest {
     PolicyFailure failure =
         assertThrows(
             PolicyFailure.class,
-            () -> mine.answer(Phase.OBSERVE, WITHOUT_QUORUM, QuorumPosture.class));
+            () -> policies.answer(Phase.OBSERVE, WITHOUT_QUORUM, QuorumPosture.class));
     assertTrue(failure.getMessage().startsWith("mine.drl:3: rule 'ignore quorum loss'"));
   }
 
@@ -218,14 +221,14 @@ class BuiltInChangeTest {
 
   @ParameterizedTest
   @MethodSource("mistakes")
-  void rejectsMistakeAtLoadTime(String text, String what) {
-    PolicyException refused = assertThrows(PolicyException.class, () -> compile(text));
-    assertEquals(1, refused.problems().size(), refused.getMessage());
-    assertTrue(refused.getMessage().contains("mine.drl:1: "), refused.getMessage());
-    assertTrue(refused.getMessage().contains(what), refused.getMessage());
+  void rejectsInvalidConclusionOrPackageAtLoadTime(String text, String what) {
+    PolicyException error = assertThrows(PolicyException.class, () -> compile(text));
+    assertEquals(1, error.problems().size(), error.getMessage());
+    assertTrue(error.getMessage().contains("mine.drl:1: "), error.getMessage());
+    assertTrue(error.getMessage().contains(what), error.getMessage());
   }
 
-  static Stream<String> refused() {
+  static Stream<String> invalidOverrides() {
     return Stream.of(
         "package io.rulemaker.policies.place; rule \"no such rule\" enabled false when then end",
         "package io.rulemaker.policies.place; rule \"x\" @Other when then end",
@@ -235,16 +238,16 @@ class BuiltInChangeTest {
   }
 
   @ParameterizedTest
-  @MethodSource("refused")
+  @MethodSource("invalidOverrides")
   void rejectsInvalidOverrideWithLineNumber(String text) {
-    PolicyException refused = assertThrows(PolicyException.class, () -> compile(text));
-    assertTrue(refused.problems().get(0).startsWith("mine.drl:1: "), refused.getMessage());
+    PolicyException error = assertThrows(PolicyException.class, () -> compile(text));
+    assertTrue(error.problems().get(0).startsWith("mine.drl:1: "), error.getMessage());
   }
 
   @Test
   void addsRuleToBuiltInPackage() throws PolicyException {
     PromotionShape unusable = new PromotionShape(false, true, true, true, true, true, false);
-    PolicySet mine =
+    PolicySet policies =
         PolicySet.builtIn()
             .with(
                 compile(
@@ -255,8 +258,8 @@ class BuiltInChangeTest {
     Class<PromotionScoreCounts> counts = PromotionScoreCounts.class;
     assertEquals(List.of(), PolicySet.builtIn().ask(Phase.PLACE, unusable, counts));
     assertEquals(
-        List.of(new PromotionScoreCounts("known")), mine.ask(Phase.PLACE, unusable, counts));
-    assertTrue(mine.changes().get(0).toString().startsWith("added by mine.drl:"));
+        List.of(new PromotionScoreCounts("known")), policies.ask(Phase.PLACE, unusable, counts));
+    assertTrue(policies.changes().get(0).toString().startsWith("added by mine.drl:"));
   }
 
   /** Conclusions of built-in rules are exposed only to user rules that match on them. */
@@ -269,10 +272,10 @@ class BuiltInChangeTest {
         rule "the helper, too" when NodeBan( resource == "web", $node : node )
         then insertLogical( new NodeBan( "helper", $node, "as web" ) ); end
         """;
-    PolicySet mine = PolicySet.builtIn().with(compile(rule));
+    PolicySet policies = PolicySet.builtIn().with(compile(rule));
     assertEquals(
-        List.of(new NodeBan("helper", "n2", "as web")), mine.deriveUser(WEB).of(NodeBan.class));
-    assertEquals(List.of(), mine.deriveUser(WEB).of(Stickiness.class));
+        List.of(new NodeBan("helper", "n2", "as web")), policies.deriveUser(WEB).of(NodeBan.class));
+    assertEquals(List.of(), policies.deriveUser(WEB).of(Stickiness.class));
     // The user rule sees the conclusions of the overridden built-in rule.
     UserPolicies both =
         UserPolicies.compile(

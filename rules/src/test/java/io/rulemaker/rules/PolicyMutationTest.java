@@ -47,7 +47,7 @@ class PolicyMutationTest {
             .build();
     PolicyTest.orders = 1;
     List<String> unnoticed = new ArrayList<>();
-    List<String> table = new ArrayList<>(List.of("rule\ttests that miss it\tone of them"));
+    List<String> table = new ArrayList<>(List.of("rule\tfailing tests\texample"));
     for (String rule : PolicySet.ruleNames(phase)) {
       PolicyTest.policies = PolicySet.builtIn().without(phase, rule);
       SummaryGeneratingListener listener = new SummaryGeneratingListener();

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Base class for policy tests, which are written as {@code given(facts).derives(conclusions)}. Each
@@ -69,7 +70,7 @@ public abstract class PolicyTest {
           });
     }
 
-    private void shuffled(java.util.function.Consumer<Conclusions> check) {
+    private void shuffled(Consumer<Conclusions> check) {
       List<Object> order = new ArrayList<>(facts);
       for (int seed = 0; seed < orders; seed++) {
         check.accept(policies.derive(phase, order));

@@ -14,14 +14,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 class UserPoliciesTest {
   private static final String HEAD = "package my.site;\nimport io.rulemaker.rules.observe.*;\n";
 
-  private static PolicyException refused(String drl) {
+  private static PolicyException rejection(String drl) {
     return assertThrows(
         PolicyException.class,
         () -> UserPolicies.compile(List.of(new PolicySource("site.drl", drl))));
   }
 
   @Test
-  void derivesConclusionsAndNamesFileAndRule() throws PolicyException {
+  void recordsFileAndRuleOfEachConclusion() throws PolicyException {
     UserPolicies user =
         UserPolicies.compile(
             List.of(
@@ -42,34 +42,34 @@ class UserPoliciesTest {
   @Test
   void rejectsUnknownFieldWithFileAndLine() {
     PolicyException e =
-        refused(HEAD + "rule \"r\"\nwhen\n  QuorumSetting( colour == 1 )\nthen\nend\n");
+        rejection(HEAD + "rule \"r\"\nwhen\n  QuorumSetting( colour == 1 )\nthen\nend\n");
     assertTrue(e.getMessage().startsWith("site.drl:"), e.getMessage());
     assertTrue(e.getMessage().contains("colour"), e.getMessage());
   }
 
   @Test
   void rejectsSyntaxErrorWithFileAndLine() {
-    PolicyException e = refused(HEAD + "rule \"r\"\nwhen\n  QuorumSetting(\nthen\nend\n");
+    PolicyException e = rejection(HEAD + "rule \"r\"\nwhen\n  QuorumSetting(\nthen\nend\n");
     assertTrue(e.problems().get(0).matches("site\\.drl:\\d+: .*"), e.getMessage());
   }
 
   @Test
   void rejectsNonDrlFileWithSingleError() {
-    PolicyException e = refused("<cib>\n");
+    PolicyException e = rejection("<cib>\n");
     assertEquals(1, e.problems().size(), e.getMessage());
     assertTrue(e.getMessage().startsWith("site.drl:1: "), e.getMessage());
   }
 
   @Test
   void rejectsDisallowedImport() {
-    PolicyException e = refused("package my.site;\nimport java.io.File;\n");
+    PolicyException e = rejection("package my.site;\nimport java.io.File;\n");
     assertTrue(e.getMessage().startsWith("site.drl:2: import 'java.io.File'"), e.getMessage());
   }
 
   @Test
   void rejectsCallToSystemClass() {
     PolicyException e =
-        refused(HEAD + "rule \"r\" when QuorumSetting() then\nSystem.exit( 1 );\nend\n");
+        rejection(HEAD + "rule \"r\" when QuorumSetting() then\nSystem.exit( 1 );\nend\n");
     assertTrue(e.getMessage().startsWith("site.drl:4: 'System'"), e.getMessage());
   }
 
@@ -135,7 +135,9 @@ ResourceMeta( $r : resource ) ClusterNode( $n : name ) not Running( resource == 
             + " then insertLogical( new NodeBan( $r, $n, \"x\" ) ); end";
     assertEquals(
         count,
-        UserPolicies.compile(List.of(new PolicySource("a.drl", drl))).relatingPlaces().size());
+        UserPolicies.compile(List.of(new PolicySource("a.drl", drl)))
+            .placementDependentRules()
+            .size());
   }
 
   @Test

@@ -27,7 +27,7 @@ final class ChangedRuleGuard {
     } catch (RuntimeException | StackOverflowError e) {
       ClusterSnapshot snapshot = new ClusterSnapshot(cluster.cib, cluster.now);
       Optional<BuiltInChange> culprit =
-          cluster.policies.culprit(policies -> decides(policies, snapshot));
+          cluster.policies.findFailingOverride(policies -> decides(policies, snapshot));
       if (culprit.isEmpty()) {
         throw e; // no changed rule is at fault, so this is a bug in Rulemaker
       }

@@ -3,7 +3,6 @@ package io.rulemaker.rules.act;
 /**
  * The verdict of the no-quorum policy on a start or promotion.
  *
- * @param permission whether the action may run
  * @param reason the reason displayed if the action is blocked; otherwise null
  * @param atMostUnpromoted the resource must not end up promoted
  */

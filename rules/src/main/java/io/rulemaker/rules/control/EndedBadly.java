@@ -4,7 +4,6 @@ package io.rulemaker.rules.control;
  * An operation that completed with an unexpected result.
  *
  * @param task the operation name
- * @param recurring whether the operation is recurring
  * @param ignored whether its {@code on-fail} is {@code ignore}
  * @param startFailureIsFatal the cluster option {@code start-failure-is-fatal}
  */

@@ -1,7 +1,6 @@
 /**
  * The facts available to user policies: the configuration, the observed state, and the time.
- * Policies match these facts and conclude records from the {@code place}, {@code order}, {@code
- * observe} and {@code fence} packages. The reference in {@code docs/} is generated from these
- * sources.
+ * Policies match these facts and conclude records from the {@code place} and {@code demand}
+ * packages. The reference in {@code docs/} is generated from these sources.
  */
 package io.rulemaker.rules.fact;

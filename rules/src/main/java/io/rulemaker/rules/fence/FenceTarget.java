@@ -7,7 +7,6 @@ package io.rulemaker.rules.fence;
  * @param guestOnLostHost a guest whose launching resource is active on a host that is offline and
  *     cannot itself be fenced
  * @param remote a remote node that is not launched by a resource
- * @param online whether the node is online
  * @param fencingEnabled the option {@code fencing-enabled}
  * @param deviceKnown a fence device is configured, or a watchdog exists
  * @param quorumSuffices the partition is quorate or ignores the loss of quorum

@@ -5,11 +5,8 @@ package io.rulemaker.rules.fence;
  *
  * @param guest a guest or bundle node
  * @param remote a remote node that is not launched by a resource
- * @param online whether it is online
- * @param unclean it may be running resources that the cluster cannot stop cleanly
+ * @param unclean the node may be running resources that the cluster cannot stop cleanly
  * @param resetNeeded a guest whose launcher has to be restarted
- * @param shuttingDown it is shutting down
- * @param canBeFenced it can be fenced
  * @param somethingManaged the cluster manages at least one resource
  */
 public record NodeCondition(

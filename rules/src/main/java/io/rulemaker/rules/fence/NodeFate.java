@@ -1,10 +1,6 @@
 package io.rulemaker.rules.fence;
 
-/**
- * The decision to fence or shut down a node.
- *
- * @param fate the decision
- */
+/** The decision to fence or shut down a node. */
 public record NodeFate(Fate fate) {
   /** The possible decisions. None is made for a node that needs no action. */
   public enum Fate {

@@ -6,10 +6,7 @@ package io.rulemaker.rules.fence;
  * @param blocking whether the action is blocked if the fencing does not take place
  */
 public record WaitForFencing(boolean blocking) {
-  /**
-   * Returns an optional dependency: the action runs after the fencing, but also runs if there is
-   * none.
-   */
+  /** Returns an optional dependency: the action runs after any fencing, but does not require it. */
   public static WaitForFencing ifItHappens() {
     return new WaitForFencing(false);
   }

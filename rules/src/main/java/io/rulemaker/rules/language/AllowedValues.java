@@ -27,31 +27,28 @@ final class AllowedValues {
 
   private static final List<String> QUORUM = List.of("stop", "freeze", "ignore", "demote", "fence");
 
+  private static final List<String> OPERATIONS =
+      List.of(
+          "monitor",
+          "start",
+          "stop",
+          "promote",
+          "demote",
+          "migrate_to",
+          "migrate_from",
+          "notify",
+          "reload",
+          "reload-agent");
+
   /** The allowed values in conclusions of user rules, matched case-insensitively. */
   static final Map<String, List<String>> USER_RULE_VALUES =
       Map.of(
-          word(OnFailDemand.class, "onFail"),
-          ON_FAIL,
-          word(OnFailDemand.class, "operation"),
-          List.of(
-              "monitor",
-              "start",
-              "stop",
-              "promote",
-              "demote",
-              "migrate_to",
-              "migrate_from",
-              "notify",
-              "reload",
-              "reload-agent"),
-          word(QuorumDemand.class, "policy"),
-          QUORUM,
-          word(OrderDemand.class, "firstAction"),
-          ACTIONS,
-          word(OrderDemand.class, "thenAction"),
-          ACTIONS,
-          word(OrderDemand.class, "kind"),
-          List.of("Mandatory", "Optional", "Serialize"));
+          key(OnFailDemand.class, "onFail"), ON_FAIL,
+          key(OnFailDemand.class, "operation"), OPERATIONS,
+          key(QuorumDemand.class, "policy"), QUORUM,
+          key(OrderDemand.class, "firstAction"), ACTIONS,
+          key(OrderDemand.class, "thenAction"), ACTIONS,
+          key(OrderDemand.class, "kind"), List.of("Mandatory", "Optional", "Serialize"));
 
   /**
    * The allowed values in conclusions of built-in rules. Values copied from the configuration are
@@ -60,7 +57,7 @@ final class AllowedValues {
   private static final Map<String, List<String>> BUILT_IN_RULE_VALUES =
       Map.ofEntries(
           Map.entry(
-              word(FailureReaction.class, "reaction"),
+              key(FailureReaction.class, "reaction"),
               List.of(
                   "ignore",
                   "block",
@@ -72,25 +69,25 @@ final class AllowedValues {
                   "migrate",
                   "reset-remote",
                   "restart-container")),
-          Map.entry(word(QuorumPosture.class, "policy"), QUORUM),
+          Map.entry(key(QuorumPosture.class, "policy"), QUORUM),
           Map.entry(
-              word(Requirement.class, "requires"),
+              key(Requirement.class, "requires"),
               List.of("nothing", "quorum", "fencing", "unfencing")));
 
   private AllowedValues() {}
 
   /** Returns the lookup key for a parameter of a conclusion type. */
-  static String word(Class<?> conclusion, String parameter) {
+  static String key(Class<?> conclusion, String parameter) {
     return conclusion.getSimpleName() + "." + parameter;
   }
 
   /**
    * Returns the allowed values of a parameter, or null if it accepts any string.
    *
-   * @param written whether the value is a literal rather than computed
+   * @param literal whether the value is a literal rather than computed
    */
-  static List<String> of(String word, boolean written) {
-    List<String> ofBuiltIn = written ? BUILT_IN_RULE_VALUES.get(word) : null;
-    return ofBuiltIn != null ? ofBuiltIn : USER_RULE_VALUES.get(word);
+  static List<String> of(String key, boolean literal) {
+    List<String> ofBuiltIn = literal ? BUILT_IN_RULE_VALUES.get(key) : null;
+    return ofBuiltIn != null ? ofBuiltIn : USER_RULE_VALUES.get(key);
   }
 }

@@ -1,46 +1,29 @@
 package io.rulemaker.rules.language;
 
+import static io.rulemaker.rules.language.ExpressionFormatter.sourceOf;
+
 import io.rulemaker.rules.language.Syntax.Binary;
 import io.rulemaker.rules.language.Syntax.Expression;
 import io.rulemaker.rules.language.Syntax.Literal;
 import java.util.function.BiConsumer;
 
 /** Type-checks and compiles arithmetic and string concatenation. */
-final class ArithmeticCompiler {
-  private final ExpressionCompiler expressions;
-  private final BiConsumer<Integer, String> warnings;
-
-  /** Creates a compiler for the arithmetic expressions of one rule. */
-  ArithmeticCompiler(ExpressionCompiler expressions, BiConsumer<Integer, String> warnings) {
-    this.expressions = expressions;
-    this.warnings = warnings;
-  }
+record ArithmeticCompiler(ExpressionCompiler expressions, BiConsumer<Integer, String> warnings) {
 
   CompiledExpression number(Expression expression, Scope scope, Frame frame, String operator) {
     CompiledExpression code = expressions.compile(expression, scope, frame);
-    if (code.type().is(Type.TEXT)) {
-      throw new Refusal(
-          expression.line(),
-          "operator '"
-              + operator
-              + "' requires numbers, but '"
-              + ExpressionFormatter.shown(expression)
-              + "' is a string; convert it with number( "
-              + ExpressionFormatter.shown(expression)
-              + ", 0 )");
+    if (code.type().fits(Type.NUMBER)) {
+      return code;
     }
-    if (!code.type().fits(Type.NUMBER)) {
-      throw new Refusal(
-          expression.line(),
-          "operator '"
-              + operator
-              + "' requires numbers, but '"
-              + ExpressionFormatter.shown(expression)
-              + "' is "
-              + code.type()
-              + "; use a numeric value");
-    }
-    return code;
+    String source = sourceOf(expression);
+    String remedy =
+        code.type().is(Type.TEXT)
+            ? "convert it with number( " + source + ", 0 )"
+            : "use a numeric value";
+    throw new Diagnostic(
+        expression.line(),
+        "operator '%s' requires numbers, but '%s' is %s; %s"
+            .formatted(operator, source, code.type(), remedy));
   }
 
   CompiledExpression arithmetic(Binary binary, Scope scope, Frame frame) {
@@ -51,7 +34,7 @@ final class ArithmeticCompiler {
       if (left.type().is(Type.TEXT) || right.type().is(Type.TEXT)) {
         warnOnConcatenation(binary);
         return new CompiledExpression(
-            Type.TEXT, facts -> joined(left.value(facts), right.value(facts)));
+            Type.TEXT, facts -> concatenate(left.value(facts), right.value(facts)));
       }
     }
     CompiledExpression left = number(binary.left(), scope, frame, operator);
@@ -69,20 +52,15 @@ final class ArithmeticCompiler {
     if (!(binary.left() instanceof Literal)
         && binary.right() instanceof Literal literal
         && literal.value() instanceof Number) {
-      String text = ExpressionFormatter.shown(binary.left());
+      String text = sourceOf(binary.left());
       warnings.accept(
           binary.line(),
-          "appends "
-              + literal.value()
-              + " to the string '"
-              + text
-              + "'; to add numbers, write number( "
-              + text
-              + " )");
+          "appends %1$s to the string '%2$s'; to add numbers, write number( %2$s )"
+              .formatted(literal.value(), text));
     }
   }
 
-  private static Object joined(Object a, Object b) {
+  private static Object concatenate(Object a, Object b) {
     return a == null || b == null
         ? null
         : Functions.named("text.concat").get(0).call(new Object[] {a.toString(), b.toString()});
@@ -91,7 +69,7 @@ final class ArithmeticCompiler {
   private static Number applyOperator(Number a, String operator, Number b) {
     boolean whole = Numbers.whole(a) && Numbers.whole(b);
     if (whole && b.longValue() == 0 && (operator.equals("/") || operator.equals("%"))) {
-      throw new Fault("division by zero; check the divisor in an earlier condition");
+      throw new EvaluationException("division by zero; check the divisor in an earlier condition");
     }
     return switch (operator) {
       case "+" -> Numbers.add(a, b);

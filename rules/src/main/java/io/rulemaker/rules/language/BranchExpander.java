@@ -10,13 +10,14 @@ import io.rulemaker.rules.language.Syntax.Pattern;
 import io.rulemaker.rules.language.Syntax.Unary;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Expands conditions into alternative branches that contain no {@code or}; the rule fires for each
  * matching branch. Also rewrites {@code forall} in terms of {@code not}.
  */
 final class BranchExpander {
-  private static final int MAX = 64;
+  private static final int MAX_BRANCHES = 64;
 
   private BranchExpander() {}
 
@@ -25,16 +26,17 @@ final class BranchExpander {
     List<List<Condition>> branches = List.of(List.of());
     for (Condition condition : conditions) {
       List<List<Condition>> longer = new ArrayList<>();
-      for (List<Condition> way : of(condition)) {
-        for (List<Condition> begin : branches) {
-          List<Condition> both = new ArrayList<>(begin);
-          both.addAll(way);
+      for (List<Condition> suffix : of(condition)) {
+        for (List<Condition> prefix : branches) {
+          List<Condition> both = new ArrayList<>(prefix);
+          both.addAll(suffix);
           longer.add(both);
         }
       }
-      if (longer.size() > MAX) {
-        throw new Refusal(
-            condition.line(), "'or' expands to more than " + MAX + " branches; split the rule");
+      if (longer.size() > MAX_BRANCHES) {
+        throw new Diagnostic(
+            condition.line(),
+            "'or' expands to more than " + MAX_BRANCHES + " branches; split the rule");
       }
       branches = longer;
     }
@@ -46,26 +48,22 @@ final class BranchExpander {
       return List.of(List.of(condition));
     }
     if (group.conditions().isEmpty()) {
-      throw new Refusal(group.line(), "empty parentheses; add a condition or remove them");
+      throw new Diagnostic(group.line(), "empty parentheses; add a condition or remove them");
     }
-    switch (group.word()) {
-      case AND:
-        return of(group.conditions());
-      case OR:
-        return group.conditions().stream().flatMap(each -> of(each).stream()).toList();
-      case EXISTS:
-        return of(group.conditions()).stream()
-            .map(way -> List.<Condition>of(new Group(Word.EXISTS, way, group.line())))
-            .toList();
-      case NOT:
-        // not (A or B) becomes (not A) and (not B).
-        return List.of(
-            of(group.conditions()).stream()
-                .map(way -> (Condition) new Group(Word.NOT, way, group.line()))
-                .toList());
-      default:
-        return of(counterexample(group));
-    }
+    return switch (group.word()) {
+      case AND -> of(group.conditions());
+      case OR -> group.conditions().stream().flatMap(each -> of(each).stream()).toList();
+      case EXISTS -> quantifyBranches(group).map(List::of).toList();
+      // not (A or B) becomes (not A) and (not B).
+      case NOT -> List.of(quantifyBranches(group).toList());
+      case FORALL -> of(counterexample(group));
+    };
+  }
+
+  /** Applies a group's quantifier to each branch of its conditions. */
+  private static Stream<Condition> quantifyBranches(Group group) {
+    return of(group.conditions()).stream()
+        .map(branch -> new Group(group.word(), branch, group.line()));
   }
 
   /** Rewrites "for all A there are B and C" as "there is no A without B and C". */
@@ -77,29 +75,24 @@ final class BranchExpander {
       return new Group(Word.NOT, List.of(first, without), all.line());
     }
     if (!(first instanceof Pattern pattern) || pattern.constraints().isEmpty()) {
-      throw new Refusal(
+      throw new Diagnostic(
           all.line(), "'forall' requires a pattern with constraints; add at least one");
     }
-    List<Constraint> changed = new ArrayList<>();
+    List<Constraint> negated = new ArrayList<>();
     Expression holds = null;
     for (Constraint constraint : pattern.constraints()) {
       if (constraint.binding() != null) {
-        changed.add(
+        negated.add(
             new Constraint(constraint.binding(), constraint.bound(), null, constraint.line()));
       }
       if (constraint.test() != null) {
-        holds =
-            holds == null
-                ? constraint.test()
-                : new Binary("&&", holds, constraint.test(), constraint.line());
+        Expression test = constraint.test();
+        holds = holds == null ? test : new Binary("&&", holds, test, constraint.line());
       }
     }
-    changed.add(new Constraint(null, null, new Unary("untrue", holds, all.line()), all.line()));
-    return new Group(
-        Word.NOT,
-        List.of(
-            new Pattern(
-                pattern.binding(), pattern.type(), changed, pattern.source(), pattern.line())),
-        all.line());
+    negated.add(new Constraint(null, null, new Unary("untrue", holds, all.line()), all.line()));
+    Pattern violation =
+        new Pattern(pattern.binding(), pattern.type(), negated, pattern.source(), pattern.line());
+    return new Group(Word.NOT, List.of(violation), all.line());
   }
 }

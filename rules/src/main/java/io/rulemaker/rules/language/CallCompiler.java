@@ -1,5 +1,7 @@
 package io.rulemaker.rules.language;
 
+import static io.rulemaker.rules.language.ExpressionFormatter.sourceOf;
+
 import io.rulemaker.rules.language.Functions.Function;
 import io.rulemaker.rules.language.Syntax.Binary;
 import io.rulemaker.rules.language.Syntax.Call;
@@ -10,27 +12,17 @@ import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 
 /** Type-checks and compiles function calls. */
-final class CallCompiler {
-  private final ExpressionCompiler expressions;
-  private final boolean guarded;
-  private final BiConsumer<Integer, String> warnings;
-
-  /** Creates a compiler for the function calls of one rule. */
-  CallCompiler(
-      ExpressionCompiler expressions, boolean guarded, BiConsumer<Integer, String> warnings) {
-    this.expressions = expressions;
-    this.guarded = guarded;
-    this.warnings = warnings;
-  }
+record CallCompiler(
+    ExpressionCompiler expressions, boolean guarded, BiConsumer<Integer, String> warnings) {
 
   CompiledExpression call(Call call, Scope scope, Frame frame) {
     String path = call.of() == null ? "" : ExpressionCompiler.path(call.of(), scope);
     List<CompiledExpression> arguments = new ArrayList<>();
     List<Function> functions;
-    String shown;
+    String callee;
     if (path != null) {
-      shown = path.isEmpty() ? call.name() : path + "." + call.name();
-      functions = Functions.named(shown);
+      callee = path.isEmpty() ? call.name() : path + "." + call.name();
+      functions = Functions.named(callee);
     } else {
       CompiledExpression of = expressions.compile(call.of(), scope, frame);
       if (call.arguments().isEmpty() && (of.type().raw().isRecord() || of.type().raw().isEnum())) {
@@ -44,18 +36,18 @@ final class CallCompiler {
             new Binary("==", call.of(), call.arguments().get(0), call.line()), scope, frame);
       }
       arguments.add(of);
-      shown = call.name();
+      callee = call.name();
       functions = MemberAccessCompiler.methods(of.type(), call.name());
       if (functions.isEmpty() && of.type().is(Type.ANY)) {
         functions = findMethodsOfAnyType(call.name());
       }
     }
     if (functions.isEmpty()) {
-      throw unknownFunction(call, shown, arguments);
+      throw unknownFunction(call, callee, arguments);
     }
     call.arguments()
         .forEach(argument -> arguments.add(expressions.compile(argument, scope, frame)));
-    return apply(call, shown, functions, arguments);
+    return apply(call, callee, functions, arguments);
   }
 
   private static List<Function> findMethodsOfAnyType(String name) {
@@ -67,102 +59,78 @@ final class CallCompiler {
     return List.of();
   }
 
-  private static Refusal unknownFunction(Call call, String shown, List<CompiledExpression> of) {
-    if (shown.endsWith("andom")) {
-      return new Refusal(
+  private static Diagnostic unknownFunction(Call call, String callee, List<CompiledExpression> of) {
+    if (callee.endsWith("andom")) {
+      return new Diagnostic(
           call.line(),
           "'"
-              + shown
+              + callee
               + "' is not deterministic and would move resources needlessly; use a stable"
               + " value, such as $resource.hashCode()");
     }
     if (!of.isEmpty() && of.get(0).type().raw().isRecord()) {
       Class<?> record = of.get(0).type().raw();
       List<String> components = TypeResolver.components(record);
-      throw new Refusal(
+      String field = callee.replaceFirst("^(get|is)(?=[A-Z])", "");
+      String remedy =
+          WordSuggester.proposal(
+              field, components, "available fields: " + String.join(", ", components));
+      return new Diagnostic(
           call.line(),
-          "'"
-              + record.getSimpleName()
-              + "' has no method '"
-              + shown
-              + "'; "
-              + WordSuggester.proposal(
-                  shown.replaceFirst("^(get|is)(?=[A-Z])", ""),
-                  components,
-                  "available fields: " + String.join(", ", components)));
+          "'%s' has no method '%s'; %s".formatted(record.getSimpleName(), callee, remedy));
     }
-    if (of.isEmpty() && shown.matches("(get|is)[A-Z]\\w*")) {
-      String component = shown.replaceFirst("^(get|is)", "");
-      return new Refusal(
-          call.line(),
-          "unknown function '"
-              + shown
-              + "'; use the field "
-              + Character.toLowerCase(component.charAt(0))
-              + component.substring(1));
+    if (of.isEmpty() && callee.matches("(get|is)[A-Z]\\w*")) {
+      String component = callee.replaceFirst("^(get|is)", "");
+      String field = Character.toLowerCase(component.charAt(0)) + component.substring(1);
+      return new Diagnostic(
+          call.line(), "unknown function '" + callee + "'; use the field " + field);
     }
-    String begin = of.isEmpty() ? "" : MemberAccessCompiler.kind(of.get(0).type()) + ".";
-    return new Refusal(
-        call.line(),
-        "function '"
-            + shown
-            + "' is not available in policies; "
-            + WordSuggester.proposal(
-                shown,
-                Functions.names(begin).stream()
-                    .filter(name -> !begin.isEmpty() || !name.matches("[a-z]+\\..*"))
-                    .toList(),
-                "see docs/reference/policies.md"));
+    String prefix = of.isEmpty() ? "" : MemberAccessCompiler.kind(of.get(0).type()) + ".";
+    List<String> available =
+        Functions.names(prefix).stream()
+            .filter(name -> !prefix.isEmpty() || !name.matches("[a-z]+\\..*"))
+            .toList();
+    String remedy = WordSuggester.proposal(callee, available, "see docs/reference/policies.md");
+    return new Diagnostic(
+        call.line(), "function '" + callee + "' is not available in policies; " + remedy);
   }
 
   CompiledExpression apply(
-      Call call, String shown, List<Function> functions, List<CompiledExpression> arguments) {
+      Call call, String callee, List<Function> functions, List<CompiledExpression> arguments) {
     Function function =
-        functions.stream()
-            .filter(each -> each.takes(arguments.size()))
-            .findFirst()
-            .orElseThrow(
-                () ->
-                    new Refusal(
-                        call.line(),
-                        "wrong number of arguments ("
-                            + call.arguments().size()
-                            + ") for '"
-                            + shown
-                            + "'; see docs/reference/policies.md"));
-    int own = arguments.size() - call.arguments().size();
-    for (int i = own; i < arguments.size(); i++) {
-      if (!arguments.get(i).type().fits(function.parameter(i))) {
-        throw new Refusal(
+        functions.stream().filter(each -> each.takes(arguments.size())).findFirst().orElse(null);
+    if (function == null) {
+      throw new Diagnostic(
+          call.line(),
+          "wrong number of arguments (%s) for '%s'; see docs/reference/policies.md"
+              .formatted(call.arguments().size(), callee));
+    }
+    int receivers = arguments.size() - call.arguments().size();
+    for (int i = receivers; i < arguments.size(); i++) {
+      Type actual = arguments.get(i).type();
+      Type expected = function.parameter(i);
+      if (!actual.fits(expected)) {
+        String source = sourceOf(call.arguments().get(i - receivers));
+        String remedy =
+            expected.is(Type.NUMBER) ? "convert it with number( … )" : "pass a value of that type";
+        throw new Diagnostic(
             call.line(),
-            "'"
-                + shown
-                + "' expects "
-                + function.parameter(i)
-                + ", but '"
-                + ExpressionFormatter.shown(call.arguments().get(i - own))
-                + "' is "
-                + arguments.get(i).type()
-                + (function.parameter(i).is(Type.NUMBER)
-                    ? "; convert it with number( … )"
-                    : "; pass a value of that type"));
+            "'%s' expects %s, but '%s' is %s; %s"
+                .formatted(callee, expected, source, actual, remedy));
       }
     }
-    if (shown.equals("matches") && call.arguments().get(0) instanceof Literal literal) {
+    if (callee.equals("matches") && call.arguments().get(0) instanceof Literal literal) {
       return matching(arguments.get(0), (String) literal.value(), call.line());
     }
-    if (shown.contains(".parse") && !guarded && arguments.get(0).type().is(Type.TEXT)) {
+    if (callee.contains(".parse") && !guarded && arguments.get(0).type().is(Type.TEXT)) {
       warnings.accept(
           call.line(),
-          "fails if '"
-              + ExpressionFormatter.shown(call.arguments().get(0))
-              + "' is not numeric, such as 7.5G or n/a; use number( … ) or number( …, 0 )"
-              + " instead of '"
-              + shown
-              + "'");
+          ("fails if '%s' is not numeric, such as 7.5G or n/a;"
+                  + " use number( … ) or number( …, 0 ) instead of '%s'")
+              .formatted(sourceOf(call.arguments().get(0)), callee));
     }
-    if (shown.equals("number") && arguments.get(0).type().is(Type.BOOLEAN)) {
-      throw new Refusal(
+    if (callee.equals("number") && arguments.get(0).type().is(Type.BOOLEAN)) {
+      throw new Diagnostic(
           call.line(), "'number' expects a string, not a boolean; use the boolean as a condition");
     }
     CompiledExpression[] all = arguments.toArray(new CompiledExpression[0]);
@@ -171,7 +139,7 @@ final class CallCompiler {
         facts -> {
           Object[] values = new Object[all.length];
           for (int i = 0; i < values.length; i++) {
-            values[i] = checked(all[i], function.parameter(i), facts, shown);
+            values[i] = checked(all[i], function.parameter(i), facts, callee);
           }
           return function.call(values);
         });
@@ -184,14 +152,9 @@ final class CallCompiler {
     if (code.type().is(Type.ANY)
         && value != null
         && !ExpressionCompiler.typeOf(value).fits(wanted)) {
-      throw new Fault(
-          "'"
-              + function
-              + "' expects "
-              + wanted
-              + ", but got '"
-              + PolicyStrings.shortened(value.toString())
-              + "'; check the value in an earlier condition");
+      throw new EvaluationException(
+          "'%s' expects %s, but got '%s'; check the value in an earlier condition"
+              .formatted(function, wanted, PolicyStrings.abbreviate(value.toString())));
     }
     return value;
   }
@@ -200,8 +163,8 @@ final class CallCompiler {
     Pattern pattern;
     try {
       pattern = PolicyStrings.pattern(expression);
-    } catch (Fault fault) {
-      throw new Refusal(line, fault.getMessage());
+    } catch (EvaluationException e) {
+      throw new Diagnostic(line, e.getMessage());
     }
     return new CompiledExpression(
         Type.BOOLEAN,

@@ -1,5 +1,7 @@
 package io.rulemaker.rules.language;
 
+import static io.rulemaker.rules.language.ExpressionFormatter.sourceOf;
+
 import io.rulemaker.rules.language.Syntax.Binary;
 import io.rulemaker.rules.language.Syntax.Call;
 import io.rulemaker.rules.language.Syntax.Expression;
@@ -9,109 +11,96 @@ import java.util.List;
 import java.util.function.BiConsumer;
 
 /** Type-checks and compiles comparisons, whose operands must have compatible types. */
-final class ComparisonCompiler {
+record ComparisonCompiler(
+    ExpressionCompiler expressions, CallCompiler calls, BiConsumer<Integer, String> warnings) {
   private static final List<String> RELATIONAL_OPERATORS = List.of("<", ">", "<=", ">=");
-
-  private final ExpressionCompiler expressions;
-  private final CallCompiler calls;
-  private final BiConsumer<Integer, String> warnings;
-
-  /** Creates a compiler for the comparisons of one rule. */
-  ComparisonCompiler(
-      ExpressionCompiler expressions, CallCompiler calls, BiConsumer<Integer, String> warnings) {
-    this.expressions = expressions;
-    this.calls = calls;
-    this.warnings = warnings;
-  }
 
   CompiledExpression comparison(Binary binary, Scope scope, Frame frame) {
     CompiledExpression left = expressions.compile(binary.left(), scope, frame);
     CompiledExpression right = expressions.compile(binary.right(), scope, frame);
     String operator = binary.operator();
-    switch (operator) {
-      case "matches":
-        return calls.apply(
-            new Call(binary.left(), "matches", List.of(binary.right()), binary.line()),
-            "matches",
-            Functions.named("text.matches"),
-            List.of(texts(left, binary.left(), operator), right));
-      case "contains":
-        return contains(binary, left, right, scope);
-      case "in", "memberOf":
-        return contains(
-            new Binary(operator, binary.right(), binary.left(), binary.line()), right, left, scope);
-      default:
-        return ordered(binary, left, right);
-    }
+    return switch (operator) {
+      case "matches" ->
+          calls.apply(
+              new Call(binary.left(), "matches", List.of(binary.right()), binary.line()),
+              "matches",
+              Functions.named("text.matches"),
+              List.of(requireString(left, binary.left(), operator), right));
+      case "contains" -> contains(binary, left, right, scope);
+      case "in", "memberOf" ->
+          contains(
+              new Binary(operator, binary.right(), binary.left(), binary.line()),
+              right,
+              left,
+              scope);
+      default -> compareValues(binary, left, right);
+    };
   }
 
-  private static CompiledExpression texts(
+  private static CompiledExpression requireString(
       CompiledExpression code, Expression expression, String operator) {
     if (!code.type().fits(Type.TEXT)) {
-      throw new Refusal(
+      throw new Diagnostic(
           expression.line(),
-          "operator '"
-              + operator
-              + "' requires strings, but '"
-              + ExpressionFormatter.shown(expression)
-              + "' is "
-              + code.type()
-              + "; compare it with ==");
+          "operator '%s' requires strings, but '%s' is %s; compare it with =="
+              .formatted(operator, sourceOf(expression), code.type()));
     }
     return code;
   }
 
   private CompiledExpression contains(
-      Binary binary, CompiledExpression all, CompiledExpression one, Scope scope) {
+      Binary binary, CompiledExpression container, CompiledExpression item, Scope scope) {
     if (binary.left() instanceof Values values) {
       // Check each value as for ==, so that the same type errors are reported.
       for (Expression value : values.values()) {
         CompiledExpression constant = expressions.compile(value, scope, new Frame());
-        commonOperandType(binary, one, constant, binary.right(), value);
+        commonOperandType(binary, item.type(), constant.type(), binary.right(), value);
       }
       boolean numbers =
-          one.type().is(Type.TEXT)
-              && values.values().stream()
-                  .allMatch(
-                      value ->
-                          value instanceof Literal literal && literal.value() instanceof Number);
+          item.type().is(Type.TEXT)
+              && values.values().stream().allMatch(ComparisonCompiler::isNumberLiteral);
       return new CompiledExpression(
           Type.BOOLEAN,
           facts -> {
-            Object wanted = one.value(facts);
+            Object wanted = item.value(facts);
             if (wanted == null) {
-              return one.type().is(Type.NUMBER) || numbers
-                  ? null
-                  : false; // same null handling as ==
+              // A missing value is handled as it is for ==.
+              return item.type().is(Type.NUMBER) || numbers ? null : false;
             }
-            return Functions.contains(all.value(facts), numbers ? Numbers.of(wanted) : wanted);
+            return Functions.contains(
+                container.value(facts), numbers ? Numbers.of(wanted) : wanted);
           });
     }
-    if (!all.type().is(Type.LIST) && !all.type().is(Type.MAP)) {
-      texts(all, binary.left(), binary.operator());
+    if (!container.type().is(Type.LIST) && !container.type().is(Type.MAP)) {
+      requireString(container, binary.left(), binary.operator());
     }
     return new CompiledExpression(
         Type.BOOLEAN,
         facts -> {
-          Object of = all.value(facts);
-          return of == null ? null : Functions.contains(of, one.value(facts));
+          Object of = container.value(facts);
+          return of == null ? null : Functions.contains(of, item.value(facts));
         });
   }
 
-  private CompiledExpression ordered(
+  private static boolean isNumberLiteral(Expression expression) {
+    return expression instanceof Literal literal && literal.value() instanceof Number;
+  }
+
+  private CompiledExpression compareValues(
       Binary binary, CompiledExpression left, CompiledExpression right) {
     String operator = binary.operator();
     if (left.type().is(Type.NULL) || right.type().is(Type.NULL)) {
       if (RELATIONAL_OPERATORS.contains(operator)) {
-        throw new Refusal(binary.line(), "'null' cannot be compared with < or >; use == or !=");
+        throw new Diagnostic(binary.line(), "'null' cannot be compared with < or >; use == or !=");
       }
       boolean equal = operator.equals("==");
       return new CompiledExpression(
           Type.BOOLEAN, facts -> (left.value(facts) == right.value(facts)) == equal);
     }
-    Type common = commonOperandType(binary, left, right, binary.left(), binary.right());
-    CompiledExpression a = convert(left, common, binary.left());
-    CompiledExpression b = convert(right, common, binary.right());
+    Type common =
+        commonOperandType(binary, left.type(), right.type(), binary.left(), binary.right());
+    CompiledExpression a = convert(left, common);
+    CompiledExpression b = convert(right, common);
     return new CompiledExpression(
         Type.BOOLEAN,
         facts -> {
@@ -134,15 +123,9 @@ final class ComparisonCompiler {
 
   /** Returns the common type in which two operands are compared. */
   private Type commonOperandType(
-      Binary binary,
-      CompiledExpression left,
-      CompiledExpression right,
-      Expression first,
-      Expression second) {
-    Type a = left.type();
-    Type b = right.type();
+      Binary binary, Type a, Type b, Expression first, Expression second) {
     if (a.is(b)) {
-      compareNames(binary, a, b, first, second);
+      warnOnSuspiciousComparison(binary, a, b, first, second);
       return a;
     }
     if (a.is(Type.ANY) || b.is(Type.ANY)) {
@@ -151,14 +134,13 @@ final class ComparisonCompiler {
     if (a.is(Type.TEXT) && b.is(Type.NUMBER) || b.is(Type.TEXT) && a.is(Type.NUMBER)) {
       Expression text = a.is(Type.TEXT) ? first : second;
       if (text instanceof Literal literal) {
-        throw new Refusal(
+        throw new Diagnostic(
             binary.line(),
-            "'"
-                + ExpressionFormatter.shown(text == first ? second : first)
-                + "' is a number, but "
-                + ExpressionFormatter.shown(literal)
-                + " is a string; "
-                + ForeignSyntax.number(literal.value()));
+            "'%s' is a number, but %s is a string; %s"
+                .formatted(
+                    sourceOf(text == first ? second : first),
+                    sourceOf(literal),
+                    ForeignSyntax.number(literal.value())));
       }
       return Type.NUMBER;
     }
@@ -166,50 +148,28 @@ final class ComparisonCompiler {
       return Type.TEXT;
     }
     if (a.is(Type.BOOLEAN)) {
-      throw new Refusal(
+      throw new Diagnostic(
           binary.line(),
-          "'"
-              + ExpressionFormatter.shown(first)
-              + "' is a boolean, but '"
-              + ExpressionFormatter.shown(second)
-              + "' is "
-              + b
-              + "; write '"
-              + ExpressionFormatter.shown(first)
-              + "' or '!"
-              + ExpressionFormatter.shown(first)
-              + "'");
+          "'%1$s' is a boolean, but '%2$s' is %3$s; write '%1$s' or '!%1$s'"
+              .formatted(sourceOf(first), sourceOf(second), b));
     }
     if (a.raw().isEnum() && second instanceof Literal literal && b.is(Type.TEXT)) {
       ExpressionCompiler.constant(a.raw(), (String) literal.value(), binary.line());
       return Type.TEXT;
     }
-    throw new Refusal(
+    throw new Diagnostic(
         binary.line(),
-        "cannot compare '"
-            + ExpressionFormatter.shown(first)
-            + "' ("
-            + a
-            + ") with '"
-            + ExpressionFormatter.shown(second)
-            + "' ("
-            + b
-            + "); compare values of the same type");
+        "cannot compare '%s' (%s) with '%s' (%s); compare values of the same type"
+            .formatted(sourceOf(first), a, sourceOf(second), b));
   }
 
-  private void compareNames(Binary binary, Type a, Type b, Expression first, Expression second) {
+  private void warnOnSuspiciousComparison(
+      Binary binary, Type a, Type b, Expression first, Expression second) {
     if (a.meaning() != null && b.meaning() != null && !a.meaning().equals(b.meaning())) {
       warnings.accept(
           binary.line(),
-          "compares the "
-              + a.meaning()
-              + " name '"
-              + ExpressionFormatter.shown(first)
-              + "' with the "
-              + b.meaning()
-              + " name '"
-              + ExpressionFormatter.shown(second)
-              + "'; compare names of the same kind");
+          "compares the %s name '%s' with the %s name '%s'; compare names of the same kind"
+              .formatted(a.meaning(), sourceOf(first), b.meaning(), sourceOf(second)));
     }
     if (a.is(Type.TEXT)
         && RELATIONAL_OPERATORS.contains(binary.operator())
@@ -224,8 +184,7 @@ final class ComparisonCompiler {
     }
   }
 
-  private static CompiledExpression convert(
-      CompiledExpression code, Type common, Expression expression) {
+  private static CompiledExpression convert(CompiledExpression code, Type common) {
     if (common.is(Type.NUMBER) && code.type().is(Type.TEXT)) {
       return new CompiledExpression(Type.NUMBER, facts -> Numbers.of(code.value(facts)));
     }

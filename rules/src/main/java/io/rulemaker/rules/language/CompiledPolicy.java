@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -21,26 +22,23 @@ import org.drools.model.Rule;
 public final class CompiledPolicy {
   private static final String BUILT_IN = "io.rulemaker.policies.";
 
-  /**
-   * The maximum edit distance at which a rule name is reported as a likely misspelling of a
-   * built-in rule's name.
-   */
+  /** The maximum edit distance from a built-in rule's name that is reported as a misspelling. */
   private static final int MAX_TYPO_DISTANCE = 3;
 
   private final String file;
   private final PolicyFile policy;
-  private final List<Refusal> problems = new ArrayList<>();
-  private final List<Refusal> warnings = new ArrayList<>();
+  private final List<Diagnostic> problems = new ArrayList<>();
+  private final List<Diagnostic> warnings = new ArrayList<>();
   private final Map<Rule, RuleText> rules = new LinkedHashMap<>();
 
   /** The bodies of the built-in rules in the same package, keyed by rule name. */
   private final Map<String, String> builtIn = new HashMap<>();
 
-  private CompiledPolicy(String file, String text, UnaryOperator<String> texts) {
+  private CompiledPolicy(String file, String text, UnaryOperator<String> builtInTexts) {
     this.file = file;
     PolicyFile read = Parser.parse(text, problems);
     if (overridesBuiltIn(read.packageName())) {
-      Parser.parse(texts.apply(read.packageName()), new ArrayList<>())
+      Parser.parse(builtInTexts.apply(read.packageName()), new ArrayList<>())
           .rules()
           .forEach(rule -> builtIn.put(rule.name(), rule.body()));
       List<RuleText> written = read.rules().stream().map(RenamedRules::withCurrentName).toList();
@@ -49,10 +47,7 @@ public final class CompiledPolicy {
     this.policy = read;
   }
 
-  /**
-   * Returns the rules that differ from the built-in ones. Unmodified copies do not count as
-   * changes.
-   */
+  /** Returns the rules that differ from the built-in ones; unmodified copies are not overrides. */
   private List<RuleText> changed(List<RuleText> written) {
     List<RuleText> changed =
         written.stream()
@@ -65,19 +60,20 @@ public final class CompiledPolicy {
       warnings.add(warning(written.get(0).line(), written.get(0), what));
     }
     for (RuleText rule : changed) {
-      builtIn.keySet().stream()
-          .filter(name -> rule.on() && !builtIn.containsKey(rule.name()))
-          .filter(name -> WordSuggester.distance(name, rule.name()) <= MAX_TYPO_DISTANCE)
-          .sorted()
-          .findFirst()
-          .map(
-              name ->
-                  "is added as a new rule because no built-in rule has that name; did you mean '"
-                      + name
-                      + "'")
-          .ifPresent(what -> warnings.add(warning(rule.line(), rule, what)));
+      if (rule.on() && !builtIn.containsKey(rule.name())) {
+        warnIfMisspelled(rule);
+      }
     }
     return changed;
+  }
+
+  private void warnIfMisspelled(RuleText rule) {
+    String what = "is added as a new rule because no built-in rule has that name; did you mean '";
+    builtIn.keySet().stream()
+        .filter(name -> WordSuggester.distance(name, rule.name()) <= MAX_TYPO_DISTANCE)
+        .sorted()
+        .findFirst()
+        .ifPresent(name -> warnings.add(warning(rule.line(), rule, what + name + "'")));
   }
 
   /**
@@ -99,50 +95,43 @@ public final class CompiledPolicy {
   private void compile() {
     TypeResolver vocabulary = new TypeResolver(policy.imports(), overridesBuiltIn(), problems);
     Map<String, RuleText> byBody = new HashMap<>();
-    for (RuleText rule : policy.rules().stream().filter(RuleText::on).toList()) {
-      List<Refusal> said = new ArrayList<>();
+    for (RuleText rule : enabledRules()) {
+      List<Diagnostic> ruleWarnings = new ArrayList<>();
+      BiConsumer<Integer, String> warn =
+          (line, what) -> ruleWarnings.add(warning(line, rule, what));
       ExpressionCompiler expressions =
-          new ExpressionCompiler(
-              vocabulary,
-              rule.body().contains(" matches "),
-              (line, what) -> said.add(warning(line, rule, what)));
-      ConclusionCompiler demands =
-          new ConclusionCompiler(
-              vocabulary, expressions, (line, what) -> said.add(warning(line, rule, what)));
+          new ExpressionCompiler(vocabulary, rule.body().contains(" matches "), warn);
+      ConclusionCompiler conclusions = new ConclusionCompiler(vocabulary, expressions, warn);
       try {
         int number = 0;
         for (List<Condition> branch : BranchExpander.of(rule.conditions())) {
           // Each branch of an "or" becomes a separate engine rule, which needs a unique name.
-          String id = rule.name() + "\n".repeat(number);
-          rules.put(
-              new RuleCompiler(file, rule, id, vocabulary, expressions, demands)
-                  .compile(policy.packageName(), branch),
-              rule);
-          number++;
+          String id = rule.name() + "\n".repeat(number++);
+          RuleCompiler compiler = new RuleCompiler(file, rule, id, expressions, conclusions);
+          rules.put(compiler.compile(policy.packageName(), branch), rule);
         }
         if (!overridesBuiltIn()) {
-          said.addAll(RuleLint.warnings(rule, vocabulary));
+          ruleWarnings.addAll(RuleLint.warnings(rule, vocabulary));
         }
         RuleText earlier = byBody.putIfAbsent(rule.body(), rule);
         if (earlier != null) {
-          String what = "duplicates rule '" + earlier.name() + "'; remove one of them";
-          said.add(warning(rule.line(), rule, what));
+          warn.accept(rule.line(), "duplicates rule '" + earlier.name() + "'; remove one of them");
         }
-      } catch (Refusal refusal) {
-        problems.add(refusal);
+      } catch (Diagnostic diagnostic) {
+        problems.add(diagnostic);
       }
-      said.stream()
+      ruleWarnings.stream()
           .filter(each -> warnings.stream().noneMatch(other -> same(each, other)))
           .forEach(warnings::add);
     }
   }
 
-  private static boolean same(Refusal a, Refusal b) {
+  private static boolean same(Diagnostic a, Diagnostic b) {
     return a.line() == b.line() && a.getMessage().equals(b.getMessage());
   }
 
-  static Refusal warning(int line, RuleText rule, String what) {
-    return new Refusal(line, "rule '" + rule.name() + "' " + what);
+  static Diagnostic warning(int line, RuleText rule, String what) {
+    return new Diagnostic(line, "rule '" + rule.name() + "' " + what);
   }
 
   /** Returns the errors that make the file unusable, as {@code file:line: problem; remedy}. */
@@ -164,22 +153,22 @@ public final class CompiledPolicy {
    */
   public List<String> unknownNames(Map<String, Collection<String>> known) {
     return lines(
-        texts().stream()
-            .flatMap(rule -> new NameReferenceCheck(known).findUnknownNames(rule).stream())
+        supplementaryRules().stream()
+            .flatMap(rule -> NameReferenceCheck.unknownNames(rule, known).stream())
             .toList());
   }
 
-  private List<String> lines(List<Refusal> refusals) {
-    return refusals.stream()
-        .sorted(Comparator.comparingInt(Refusal::line))
-        .map(refusal -> file + ":" + refusal.line() + ": " + refusal.getMessage())
+  private List<String> lines(List<Diagnostic> diagnostics) {
+    return diagnostics.stream()
+        .sorted(Comparator.comparingInt(Diagnostic::line))
+        .map(diagnostic -> file + ":" + diagnostic.line() + ": " + diagnostic.getMessage())
         .toList();
   }
 
   /** Returns the engine rules, each mapped to the name of the user rule it was compiled from. */
   public Map<Rule, String> rules() {
     Map<Rule, String> named = new LinkedHashMap<>();
-    rules.forEach((made, rule) -> named.put(made, rule.name()));
+    rules.forEach((engineRule, rule) -> named.put(engineRule, rule.name()));
     return named;
   }
 
@@ -190,7 +179,6 @@ public final class CompiledPolicy {
     return lines;
   }
 
-  /** Returns the file name. */
   public String file() {
     return file;
   }
@@ -238,11 +226,7 @@ public final class CompiledPolicy {
         concluded(Stream.of(rule)));
   }
 
-  /**
-   * Returns the simple names of the types concluded by the selected rules of a source text.
-   *
-   * @param rules selects rules by name
-   */
+  /** Returns the simple names of the types that the rules with matching names conclude. */
   public static Set<String> concluded(String text, Predicate<String> rules) {
     return concluded(
         Parser.parse(text, new ArrayList<>()).rules().stream()
@@ -253,7 +237,7 @@ public final class CompiledPolicy {
     // Strip the package, and any enum constant or factory method that follows the type name.
     return rules
         .flatMap(rule -> rule.conclusions().stream())
-        .map(each -> each.demand().type().replaceFirst("^([a-z]\\w*\\.)*(\\w+).*", "$2"))
+        .map(each -> each.call().type().replaceFirst("^([a-z]\\w*\\.)*(\\w+).*", "$2"))
         .collect(Collectors.toSet());
   }
 
@@ -269,64 +253,54 @@ public final class CompiledPolicy {
           known.putIfAbsent(policy.packageName() + "/" + rule.name(), file + ":" + rule.line());
       if (earlier != null) {
         problems.add(
-            file
-                + ":"
-                + rule.line()
-                + ": rule '"
-                + rule.name()
-                + "' is already defined at "
-                + earlier
-                + "; rename it or use another package");
+            "%s:%s: rule '%s' is already defined at %s; rename it or use another package"
+                .formatted(file, rule.line(), rule.name(), earlier));
       }
     }
     return problems;
   }
 
-  /**
-   * Returns whether a conclusion that is needed to read the status itself depends on the status.
-   */
-  public static boolean lookAhead(Collection<CompiledPolicy> policies) {
+  /** Returns whether a conclusion that is needed to read the status also depends on the status. */
+  public static boolean needsStatusPass(Collection<CompiledPolicy> policies) {
     return policies.stream()
-        .flatMap(policy -> policy.texts().stream())
+        .flatMap(policy -> policy.supplementaryRules().stream())
         .filter(
-            rule ->
-                RuleLint.patterns(rule.conditions())
-                    .anyMatch(pattern -> !Vocabulary.isConfigured(pattern.type())))
+            rule -> !rule.patterns().map(Syntax.Pattern::type).allMatch(Vocabulary::isConfigured))
         .flatMap(rule -> rule.conclusions().stream())
-        .anyMatch(conclusion -> Vocabulary.affectsStatus(conclusion.demand().type()));
+        .anyMatch(conclusion -> Vocabulary.affectsStatus(conclusion.call().type()));
   }
 
   /** Returns the names of the rules that place resources relative to the placement of others. */
-  public List<String> relatingPlaces() {
-    return texts().stream().filter(RelativePlacementLint::in).map(RuleText::name).toList();
+  public List<String> placementDependentRules() {
+    return supplementaryRules().stream()
+        .filter(RelativePlacementLint::dependsOnOtherPlacements)
+        .map(RuleText::name)
+        .toList();
   }
 
   /** Returns whether any enabled rule matches facts of the given type. */
   public boolean matches(Class<? extends Record> fact) {
-    return match(inForce(), fact);
+    return match(enabledRules(), fact);
   }
 
   /** Returns whether any supplementary rule matches on placement conclusions. */
   public boolean matchesOnPlacement() {
-    return Vocabulary.PLACING.stream().anyMatch(demand -> match(texts(), demand));
+    return Vocabulary.PLACING.stream().anyMatch(type -> match(supplementaryRules(), type));
   }
 
   private static boolean match(List<RuleText> rules, Class<?> fact) {
     return rules.stream()
-        .flatMap(rule -> RuleLint.patterns(rule.conditions()))
+        .flatMap(RuleText::patterns)
         .anyMatch(pattern -> Vocabulary.isNamed(fact, pattern.type()));
   }
 
-  /**
-   * Returns the enabled rules that supplement the built-in ones; empty if the file overrides
-   * built-in rules.
-   */
-  private List<RuleText> texts() {
-    return overridesBuiltIn() ? List.of() : inForce();
+  /** Returns the enabled rules, unless the file overrides built-in rules. */
+  private List<RuleText> supplementaryRules() {
+    return overridesBuiltIn() ? List.of() : enabledRules();
   }
 
   /** Returns the syntax trees of the enabled rules. */
-  List<RuleText> inForce() {
+  List<RuleText> enabledRules() {
     return policy.rules().stream().filter(RuleText::on).toList();
   }
 }

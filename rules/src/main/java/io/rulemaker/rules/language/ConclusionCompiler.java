@@ -1,8 +1,12 @@
 package io.rulemaker.rules.language;
 
+import static io.rulemaker.rules.language.ExpressionFormatter.sourceOf;
+import static io.rulemaker.rules.language.Numbers.INFINITY;
+
 import io.rulemaker.rules.demand.CapacityDemand;
 import io.rulemaker.rules.demand.FailureLimit;
 import io.rulemaker.rules.demand.OrderDemand;
+import io.rulemaker.rules.language.CompiledExpression.Body;
 import io.rulemaker.rules.language.Syntax.Conclusion;
 import io.rulemaker.rules.language.Syntax.Expression;
 import io.rulemaker.rules.language.Syntax.Literal;
@@ -16,178 +20,146 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.Parameter;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 
 /** Type-checks and compiles conclusions. Each argument must have the right type and be in range. */
-final class ConclusionCompiler {
-  private static final long INFINITY = 1_000_000;
+record ConclusionCompiler(
+    TypeResolver vocabulary, ExpressionCompiler expressions, BiConsumer<Integer, String> warnings) {
 
   /** Parameters that must not be negative. */
   private static final List<String> NON_NEGATIVE_PARAMETERS =
       List.of(
-          AllowedValues.word(FailureLimit.class, "threshold"),
-          AllowedValues.word(CapacityDemand.class, "amount"));
-
-  private final TypeResolver vocabulary;
-  private final ExpressionCompiler expressions;
-  private final BiConsumer<Integer, String> warnings;
-
-  ConclusionCompiler(
-      TypeResolver vocabulary,
-      ExpressionCompiler expressions,
-      BiConsumer<Integer, String> warnings) {
-    this.vocabulary = vocabulary;
-    this.expressions = expressions;
-    this.warnings = warnings;
-  }
+          AllowedValues.key(FailureLimit.class, "threshold"),
+          AllowedValues.key(CapacityDemand.class, "amount"));
 
   /** Compiles a conclusion. It evaluates to null if a required argument is missing. */
   CompiledExpression compile(Conclusion conclusion, Scope scope, Frame frame) {
-    New made = conclusion.demand();
+    New call = conclusion.call();
     boolean builtIn = vocabulary.ofBuiltInRules();
-    int dot = made.type().lastIndexOf('.');
-    Class<?> owner = dot > 0 ? vocabulary.find(made.type().substring(0, dot)) : null;
+    int dot = call.type().lastIndexOf('.');
+    Class<?> owner = dot > 0 ? vocabulary.find(call.type().substring(0, dot)) : null;
     Class<?> type =
         owner != null && owner.isRecord()
             ? owner
-            : vocabulary.record(made.type(), "conclusion", made.line());
+            : vocabulary.record(call.type(), "conclusion", call.line());
     if (Vocabulary.FACTS.contains(type)) {
-      throw new Refusal(
-          made.line(),
-          "'"
-              + made.type()
-              + "' is a fact and cannot be inserted; insert one of "
-              + String.join(
-                  ", ", Vocabulary.CONCLUSION_TYPES.stream().map(Class::getSimpleName).toList()));
+      String allowed =
+          String.join(
+              ", ", Vocabulary.CONCLUSION_TYPES.stream().map(Class::getSimpleName).toList());
+      throw new Diagnostic(
+          call.line(),
+          "'%s' is a fact and cannot be inserted; insert one of %s"
+              .formatted(call.type(), allowed));
     }
     if (!builtIn && !Vocabulary.CONCLUSION_TYPES.contains(type)) {
       warnings.accept(
-          made.line(),
+          call.line(),
           "inserts '"
-              + made.type()
+              + call.type()
               + "', which is ignored in custom rules; see docs/reference/vocabulary.md for"
               + " the supported conclusions");
     }
     Executable constructor =
-        builtIn || owner != null ? ofBuiltInRules(type, made) : constructor(type, made);
+        builtIn || owner != null ? factoryOrConstructor(type, call) : constructor(type, call);
     List<CompiledExpression> values = new ArrayList<>();
-    for (int i = 0; i < made.arguments().size(); i++) {
-      values.add(expressions.compile(made.arguments().get(i), scope, frame));
+    for (int i = 0; i < call.arguments().size(); i++) {
+      values.add(expressions.compile(call.arguments().get(i), scope, frame));
     }
-    checkNames(type, constructor, made, values);
-    CompiledExpression.Body[] bodies = new CompiledExpression.Body[values.size()];
+    checkNames(type, constructor, call, values);
+    Body[] bodies = new Body[values.size()];
     for (int i = 0; i < bodies.length; i++) {
-      Expression value = made.arguments().get(i);
+      Expression value = call.arguments().get(i);
       Frame own = new Frame();
       expressions.compile(value, scope, own);
-      int[] places = Arrays.stream(own.variables()).mapToInt(frame::place).toArray();
-      CompiledExpression.Body body = argument(type, constructor, i, value, values.get(i));
-      bodies[i] = facts -> evaluateArgument(places, body, facts);
+      int[] indexes = Arrays.stream(own.variables()).mapToInt(frame::place).toArray();
+      Body body = argument(type, constructor, i, value, values.get(i));
+      bodies[i] = facts -> evaluateArgument(indexes, body, facts);
     }
     return new CompiledExpression(
-        new Type(type, null), facts -> make(constructor, bodies, builtIn, facts));
+        new Type(type, null), facts -> instantiate(constructor, bodies, builtIn, facts));
   }
 
-  /**
-   * Evaluates an argument of a conclusion. On failure, the error identifies the facts that the
-   * argument uses.
-   */
-  private static Object evaluateArgument(
-      int[] places, CompiledExpression.Body body, Object[] facts) {
+  /** Evaluates an argument. On failure, the error lists only the facts that the argument uses. */
+  private static Object evaluateArgument(int[] indexes, Body body, Object[] facts) {
     try {
       return body.of(facts);
-    } catch (Fault fault) {
-      throw new Fault(fault.getMessage(), places);
+    } catch (EvaluationException e) {
+      throw new EvaluationException(e.getMessage(), indexes);
     }
   }
 
   /**
-   * Finds the factory method of a record, such as {@code QuorumVerdict.run()}, falling back to a
-   * constructor.
+   * Finds a record's factory method, such as {@code QuorumVerdict.run()}, or else a constructor.
    */
-  private static Executable ofBuiltInRules(Class<?> type, New made) {
-    String name = made.type().substring(made.type().lastIndexOf('.') + 1);
+  private static Executable factoryOrConstructor(Class<?> type, New call) {
+    String name = Vocabulary.simpleName(call.type());
     return Arrays.stream(type.getMethods())
         .filter(each -> Modifier.isStatic(each.getModifiers()))
         .filter(each -> each.getName().equals(name) && each.getReturnType() == type)
-        .filter(each -> each.getParameterCount() == made.arguments().size())
+        .filter(each -> each.getParameterCount() == call.arguments().size())
         .<Executable>map(each -> each)
         .findFirst()
-        .orElseGet(() -> constructor(type, made));
+        .orElseGet(() -> constructor(type, call));
   }
 
-  private static Executable constructor(Class<?> type, New made) {
-    List<Constructor<?>> all = List.of(type.getConstructors());
-    return all.stream()
-        .filter(each -> each.getParameterCount() == made.arguments().size())
-        .findFirst()
-        .orElseThrow(
-            () ->
-                new Refusal(
-                    made.line(),
-                    "wrong number of arguments ("
-                        + made.arguments().size()
-                        + ") for '"
-                        + made.type()
-                        + "'; write "
-                        + String.join(
-                            " or ",
-                            all.stream()
-                                .sorted(
-                                    java.util.Comparator.comparing(Constructor::getParameterCount))
-                                .map(each -> made.type() + names(each))
-                                .toList())));
+  private static Executable constructor(Class<?> type, New call) {
+    for (Constructor<?> constructor : type.getConstructors()) {
+      if (constructor.getParameterCount() == call.arguments().size()) {
+        return constructor;
+      }
+    }
+    String signatures =
+        Arrays.stream(type.getConstructors())
+            .sorted(Comparator.comparing(Constructor::getParameterCount))
+            .map(each -> call.type() + parameterList(each))
+            .collect(Collectors.joining(" or "));
+    throw new Diagnostic(
+        call.line(),
+        "wrong number of arguments (%s) for '%s'; write %s"
+            .formatted(call.arguments().size(), call.type(), signatures));
   }
 
-  private static String names(Executable constructor) {
-    return "( "
-        + String.join(
-            ", ", Arrays.stream(constructor.getParameters()).map(Parameter::getName).toList())
-        + " )";
+  private static String parameterList(Executable constructor) {
+    return Arrays.stream(constructor.getParameters())
+        .map(Parameter::getName)
+        .collect(Collectors.joining(", ", "( ", " )"));
   }
 
   private void checkNames(
-      Class<?> type, Executable constructor, New made, List<CompiledExpression> values) {
-    List<String> exchanged = new ArrayList<>();
+      Class<?> type, Executable constructor, New call, List<CompiledExpression> values) {
+    List<String> swapped = new ArrayList<>();
     for (int i = 0; i < values.size(); i++) {
       String wanted = TypeResolver.meaning(type, constructor.getParameters()[i].getName());
       String given = values.get(i).type().meaning();
       if (wanted != null && given != null && !wanted.equals(given)) {
-        exchanged.add(
-            "passes the "
-                + given
-                + " name '"
-                + ExpressionFormatter.shown(made.arguments().get(i))
-                + "' where '"
-                + made.type()
-                + "' expects a "
-                + wanted);
+        swapped.add(
+            "passes the %s name '%s' where '%s' expects a %s"
+                .formatted(given, sourceOf(call.arguments().get(i)), call.type(), wanted));
       }
     }
-    String remedy = "; write " + made.type() + names(constructor);
-    if (exchanged.size() > 1) {
-      throw new Refusal(made.line(), exchanged.get(0) + remedy);
+    String remedy = "; write " + call.type() + parameterList(constructor);
+    if (swapped.size() > 1) {
+      throw new Diagnostic(call.line(), swapped.get(0) + remedy);
     }
-    exchanged.forEach(each -> warnings.accept(made.line(), each + remedy));
-    if ((type == OrderDemand.class || type == ColocationPreference.class)) {
-      Expression first = made.arguments().get(0);
-      Expression other = made.arguments().get(made.arguments().size() == 5 ? 2 : 1);
-      if (ExpressionFormatter.shown(first).equals(ExpressionFormatter.shown(other))) {
-        throw new Refusal(
-            made.line(),
-            "'"
-                + made.type()
-                + "' relates '"
-                + ExpressionFormatter.shown(first)
-                + "' to itself; specify two different resources");
+    swapped.forEach(each -> warnings.accept(call.line(), each + remedy));
+    if (type == OrderDemand.class || type == ColocationPreference.class) {
+      Expression first = call.arguments().get(0);
+      Expression other = call.arguments().get(call.arguments().size() == 5 ? 2 : 1);
+      if (sourceOf(first).equals(sourceOf(other))) {
+        throw new Diagnostic(
+            call.line(),
+            "'%s' relates '%s' to itself; specify two different resources"
+                .formatted(call.type(), sourceOf(first)));
       }
     }
   }
 
-  private CompiledExpression.Body argument(
+  private Body argument(
       Class<?> type,
       Executable constructor,
       int place,
@@ -196,51 +168,36 @@ final class ConclusionCompiler {
     Parameter parameter = constructor.getParameters()[place];
     Type wanted = Type.of(parameter.getType(), null);
     String name = parameter.getName();
+    String subject = "the " + name + " of '" + type.getSimpleName() + "'";
     if (code.type().is(Type.NULL)) {
-      throw new Refusal(
-          expression.line(),
-          "the "
-              + name
-              + " of '"
-              + type.getSimpleName()
-              + "' must not be null; specify the "
-              + name);
+      throw new Diagnostic(expression.line(), subject + " must not be null; specify the " + name);
     }
     if (!code.type().fits(wanted)) {
-      throw new Refusal(
+      String remedy = remedy(type, constructor, name, wanted, expression, code.type());
+      throw new Diagnostic(
           expression.line(),
-          "the "
-              + name
-              + " of '"
-              + type.getSimpleName()
-              + "' must be "
-              + wanted
-              + ", but '"
-              + ExpressionFormatter.shown(expression)
-              + "' is "
-              + code.type()
-              + "; "
-              + remedy(type, constructor, name, wanted, expression, code));
+          "%s must be %s, but '%s' is %s; %s"
+              .formatted(subject, wanted, sourceOf(expression), code.type(), remedy));
     }
     if (expression instanceof Literal literal) {
-      String wrong = wrong(type, name, literal.value(), true);
-      if (wrong != null) {
-        throw new Refusal(expression.line(), wrong);
+      String error = validate(type, name, literal.value(), true);
+      if (error != null) {
+        throw new Diagnostic(expression.line(), error);
       }
     }
-    List<String> words = AllowedValues.USER_RULE_VALUES.get(AllowedValues.word(type, name));
+    List<String> words = AllowedValues.USER_RULE_VALUES.get(AllowedValues.key(type, name));
     return facts -> {
       Object value = code.value(facts);
       if (value == null) {
         return null;
       }
-      String wrong = wrong(type, name, value, false);
-      if (wrong != null) {
-        throw new Fault(wrong);
+      String error = validate(type, name, value, false);
+      if (error != null) {
+        throw new EvaluationException(error);
       }
       return words == null
           ? convertArgument(value, parameter.getType(), name)
-          : known(words, value);
+          : canonical(words, value);
     };
   }
 
@@ -251,19 +208,19 @@ final class ConclusionCompiler {
       String name,
       Type wanted,
       Expression expression,
-      CompiledExpression code) {
-    String shown = ExpressionFormatter.shown(expression);
-    if (code.type().raw().isRecord()) {
-      return "write " + shown + "." + TypeResolver.componentFor(code.type().raw(), type, name);
+      Type actual) {
+    String source = sourceOf(expression);
+    if (actual.raw().isRecord()) {
+      return "write " + source + "." + TypeResolver.componentFor(actual.raw(), type, name);
     } else if (wanted.is(Type.NUMBER)) {
-      boolean text = code.type().is(Type.TEXT);
+      boolean text = actual.is(Type.TEXT);
       return text && expression instanceof Literal literal
           ? ForeignSyntax.number(literal.value())
-          : text ? "write number( " + shown + ", 0 )" : "write a number, such as 100";
+          : text ? "write number( " + source + ", 0 )" : "write a number, such as 100";
     } else if (wanted.is(Type.TEXT)) {
       return expression instanceof Literal
-          ? "write " + type.getSimpleName() + names(constructor)
-          : "write \"\" + " + shown;
+          ? "write " + type.getSimpleName() + parameterList(constructor)
+          : "write \"\" + " + source;
     } else if (wanted.raw().isEnum()) {
       List<String> words =
           Arrays.stream(wanted.raw().getEnumConstants()).map(Object::toString).toList();
@@ -278,41 +235,26 @@ final class ConclusionCompiler {
    * Returns an error message for an invalid value, or null if it is valid. Unlike literal scores,
    * computed scores may exceed infinity.
    */
-  private static String wrong(Class<?> type, String name, Object value, boolean written) {
-    String word = AllowedValues.word(type, name);
-    List<String> words = AllowedValues.of(word, written);
+  private static String validate(Class<?> type, String name, Object value, boolean literal) {
+    String word = AllowedValues.key(type, name);
+    List<String> words = AllowedValues.of(word, literal);
     if (words != null && words.stream().noneMatch(value.toString()::equalsIgnoreCase)) {
-      return "invalid "
-          + (name.equals("onFail") ? "on-fail" : name)
-          + " '"
-          + PolicyStrings.shortened(value.toString())
-          + "' for '"
-          + type.getSimpleName()
-          + "'; "
-          + WordSuggester.proposal(
-              value.toString(), words, "use one of " + String.join(" ", words));
+      String text = value.toString();
+      String label = name.equals("onFail") ? "on-fail" : name;
+      String remedy = WordSuggester.proposal(text, words, "use one of " + String.join(" ", words));
+      return "invalid %s '%s' for '%s'; %s"
+          .formatted(label, PolicyStrings.abbreviate(text), type.getSimpleName(), remedy);
     }
     if (value instanceof Number number) {
       if (NON_NEGATIVE_PARAMETERS.contains(word) && number.doubleValue() < 0) {
-        return "the "
-            + name
-            + " of '"
-            + type.getSimpleName()
-            + "' must not be negative, but is "
-            + number
-            + "; use 0 or more";
+        return "the %s of '%s' must not be negative, but is %s; use 0 or more"
+            .formatted(name, type.getSimpleName(), number);
       }
-      if (written && !Numbers.whole(number)) {
-        return "the "
-            + name
-            + " of '"
-            + type.getSimpleName()
-            + "' must be an integer, but is "
-            + number
-            + "; write "
-            + number.longValue();
+      if (literal && !Numbers.whole(number)) {
+        return "the %s of '%s' must be an integer, but is %s; write %s"
+            .formatted(name, type.getSimpleName(), number, number.longValue());
       }
-      if (written && name.equals("score") && Math.abs(number.doubleValue()) > INFINITY) {
+      if (literal && name.equals("score") && Math.abs(number.doubleValue()) > INFINITY) {
         return "score '"
             + number
             + "' is out of range; use -1000000 (-INFINITY) to 1000000 (INFINITY)";
@@ -322,13 +264,13 @@ final class ConclusionCompiler {
   }
 
   /** Returns the canonical spelling of an allowed value, matched case-insensitively. */
-  private static String known(List<String> words, Object value) {
+  private static String canonical(List<String> words, Object value) {
     return words.stream().filter(value.toString()::equalsIgnoreCase).findFirst().orElseThrow();
   }
 
   private static Object convertArgument(Object value, Class<?> type, String name) {
     if (type == int.class || type == Integer.class) {
-      return whole((Number) value, name.equals("score") ? INFINITY : Integer.MAX_VALUE);
+      return clamp((Number) value, name.equals("score") ? INFINITY : Integer.MAX_VALUE);
     }
     if (type == long.class || type == Long.class) {
       return ((Number) value).longValue();
@@ -338,31 +280,24 @@ final class ConclusionCompiler {
       map.forEach(
           (key, score) -> {
             if (!(key instanceof String) || !(score instanceof Number)) {
-              throw new Fault(
-                  "invalid map entry '"
-                      + key
-                      + " = "
-                      + score
-                      + "'; expected a node name and a score");
+              throw new EvaluationException(
+                  "invalid map entry '%s = %s'; expected a node name and a score"
+                      .formatted(key, score));
             }
-            scores.put((String) key, whole((Number) score, INFINITY));
+            scores.put((String) key, clamp((Number) score, INFINITY));
           });
       return Map.copyOf(scores);
     }
     if (!Type.of(value.getClass(), null).fits(Type.of(type, null))) {
-      throw new Fault(
-          "invalid "
-              + name
-              + " '"
-              + PolicyStrings.shortened(value.toString())
-              + "'; pass a value of the declared type");
+      throw new EvaluationException(
+          "invalid %s '%s'; pass a value of the declared type"
+              .formatted(name, PolicyStrings.abbreviate(value.toString())));
     }
-    return value instanceof String text
-        ? PolicyStrings.printable(text)
-        : value; // sanitized because it appears in logs
+    // Strings are sanitized because they appear in logs.
+    return value instanceof String text ? PolicyStrings.printable(text) : value;
   }
 
-  private static int whole(Number number, long bound) {
+  private static int clamp(Number number, long bound) {
     return (int) Math.max(-bound, Math.min(bound, number.longValue()));
   }
 
@@ -371,11 +306,8 @@ final class ConclusionCompiler {
    *
    * @param partial whether non-primitive arguments may be null, as in built-in rules
    */
-  private static Object make(
-      Executable constructor,
-      CompiledExpression.Body[] arguments,
-      boolean partial,
-      Object[] facts) {
+  private static Object instantiate(
+      Executable constructor, Body[] arguments, boolean partial, Object[] facts) {
     Object[] values = new Object[arguments.length];
     for (int i = 0; i < values.length; i++) {
       values[i] = arguments[i].of(facts);
@@ -389,7 +321,7 @@ final class ConclusionCompiler {
           ? function.invoke(null, values)
           : ((Constructor<?>) constructor).newInstance(values);
     } catch (InvocationTargetException e) {
-      throw new Fault(e.getCause().getMessage());
+      throw new EvaluationException(e.getCause().getMessage());
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException("Cannot create a conclusion with " + constructor, e);
     }

@@ -15,17 +15,12 @@ import io.rulemaker.rules.language.Token.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** Parses the conditions after {@code when}. */
-final class ConditionParser {
-  private static final Set<String> WORDS =
+record ConditionParser(TokenCursor in) {
+  private static final Set<String> KEYWORDS =
       Set.of("and", "or", "not", "exists", "forall", "accumulate", "then", "end");
-
-  private final TokenCursor in;
-
-  ConditionParser(TokenCursor in) {
-    this.in = in;
-  }
 
   List<Condition> conditions() {
     List<Condition> all = new ArrayList<>();
@@ -45,7 +40,7 @@ final class ConditionParser {
     return joined(Word.AND, "&&", this::single);
   }
 
-  private Condition joined(Word word, String sign, java.util.function.Supplier<Condition> operand) {
+  private Condition joined(Word word, String sign, Supplier<Condition> operand) {
     Condition first = operand.get();
     String name = word.name().toLowerCase(java.util.Locale.ROOT);
     if (!in.peek().is(name) && !in.peek().is(sign)) {
@@ -67,10 +62,10 @@ final class ConditionParser {
     } else if (in.take("exists")) {
       condition = new Group(Word.EXISTS, List.of(single()), first.line());
     } else if (in.take("forall")) {
-      in.expect("(", "after [forall]");
+      in.expect("(", "after 'forall'");
       condition = new Group(Word.FORALL, parseUntilClosed(), first.line());
     } else if (in.take("eval")) {
-      in.expect("(", "after [eval]");
+      in.expect("(", "after 'eval'");
       condition = new Test(new ExpressionParser(in).expression(), first.line());
       in.expect(")", "after the expression");
     } else if (in.take("accumulate") || in.take("acc")) {
@@ -97,18 +92,13 @@ final class ConditionParser {
   private Condition pattern() {
     Token first = in.peek();
     checkWord(first);
-    if (first.kind() != Kind.NAME
-        || first.is("end")
-        || first.is("rule")
-        || first.is("then")
-        || first.is("insertLogical")) {
-      throw new Refusal(
-          first.line(),
-          first.is("insertLogical")
-              ? "missing 'then' before 'insertLogical'; add it after the conditions"
-              : "unexpected '"
-                  + first
-                  + "'; expected a pattern, such as Running( $r : resource ), or 'then'");
+    if (first.is("insertLogical")) {
+      throw first.error("missing 'then' before 'insertLogical'; add it after the conditions");
+    }
+    if (first.kind() != Kind.NAME || first.is("end") || first.is("rule") || first.is("then")) {
+      throw first.error(
+          "unexpected '%s'; expected a pattern, such as Running( $r : resource ), or 'then'"
+              .formatted(first));
     }
     String binding = null;
     if (in.peek(1).is(":")) {
@@ -125,7 +115,7 @@ final class ConditionParser {
         return toPlainAccumulate(binding, accumulate(what.line()), constraints);
       }
       if (in.take("collect")) {
-        in.expect("(", "after [collect]");
+        in.expect("(", "after 'collect'");
         Condition collected = or();
         in.expect(")", "after the pattern of 'collect'");
         Reduction list = new Reduction(binding, "collectList", null, what.line());
@@ -136,39 +126,30 @@ final class ConditionParser {
     return new Pattern(binding, type, constraints, source, first.line());
   }
 
-  /**
-   * Rejects operators and keywords that come from other languages, are misplaced, or are spelled
-   * differently here.
-   */
+  /** Rejects operators and keywords that are misplaced, misspelled or from other languages. */
   private void checkWord(Token first) {
     String word = first.text().toLowerCase(java.util.Locale.ROOT);
-    if (first.kind() == Kind.NAME && !first.is(word) && WORDS.contains(word)) {
-      throw new Refusal(
-          first.line(), "unknown keyword '" + first + "'; did you mean '" + word + "'");
+    if (first.kind() == Kind.NAME && !first.is(word) && KEYWORDS.contains(word)) {
+      throw first.error("unknown keyword '" + first + "'; did you mean '" + word + "'");
     }
     if (first.is(",")) {
-      throw new Refusal(first.line(), "unexpected ',' between patterns; remove it");
+      throw first.error("unexpected ',' between patterns; remove it");
     }
     if (first.is("!")) {
-      throw new Refusal(first.line(), "'!' cannot negate a pattern; use not");
+      throw first.error("'!' cannot negate a pattern; use not");
     }
     if (first.is("do") || first.is("if")) {
-      throw new Refusal(
-          first.line(),
-          "'"
-              + first
-              + "' is not supported; write "
-              + (first.is("do") ? "then" : "the conditions without it"));
+      throw first.error(
+          "'%s' is not supported; write %s"
+              .formatted(first, first.is("do") ? "then" : "the conditions without it"));
     }
     if (first.kind() == Kind.NAME
         && in.peek(1).text().codePoints().limit(1).anyMatch(Character::isUpperCase)) {
-      throw new Refusal(
-          first.line(),
+      throw first.error(
           "unexpected '" + first + "' before a pattern; use and, or, not, exists or forall");
     }
     if (Functions.AGGREGATE_FUNCTIONS.contains(first.text()) && in.peek(1).is("(")) {
-      throw new Refusal(
-          first.line(),
+      throw first.error(
           "'"
               + first
               + "' is only valid inside accumulate; write accumulate( Running( … ); $x : "
@@ -177,29 +158,19 @@ final class ConditionParser {
     }
   }
 
-  /**
-   * Translates the form {@code $n : Number( intValue > 2 ) from accumulate( … )} into a plain
-   * accumulate.
-   */
+  /** Translates {@code $n : Number( intValue > 2 ) from accumulate( … )} to a plain accumulate. */
   private static Condition toPlainAccumulate(
       String binding, Accumulate accumulate, List<Constraint> constraints) {
     Reduction only = accumulate.functions().get(0);
     List<Constraint> tests = new ArrayList<>(accumulate.tests());
     tests.addAll(constraints);
-    return new Accumulate(
-        accumulate.source(),
-        List.of(
-            new Reduction(
-                binding == null ? only.binding() : binding,
-                only.function(),
-                only.argument(),
-                only.line())),
-        tests,
-        accumulate.line());
+    String name = binding == null ? only.binding() : binding;
+    Reduction bound = new Reduction(name, only.function(), only.argument(), only.line());
+    return new Accumulate(accumulate.source(), List.of(bound), tests, accumulate.line());
   }
 
   private Accumulate accumulate(int line) {
-    in.expect("(", "after [accumulate]");
+    in.expect("(", "after 'accumulate'");
     Condition source = or();
     if (!in.take(",")) {
       in.expect(";", "after the pattern of 'accumulate'");
@@ -214,15 +185,10 @@ final class ConditionParser {
     } else {
       Token next = in.peek();
       if (ExpressionParser.compares(next.text())) {
-        throw new Refusal(
-            next.line(),
-            "the result must be bound to a variable before '"
-                + next
-                + "'; write $x : "
-                + functions.get(functions.size() - 1).function()
-                + "( … ); $x "
-                + next
-                + " …");
+        throw next.error(
+            ("the result must be bound to a variable before '%1$s'; write $x : %2$s( … );"
+                    + " $x %1$s …")
+                .formatted(next, functions.get(functions.size() - 1).function()));
       }
       in.expect(")", "after the functions");
     }
@@ -237,8 +203,7 @@ final class ConditionParser {
       binding = first.text();
       function = in.next();
     } else if (ExpressionParser.compares(in.peek().text())) {
-      throw new Refusal(
-          first.line(), "missing ';' before '" + first + "'; add it after the functions");
+      throw first.error("missing ';' before '" + first + "'; add it after the functions");
     }
     in.expect("(", "after '" + function + "'");
     Expression argument = in.peek().is(")") ? null : new ExpressionParser(in).expression();
@@ -259,8 +224,7 @@ final class ConditionParser {
     ForeignSyntax.checkOperator(next);
     ForeignSyntax.checkJoin(next);
     if (next.kind() != Kind.SIGN && next.kind() != Kind.END_OF_FILE && !next.is("then")) {
-      throw new Refusal(
-          next.line(), "missing ',' before '" + next + "'; separate constraints with commas");
+      throw next.error("missing ',' before '" + next + "'; separate constraints with commas");
     }
     in.expect(")", "after the constraints");
     return all;
@@ -270,52 +234,37 @@ final class ConditionParser {
     Token first = in.peek();
     String binding = null;
     if (first.text().startsWith("$") && in.peek(1).is("=")) {
-      throw new Refusal(
-          first.line(),
-          "'=' does not bind a variable; write "
-              + first
-              + " : "
-              + in.peek(2)
-              + ", or use == to compare");
+      throw first.error(
+          "'=' does not bind a variable; write %s : %s, or use == to compare"
+              .formatted(first, in.peek(2)));
     }
     if (in.peek(1).is(":") && in.peek(2).text().startsWith("$") && !first.text().startsWith("$")) {
-      throw new Refusal(
-          first.line(),
-          "the binding '"
-              + first
-              + " : "
-              + in.peek(2)
-              + "' is reversed; write "
-              + in.peek(2)
-              + " : "
-              + first);
+      throw first.error(
+          "the binding '%1$s : %2$s' is reversed; write %2$s : %1$s".formatted(first, in.peek(2)));
     }
     if (first.kind() == Kind.NAME && (in.peek(1).is(":") || in.peek(1).is(":="))) {
       binding = in.next().text();
       if (in.next().is(":=")) {
-        throw new Refusal(first.line(), "':=' is not supported; use : to bind or == to compare");
+        throw first.error("':=' is not supported; use : to bind or == to compare");
       }
     }
     Expression expression = new ExpressionParser(in).expression();
-    Expression bound = binding == null ? null : named(expression);
+    Expression bound = binding == null ? null : boundOperand(expression);
     return new Constraint(binding, bound, bound == expression ? null : expression, first.line());
   }
 
-  /**
-   * Returns the part of an expression that a binding refers to: {@code count} in {@code $c : count
-   * > 3}.
-   */
-  private static Expression named(Expression expression) {
+  /** Returns the operand that a binding refers to: {@code count} in {@code $c : count > 3}. */
+  private static Expression boundOperand(Expression expression) {
     if (expression instanceof Binary binary
         && (ExpressionParser.compares(binary.operator())
             || binary.operator().equals("&&")
             || binary.operator().equals("||"))) {
-      return named(binary.left());
+      return boundOperand(binary.left());
     }
     if (expression instanceof Unary unary
         && unary.of() instanceof Binary binary
         && ExpressionParser.compares(binary.operator())) {
-      return named(binary.left());
+      return boundOperand(binary.left());
     }
     return expression;
   }

@@ -1,5 +1,7 @@
 package io.rulemaker.rules.language;
 
+import static io.rulemaker.rules.language.ExpressionFormatter.sourceOf;
+
 import io.rulemaker.rules.language.Syntax.Binary;
 import io.rulemaker.rules.language.Syntax.Call;
 import io.rulemaker.rules.language.Syntax.Cast;
@@ -16,6 +18,8 @@ import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.function.BiConsumer;
 
 /** Type-checks the expressions of one rule against the vocabulary and compiles them. */
@@ -30,10 +34,7 @@ final class ExpressionCompiler {
   private final ComparisonCompiler comparisonCompiler;
   private final ArithmeticCompiler arithmeticCompiler;
 
-  /**
-   * The size and depth of the current expression, including the definitions of the names that it
-   * uses.
-   */
+  /** The size and depth of the current expression, including the variables that it uses. */
   private int parts;
 
   private int depth;
@@ -56,33 +57,27 @@ final class ExpressionCompiler {
   CompiledExpression condition(Expression expression, Scope scope, Frame frame) {
     CompiledExpression code = compile(expression, scope, frame);
     if (!code.type().fits(Type.BOOLEAN)) {
-      throw new Refusal(
+      throw new Diagnostic(
           expression.line(),
-          "expected a boolean condition, but '"
-              + ExpressionFormatter.shown(expression)
-              + "' is "
-              + code.type()
-              + "; "
-              + comparison(expression, code.type(), scope));
+          "expected a boolean condition, but '%s' is %s; %s"
+              .formatted(
+                  sourceOf(expression), code.type(), comparison(expression, code.type(), scope)));
     }
     return code;
   }
 
-  /**
-   * Suggests the comparison that was probably intended where a non-boolean value is used as a
-   * condition.
-   */
+  /** Suggests a comparison for a non-boolean value that is used as a condition. */
   private static String comparison(Expression expression, Type type, Scope scope) {
     Class<?> subject =
         scope.subject() == null ? Object.class : scope.subject().in(new Frame()).type().raw();
     if (type.is(Type.NUMBER)) {
-      return "add a comparison, such as " + ExpressionFormatter.shown(expression) + " > 0";
+      return "add a comparison, such as " + sourceOf(expression) + " > 0";
     }
     if (type.meaning() != null && subject.isRecord()) {
       for (String component : TypeResolver.components(subject)) {
         if (type.meaning().equals(TypeResolver.meaning(subject, component))
-            && !ExpressionFormatter.shown(expression).equals(component)) {
-          return "write " + component + " == " + ExpressionFormatter.shown(expression);
+            && !sourceOf(expression).equals(component)) {
+          return "write " + component + " == " + sourceOf(expression);
         }
       }
     }
@@ -92,12 +87,12 @@ final class ExpressionCompiler {
   /**
    * Compiles an expression.
    *
-   * @throws Refusal if it uses an unknown name or incompatible types
+   * @throws Diagnostic if it uses an unknown name or incompatible types
    */
   CompiledExpression compile(Expression expression, Scope scope, Frame frame) {
     parts = depth == 0 ? 1 : parts + 1;
     if (parts > MAX_PARTS || depth > MAX_DEPTH) {
-      throw new Refusal(
+      throw new Diagnostic(
           expression.line(),
           "expression is too complex: more than "
               + (parts > MAX_PARTS ? MAX_PARTS : MAX_DEPTH)
@@ -105,13 +100,13 @@ final class ExpressionCompiler {
     }
     depth++;
     try {
-      return compiled(expression, scope, frame);
+      return dispatch(expression, scope, frame);
     } finally {
       depth--;
     }
   }
 
-  private CompiledExpression compiled(Expression expression, Scope scope, Frame frame) {
+  private CompiledExpression dispatch(Expression expression, Scope scope, Frame frame) {
     if (expression instanceof Literal literal) {
       return CompiledExpression.constant(typeOf(literal.value()), literal.value());
     } else if (expression instanceof Name name) {
@@ -141,10 +136,10 @@ final class ExpressionCompiler {
     } else if (expression instanceof Cast cast) {
       return cast(cast, scope, frame);
     }
-    New made = (New) expression;
-    throw new Refusal(
-        made.line(),
-        "'new " + made.type() + "' is not allowed in a condition; move it after 'then'");
+    New creation = (New) expression;
+    throw new Diagnostic(
+        creation.line(),
+        "'new " + creation.type() + "' is not allowed in a condition; move it after 'then'");
   }
 
   private CompiledExpression element(Element element, Scope scope, Frame frame) {
@@ -152,15 +147,10 @@ final class ExpressionCompiler {
     CompiledExpression key = compile(element.key(), scope, frame);
     boolean list = of.type().fits(Type.LIST) && key.type().fits(Type.NUMBER);
     if (!list && !of.type().fits(Type.MAP)) {
-      throw new Refusal(
+      throw new Diagnostic(
           element.line(),
-          "cannot index '"
-              + ExpressionFormatter.shown(element.of())
-              + "' ("
-              + of.type()
-              + ") with '"
-              + ExpressionFormatter.shown(element.key())
-              + "'; use a dot to access a field");
+          "cannot index '%s' (%s) with '%s'; use a dot to access a field"
+              .formatted(sourceOf(element.of()), of.type(), sourceOf(element.key())));
     }
     return new CompiledExpression(
         Type.ANY, facts -> Functions.element(of.value(facts), key.value(facts)));
@@ -185,7 +175,7 @@ final class ExpressionCompiler {
         return part;
       }
     }
-    throw UnknownNames.refused(name, scope);
+    throw UnknownNames.diagnose(name, scope);
   }
 
   private CompiledExpression member(Member member, Scope scope, Frame frame) {
@@ -196,27 +186,20 @@ final class ExpressionCompiler {
     CompiledExpression of = compile(member.of(), scope, frame);
     CompiledExpression part = MemberAccessCompiler.part(of, member.name());
     if (part == null) {
-      throw new Refusal(
+      List<String> fields =
+          of.type().raw().isRecord()
+              ? TypeResolver.components(of.type().raw())
+              : Functions.names(MemberAccessCompiler.kind(of.type()) + ".");
+      String remedy =
+          WordSuggester.proposal(member.name(), fields, "see docs/reference/policies.md");
+      throw new Diagnostic(
           member.line(),
-          "'"
-              + ExpressionFormatter.shown(member.of())
-              + "' has no field '"
-              + member.name()
-              + "'; "
-              + WordSuggester.proposal(
-                  member.name(),
-                  of.type().raw().isRecord()
-                      ? TypeResolver.components(of.type().raw())
-                      : Functions.names(MemberAccessCompiler.kind(of.type()) + "."),
-                  "see docs/reference/policies.md"));
+          "'%s' has no field '%s'; %s".formatted(sourceOf(member.of()), member.name(), remedy));
     }
     return part;
   }
 
-  /**
-   * Returns the expression as a dotted name that may denote a type, or null if it starts with a
-   * name in scope.
-   */
+  /** Returns the expression as a dotted type name, or null if it starts with a name in scope. */
   static String path(Expression expression, Scope scope) {
     if (expression instanceof Name name) {
       boolean known =
@@ -258,17 +241,12 @@ final class ExpressionCompiler {
     }
     String word = path + "." + member.name();
     if (type == null && Character.isLowerCase(path.charAt(0)) && !path.contains(".")) {
-      throw new Refusal(
+      throw new Diagnostic(
           member.line(), "undefined variable '" + path + "'; bind it in an earlier condition");
     }
-    throw new Refusal(
-        member.line(),
-        "unknown type or constant '"
-            + word
-            + "'; "
-            + (type == null
-                ? vocabulary.suggestCorrection(path)
-                : "see docs/reference/vocabulary.md"));
+    String remedy =
+        type == null ? vocabulary.suggestCorrection(path) : "see docs/reference/vocabulary.md";
+    throw new Diagnostic(member.line(), "unknown type or constant '" + word + "'; " + remedy);
   }
 
   static Object constant(Class<?> type, String name, int line) {
@@ -279,33 +257,21 @@ final class ExpressionCompiler {
       return type.getEnumConstants()[at];
     }
     // Users may still write the legacy role names.
-    String meant =
-        name.equalsIgnoreCase("MASTER")
-            ? "PROMOTED"
-            : name.equalsIgnoreCase("SLAVE") ? "UNPROMOTED" : name;
-    throw new Refusal(
-        line,
-        "'"
-            + type.getSimpleName()
-            + "' has no constant '"
-            + name
-            + "'; "
-            + WordSuggester.proposal(
-                meant, names, "available constants: " + String.join(", ", names)));
+    Map<String, String> legacyRoles = Map.of("MASTER", "PROMOTED", "SLAVE", "UNPROMOTED");
+    String intended = legacyRoles.getOrDefault(name.toUpperCase(Locale.ROOT), name);
+    String remedy =
+        WordSuggester.proposal(intended, names, "available constants: " + String.join(", ", names));
+    throw new Diagnostic(
+        line, "'" + type.getSimpleName() + "' has no constant '" + name + "'; " + remedy);
   }
 
   private CompiledExpression cast(Cast cast, Scope scope, Frame frame) {
     CompiledExpression of = compile(cast.of(), scope, frame);
     if (cast.type().equals("String") != of.type().is(Type.TEXT) && !of.type().is(Type.ANY)) {
-      throw new Refusal(
+      throw new Diagnostic(
           cast.line(),
-          "cannot cast '"
-              + ExpressionFormatter.shown(cast.of())
-              + "' ("
-              + of.type()
-              + ") to "
-              + cast.type()
-              + "; use number( … ) to convert a string to a number");
+          "cannot cast '%s' (%s) to %s; use number( … ) to convert a string to a number"
+              .formatted(sourceOf(cast.of()), of.type(), cast.type()));
     }
     return cast.type().matches("int|long|short")
         ? new CompiledExpression(
@@ -319,17 +285,15 @@ final class ExpressionCompiler {
     CompiledExpression yes = compile(choice.yes(), scope, frame);
     CompiledExpression no = compile(choice.no(), scope, frame);
     return new CompiledExpression(
-        yes.type().equals(no.type())
-            ? yes.type()
-            : yes.type().is(no.type()) ? plain(yes) : Type.ANY,
+        commonType(yes.type(), no.type()),
         facts -> {
           Object value = condition.value(facts);
           return value == null ? null : (Boolean) value ? yes.value(facts) : no.value(facts);
         });
   }
 
-  private static Type plain(CompiledExpression code) {
-    return new Type(code.type().raw(), null);
+  private static Type commonType(Type a, Type b) {
+    return a.equals(b) ? a : a.is(b) ? new Type(a.raw(), null) : Type.ANY;
   }
 
   private CompiledExpression unary(Unary unary, Scope scope, Frame frame) {

@@ -19,30 +19,30 @@ final class ExpressionFormatter {
   private ExpressionFormatter() {}
 
   /** Returns the text of an expression. */
-  static String shown(Expression expression) {
+  static String sourceOf(Expression expression) {
     if (expression instanceof Literal literal) {
       return literal.value() instanceof String text
-          ? "\"" + PolicyStrings.shortened(text) + "\""
+          ? "\"" + PolicyStrings.abbreviate(text) + "\""
           : String.valueOf(literal.value());
     } else if (expression instanceof Name name) {
       return name.name();
     } else if (expression instanceof Member member) {
-      return shown(member.of()) + "." + member.name();
+      return sourceOf(member.of()) + "." + member.name();
     } else if (expression instanceof Call call) {
-      String begin = call.of() == null ? "" : shown(call.of()) + ".";
+      String begin = call.of() == null ? "" : sourceOf(call.of()) + ".";
       return begin + call.name() + list(call.arguments());
     } else if (expression instanceof Binary binary) {
-      return shown(binary.left()) + " " + binary.operator() + " " + shown(binary.right());
+      return sourceOf(binary.left()) + " " + binary.operator() + " " + sourceOf(binary.right());
     } else if (expression instanceof Unary unary) {
-      return unary.operator() + shown(unary.of());
+      return unary.operator() + sourceOf(unary.of());
     } else if (expression instanceof Element element) {
-      return shown(element.of()) + "[" + shown(element.key()) + "]";
+      return sourceOf(element.of()) + "[" + sourceOf(element.key()) + "]";
     } else if (expression instanceof Values values) {
       return list(values.values());
     } else if (expression instanceof Cast cast) {
-      return "(" + cast.type() + ") " + shown(cast.of());
+      return "(" + cast.type() + ") " + sourceOf(cast.of());
     } else if (expression instanceof Choice choice) {
-      return shown(choice.condition()) + " ? …";
+      return sourceOf(choice.condition()) + " ? …";
     }
     return "new " + ((New) expression).type();
   }
@@ -50,6 +50,8 @@ final class ExpressionFormatter {
   private static String list(List<Expression> values) {
     return values.isEmpty()
         ? "()"
-        : "( " + String.join(", ", values.stream().map(ExpressionFormatter::shown).toList()) + " )";
+        : "( "
+            + String.join(", ", values.stream().map(ExpressionFormatter::sourceOf).toList())
+            + " )";
   }
 }

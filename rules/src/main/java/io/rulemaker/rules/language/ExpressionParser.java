@@ -14,13 +14,12 @@ import io.rulemaker.rules.language.Syntax.Unary;
 import io.rulemaker.rules.language.Syntax.Values;
 import io.rulemaker.rules.language.Token.Kind;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 
-/**
- * Parses expressions, including the abbreviated forms that patterns allow: {@code hour >= 8 && <
- * 18}.
- */
+/** Parses expressions, including abbreviated comparisons such as {@code hour >= 8 && < 18}. */
 final class ExpressionParser {
   private static final Set<String> COMPARISONS =
       Set.of(
@@ -37,7 +36,7 @@ final class ExpressionParser {
           "memberOf",
           "str");
 
-  private static final Set<String> NUMBER_TYPES =
+  private static final Set<String> CAST_TYPES =
       Set.of("int", "long", "short", "double", "float", "String");
 
   private static final int MAX_MEMBERS = 50;
@@ -70,26 +69,25 @@ final class ExpressionParser {
   }
 
   private Expression or() {
-    Expression left = and();
-    while (in.peek().is("||")) {
-      int line = in.next().line();
-      left = new Binary("||", left, and(), line);
-    }
-    return left;
+    return leftAssociative(this::and, "||");
   }
 
   private Expression and() {
-    Expression left = comparison();
-    while (in.peek().is("&&")) {
-      int line = in.next().line();
-      left = new Binary("&&", left, comparison(), line);
+    return leftAssociative(this::comparison, "&&");
+  }
+
+  private Expression leftAssociative(Supplier<Expression> operand, String... operators) {
+    Expression left = operand.get();
+    while (Arrays.stream(operators).anyMatch(in.peek()::is)) {
+      Token operator = in.next();
+      left = new Binary(operator.text(), left, operand.get(), operator.line());
     }
     return left;
   }
 
   private Expression comparison() {
-    boolean shortened = previousLeftOperand != null && isComparisonAhead(0);
-    Expression left = shortened ? previousLeftOperand : sum();
+    boolean abbreviated = previousLeftOperand != null && isComparisonAhead(0);
+    Expression left = abbreviated ? previousLeftOperand : sum();
     if (in.peek().is("(") && isComparisonAhead(1)) {
       previousLeftOperand = left;
       in.next();
@@ -124,8 +122,7 @@ final class ExpressionParser {
         && (in.peek().is("[")
             || in.peek().kind() == Kind.TEXT
             || in.peek().kind() == Kind.NUMBER)) {
-      throw new Refusal(
-          operator.line(),
+      throw operator.error(
           "expected '(' after 'in', but found '" + in.peek() + "'; write in ( \"a\", \"b\" )");
     }
     if (operator.is("in") && in.take("(")) {
@@ -136,28 +133,18 @@ final class ExpressionParser {
 
   /** Parses {@code str[startsWith] "x"}. */
   private Expression parseStringTest(Expression left) {
-    in.expect("[", "after [str]");
+    in.expect("[", "after 'str'");
     Token test = in.next();
-    in.expect("]", "after [str'" + test + "'");
+    in.expect("]", "after 'str[" + test + "'");
     return new Call(left, test.text(), List.of(sum()), test.line());
   }
 
   private Expression sum() {
-    Expression left = parseProduct();
-    while (in.peek().is("+") || in.peek().is("-")) {
-      Token operator = in.next();
-      left = new Binary(operator.text(), left, parseProduct(), operator.line());
-    }
-    return left;
+    return leftAssociative(this::product, "+", "-");
   }
 
-  private Expression parseProduct() {
-    Expression left = unary();
-    while (in.peek().is("*") || in.peek().is("/") || in.peek().is("%")) {
-      Token operator = in.next();
-      left = new Binary(operator.text(), left, unary(), operator.line());
-    }
-    return left;
+  private Expression product() {
+    return leftAssociative(this::unary, "*", "/", "%");
   }
 
   private Expression unary() {
@@ -172,7 +159,7 @@ final class ExpressionParser {
       }
       return token.is("+") ? of : new Unary(token.text(), of, token.line());
     }
-    if (token.is("(") && NUMBER_TYPES.contains(in.peek(1).text()) && in.peek(2).is(")")) {
+    if (token.is("(") && CAST_TYPES.contains(in.peek(1).text()) && in.peek(2).is(")")) {
       in.next();
       String type = in.next().text();
       in.next();
@@ -189,8 +176,7 @@ final class ExpressionParser {
     for (int parts = 0; ; parts++) {
       Token sign = in.peek();
       if (parts > MAX_MEMBERS) {
-        throw new Refusal(
-            sign.line(),
+        throw sign.error(
             "more than "
                 + MAX_MEMBERS
                 + " chained field accesses; bind an intermediate value to a variable");
@@ -198,8 +184,7 @@ final class ExpressionParser {
       if (in.take(".")) {
         Token name = in.next();
         if (name.kind() != Kind.NAME) {
-          throw new Refusal(
-              name.line(), "unexpected '" + name + "' after '.'; expected a field or method name");
+          throw name.error("unexpected '" + name + "' after '.'; expected a field or method name");
         }
         of =
             in.peek().is("(") && !isComparisonAhead(1)
@@ -216,25 +201,20 @@ final class ExpressionParser {
 
   private Expression primary() {
     Token token = in.next();
-    switch (token.kind()) {
-      case TEXT:
-        return new Literal(token.text(), token.line());
-      case NUMBER:
-        return new Literal(Numbers.literal(token), token.line());
-      case NAME:
-        return named(token);
-      default:
-        if (token.is("(")) {
-          Expression inner = expression();
-          in.expect(")", "after the expression");
-          return inner;
-        }
-        throw new Refusal(
-            token.line(),
-            token.is("[")
-                ? "unexpected '['; lists use parentheses: in ( \"a\", \"b\" )"
-                : "missing value before '" + token + "'; add one");
+    if (token.is("(")) {
+      Expression inner = expression();
+      in.expect(")", "after the expression");
+      return inner;
     }
+    if (token.is("[")) {
+      throw token.error("unexpected '['; lists use parentheses: in ( \"a\", \"b\" )");
+    }
+    return switch (token.kind()) {
+      case TEXT -> new Literal(token.text(), token.line());
+      case NUMBER -> new Literal(Numbers.literal(token), token.line());
+      case NAME -> named(token);
+      default -> throw token.error("missing value before '" + token + "'; add one");
+    };
   }
 
   private Expression named(Token token) {
@@ -244,10 +224,10 @@ final class ExpressionParser {
       case "null":
         return new Literal(null, token.line());
       case "new":
-        String demand = in.parseDottedName("a conclusion type");
-        return new New(demand, parseArgumentList(demand), token.line());
+        String type = in.parseDottedName("a conclusion type");
+        return new New(type, parseArgumentList(type), token.line());
       case "not":
-        throw new Refusal(token.line(), "'not' applies only to patterns; use ! to negate a value");
+        throw token.error("'not' applies only to patterns; use ! to negate a value");
       default:
         return in.peek().is("(") && !isComparisonAhead(1)
             ? new Call(null, token.text(), parseArgumentList(token.text()), token.line())
@@ -270,8 +250,7 @@ final class ExpressionParser {
     } while (in.take(","));
     Token next = in.peek();
     if (next.kind() != Kind.SIGN && next.kind() != Kind.END_OF_FILE) {
-      throw new Refusal(
-          next.line(), "missing ',' before '" + next + "'; separate arguments with commas");
+      throw next.error("missing ',' before '" + next + "'; separate arguments with commas");
     }
     in.expect(")", "after the last argument");
     return arguments;

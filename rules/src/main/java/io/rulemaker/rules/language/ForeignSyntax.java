@@ -3,10 +3,7 @@ package io.rulemaker.rules.language;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Recognizes words and operators of other languages and suggests their equivalents in the policy
- * language.
- */
+/** Recognizes words and operators of other languages, and suggests their equivalents. */
 final class ForeignSyntax {
   private static final Map<String, String> OPERATORS =
       Map.ofEntries(
@@ -42,17 +39,17 @@ final class ForeignSyntax {
 
   /** Rejects a comparison operator of another language. */
   static void checkOperator(Token token) {
-    String here = OPERATORS.get(token.text());
-    if (here != null && token.kind() != Token.Kind.TEXT) {
-      throw new Refusal(token.line(), "'" + token + "' is not a comparison operator; use " + here);
+    String equivalent = OPERATORS.get(token.text());
+    if (equivalent != null && token.kind() != Token.Kind.TEXT) {
+      throw token.error("'" + token + "' is not a comparison operator; use " + equivalent);
     }
   }
 
   /** Rejects a logical operator or separator of another language between constraints. */
   static void checkJoin(Token token) {
-    String here = CONSTRAINT_SEPARATORS.get(token.text());
-    if (here != null && token.kind() != Token.Kind.TEXT) {
-      throw new Refusal(token.line(), "'" + token + "' cannot combine constraints; use " + here);
+    String equivalent = CONSTRAINT_SEPARATORS.get(token.text());
+    if (equivalent != null && token.kind() != Token.Kind.TEXT) {
+      throw token.error("'" + token + "' cannot combine constraints; use " + equivalent);
     }
   }
 

@@ -1,14 +1,16 @@
 package io.rulemaker.rules.language;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.IllegalFormatException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /**
  * The functions that a policy may call. Each is pure and runs in bounded time. If an argument is
@@ -71,24 +73,19 @@ final class Functions {
   private Functions() {}
 
   private static void add(String name, String parameters, Type result, Body body) {
-    ALL.merge(
-        name,
-        List.of(new Function(parameters, result, body)),
-        (a, b) -> java.util.stream.Stream.concat(a.stream(), b.stream()).toList());
+    ALL.computeIfAbsent(name, key -> new ArrayList<>()).add(new Function(parameters, result, body));
   }
 
-  /**
-   * Returns the overloads with the given name, such as {@code Math.max} or {@code text.startsWith}.
-   */
+  /** Returns the overloads of a function such as {@code Math.max} or {@code text.startsWith}. */
   static List<Function> named(String name) {
     return ALL.getOrDefault(name, List.of());
   }
 
   /** Returns the function names that start with a prefix, with the prefix removed. */
-  static List<String> names(String begin) {
+  static List<String> names(String prefix) {
     return ALL.keySet().stream()
-        .filter(name -> name.startsWith(begin))
-        .map(name -> name.substring(begin.length()))
+        .filter(name -> name.startsWith(prefix))
+        .map(name -> name.substring(prefix.length()))
         .sorted()
         .toList();
   }
@@ -202,7 +199,7 @@ final class Functions {
 
   private static long divisor(Object[] arguments) {
     if (whole(arguments, 1) == 0) {
-      throw new Fault("division by zero; check the divisor in an earlier condition");
+      throw new EvaluationException("division by zero; check the divisor in an earlier condition");
     }
     return whole(arguments, 1);
   }
@@ -210,28 +207,20 @@ final class Functions {
   private static Number parsed(Object value, boolean whole) {
     Number number = Numbers.of(value);
     if (value != null && (number == null || whole && !Numbers.whole(number))) {
-      throw new Fault(
-          "'"
-              + PolicyStrings.shortened(String.valueOf(value))
-              + "' is not a valid "
-              + (whole ? "whole " : "")
-              + "number; use number( … ), which never fails");
+      throw new EvaluationException(
+          "'%s' is not a valid %snumber; use number( … ), which never fails"
+              .formatted(PolicyStrings.abbreviate(String.valueOf(value)), whole ? "whole " : ""));
     }
     return number;
   }
 
-  private static String part(String text, long begin, long end) {
-    if (begin < 0 || end > text.length() || begin > end) {
-      throw new Fault(
-          "range "
-              + begin
-              + " to "
-              + end
-              + " is out of bounds for '"
-              + PolicyStrings.shortened(text)
-              + "'; check the length in an earlier condition");
+  private static String part(String text, long start, long end) {
+    if (start < 0 || end > text.length() || start > end) {
+      throw new EvaluationException(
+          "range %s to %s is out of bounds for '%s'; check the length in an earlier condition"
+              .formatted(start, end, PolicyStrings.abbreviate(text)));
     }
-    return text.substring((int) begin, (int) end);
+    return text.substring((int) start, (int) end);
   }
 
   private static String replaced(String text, String old, String by) {
@@ -242,17 +231,14 @@ final class Functions {
   }
 
   private static List<String> split(String text, String separator) {
-    PolicyStrings.pattern(separator);
-    boolean plain = separator.length() == 1 && !"\\[](){}.*+?^$|".contains(separator);
-    String quoted = plain ? Pattern.quote(separator) : separator;
-    return PolicyStrings.split(text, PolicyStrings.pattern(quoted));
+    return PolicyStrings.split(text, PolicyStrings.pattern(separator));
   }
 
   private static String format(Object[] arguments) {
     String format = t(arguments, 0);
     if (!format.matches("(?:[^%]|%%|%[-+ 0,]?\\d{0,2}(?:\\.\\d{1,2})?[sdfn])*+")) {
-      throw new Fault(
-          "unsupported format '" + PolicyStrings.shortened(format) + "'; use %s, %d or %.1f");
+      throw new EvaluationException(
+          "unsupported format '" + PolicyStrings.abbreviate(format) + "'; use %s, %d or %.1f");
     }
     try {
       Object[] values =
@@ -261,9 +247,9 @@ final class Functions {
               .map(value -> value instanceof Number ? value : PolicyStrings.of(value))
               .toArray();
       return String.format(Locale.ROOT, format, values);
-    } catch (java.util.IllegalFormatException e) {
-      throw new Fault(
-          "format '" + PolicyStrings.shortened(format) + "' does not match its arguments; use %s");
+    } catch (IllegalFormatException e) {
+      throw new EvaluationException(
+          "format '" + PolicyStrings.abbreviate(format) + "' does not match its arguments; use %s");
     }
   }
 
@@ -299,7 +285,7 @@ final class Functions {
       return contains(map.keySet(), part);
     }
     if (of instanceof Collection<?> list) {
-      Work.look(1 + list.size() / 10);
+      EvaluationBudget.step(1 + list.size() / 10);
       return list.stream().anyMatch(element -> same(element, part));
     }
     return of != null && part != null && PolicyStrings.of(of).contains(PolicyStrings.of(part));
@@ -309,12 +295,10 @@ final class Functions {
   static boolean same(Object a, Object b) {
     return a instanceof Number x && b instanceof Number y
         ? Numbers.compare(x, y) == 0
-        : java.util.Objects.equals(a, b);
+        : Objects.equals(a, b);
   }
 
-  /**
-   * Applies an aggregate function to the values of all matches. Returns null if there is no result.
-   */
+  /** Applies an aggregate function to the values of all matches; null if there is no result. */
   static Object reduce(String function, List<Object> values) {
     List<Object> present = values.stream().filter(value -> value != null).toList();
     List<Number> numbers =

@@ -13,65 +13,49 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * Finds string literals in a rule that name nodes or resources that do not exist in the cluster.
+ *
+ * @param known the existing names, under the keys {@code node} and {@code resource}
+ * @param unknown collects the diagnostics
  */
-final class NameReferenceCheck {
-  private final Map<String, Collection<String>> known;
-  private final List<Refusal> unknown = new ArrayList<>();
-
-  /**
-   * Creates a checker for one cluster.
-   *
-   * @param known the names that exist in the cluster, under the keys {@code node} and {@code
-   *     resource}
-   */
-  NameReferenceCheck(Map<String, Collection<String>> known) {
-    this.known = known;
-  }
-
+record NameReferenceCheck(Map<String, Collection<String>> known, List<Diagnostic> unknown) {
   /** Returns a diagnostic for each unknown name in a rule, with a suggested correction. */
-  List<Refusal> findUnknownNames(RuleText rule) {
-    RuleLint.patterns(rule.conditions()).forEach(this::inspectPattern);
-    rule.conclusions().forEach(this::inspectPattern);
-    return unknown;
+  static List<Diagnostic> unknownNames(RuleText rule, Map<String, Collection<String>> known) {
+    NameReferenceCheck check = new NameReferenceCheck(known, new ArrayList<>());
+    rule.patterns().forEach(check::inspectPattern);
+    rule.conclusions().forEach(check::inspectConclusion);
+    return check.unknown;
   }
 
   private void inspectPattern(Pattern pattern) {
-    Optional<Class<? extends Record>> type = Vocabulary.named(simple(pattern.type()));
-    pattern.constraints().stream()
-        .filter(constraint -> type.isPresent() && constraint.test() != null)
-        .forEach(constraint -> inspectPattern(type.get(), constraint.test()));
+    Vocabulary.named(Vocabulary.simpleName(pattern.type()))
+        .ifPresent(type -> pattern.constraints().forEach(each -> inspectTest(type, each.test())));
   }
 
-  private void inspectPattern(Class<?> fact, Expression test) {
-    if (!(test instanceof Binary previousLeftOperand)) {
+  private void inspectTest(Class<?> fact, Expression test) {
+    if (!(test instanceof Binary binary)) {
       return;
     }
-    if (previousLeftOperand.operator().equals("&&")
-        || previousLeftOperand.operator().equals("||")) {
-      inspectPattern(fact, previousLeftOperand.left());
-      inspectPattern(fact, previousLeftOperand.right());
-    } else if (previousLeftOperand.left() instanceof Name component) {
-      String meaning = TypeResolver.meaning(fact, component.name());
+    if (binary.operator().equals("&&") || binary.operator().equals("||")) {
+      inspectTest(fact, binary.left());
+      inspectTest(fact, binary.right());
+    } else if (binary.left() instanceof Name component
+        && List.of("==", "!=", "in").contains(binary.operator())) {
       List<Expression> values =
-          previousLeftOperand.right() instanceof Values all
-              ? all.values()
-              : List.of(previousLeftOperand.right());
-      if (List.of("==", "!=", "in").contains(previousLeftOperand.operator())) {
-        values.forEach(value -> lookUp(meaning, value));
-      }
+          binary.right() instanceof Values all ? all.values() : List.of(binary.right());
+      values.forEach(value -> lookUp(TypeResolver.meaning(fact, component.name()), value));
     }
   }
 
-  private void inspectPattern(Conclusion conclusion) {
-    List<Expression> values = conclusion.demand().arguments();
-    Class<?> type = Vocabulary.named(simple(conclusion.demand().type())).orElse(null);
-    for (Constructor<?> made : type == null ? new Constructor<?>[0] : type.getConstructors()) {
-      for (int i = 0; made.getParameterCount() == values.size() && i < values.size(); i++) {
-        lookUp(TypeResolver.meaning(type, made.getParameters()[i].getName()), values.get(i));
+  private void inspectConclusion(Conclusion conclusion) {
+    List<Expression> values = conclusion.call().arguments();
+    Class<?> type = Vocabulary.named(Vocabulary.simpleName(conclusion.call().type())).orElse(null);
+    for (Constructor<?> constructor :
+        type == null ? new Constructor<?>[0] : type.getConstructors()) {
+      for (int i = 0; constructor.getParameterCount() == values.size() && i < values.size(); i++) {
+        lookUp(TypeResolver.meaning(type, constructor.getParameters()[i].getName()), values.get(i));
       }
     }
   }
@@ -83,23 +67,12 @@ final class NameReferenceCheck {
         && literal.value() instanceof String name
         && !name.isEmpty()
         && names.stream().noneMatch(name::equalsIgnoreCase)) {
-      String others = names.stream().sorted().limit(10).reduce((a, b) -> a + ", " + b).orElse("");
+      String examples = String.join(", ", names.stream().sorted().limit(10).toList());
+      String fallback = examples.isEmpty() ? "configure it first" : "configured: " + examples;
+      String remedy = WordSuggester.proposal(name, names, fallback);
       unknown.add(
-          new Refusal(
-              value.line(),
-              "the cluster has no "
-                  + meaning
-                  + " '"
-                  + name
-                  + "'; "
-                  + WordSuggester.proposal(
-                      name,
-                      names,
-                      others.isEmpty() ? "configure it first" : "configured: " + others)));
+          new Diagnostic(
+              value.line(), "the cluster has no %s '%s'; %s".formatted(meaning, name, remedy)));
     }
-  }
-
-  private static String simple(String type) {
-    return type.substring(type.lastIndexOf('.') + 1);
   }
 }

@@ -7,7 +7,7 @@ import java.math.BigDecimal;
  * overflowing.
  */
 final class Numbers {
-  private static final long INFINITY = 1_000_000;
+  static final long INFINITY = 1_000_000;
 
   private Numbers() {}
 
@@ -18,7 +18,8 @@ final class Numbers {
           ? (Number) Long.valueOf(digits)
           : (Number) Double.valueOf(digits);
     } catch (NumberFormatException e) {
-      throw new Refusal(token.line(), "number '" + token + "' is too large; use at most 1000000");
+      throw new Diagnostic(
+          token.line(), "number '" + token + "' is too large; use at most 1000000");
     }
   }
 

@@ -1,5 +1,7 @@
 package io.rulemaker.rules.language;
 
+import static io.rulemaker.rules.language.ExpressionFormatter.sourceOf;
+
 import io.rulemaker.rules.language.Syntax.Call;
 import io.rulemaker.rules.language.Syntax.Conclusion;
 import io.rulemaker.rules.language.Syntax.Import;
@@ -12,10 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/**
- * Parses a policy file: package, imports and rules. Conditions are parsed by {@link
- * ConditionParser}.
- */
+/** Parses a policy file: package, imports and rules. See also {@link ConditionParser}. */
 final class Parser {
   /** Attributes that control firing order. They are accepted but have no effect. */
   private static final Set<String> FIRING_ORDER_ATTRIBUTES =
@@ -30,25 +29,22 @@ final class Parser {
   private static final String ENDANGERS_ANNOTATION = "EndangersData";
 
   private final TokenCursor in;
-  private final List<Refusal> problems;
+  private final List<Diagnostic> problems;
 
   /** Whether the file overrides built-in rules. */
   private boolean builtIn;
 
-  private Parser(TokenCursor in, List<Refusal> problems) {
+  private Parser(TokenCursor in, List<Diagnostic> problems) {
     this.in = in;
     this.problems = problems;
   }
 
-  /**
-   * Parses a file. A statement with a syntax error is skipped, and the error is added to {@code
-   * problems}.
-   */
-  static PolicyFile parse(String text, List<Refusal> problems) {
+  /** Parses a file. A statement with a syntax error is skipped and reported in {@code problems}. */
+  static PolicyFile parse(String text, List<Diagnostic> problems) {
     try {
       return new Parser(new TokenCursor(PolicyLexer.of(text)), problems).file();
-    } catch (Refusal refusal) {
-      problems.add(refusal);
+    } catch (Diagnostic diagnostic) {
+      problems.add(diagnostic);
       return new PolicyFile("", List.of(), List.of());
     }
   }
@@ -73,8 +69,8 @@ final class Parser {
         } else {
           throw unexpected(first);
         }
-      } catch (Refusal refusal) {
-        problems.add(refusal);
+      } catch (Diagnostic diagnostic) {
+        problems.add(diagnostic);
         in.skipToStatement();
       }
     }
@@ -86,31 +82,26 @@ final class Parser {
     String name = first.kind() == Kind.NAME ? in.parseDottedName("a package name") : "";
     Token next = in.peek();
     if (name.isEmpty() || next.kind() == Kind.SIGN && !next.is(";")) {
-      throw new Refusal(
-          next.line(),
+      throw next.error(
           "unexpected '" + next + "' in the package name; use letters, digits and dots");
     }
     return name;
   }
 
-  private static Refusal unexpected(Token token) {
-    return new Refusal(
-        token.line(),
-        token.kind() == Kind.NAME
-            ? "'"
-                + token
-                + "' is not allowed in a policy; "
-                + WordSuggester.proposal(
-                    token.text(),
-                    List.of("rule", "import", "package"),
-                    "write rules in the form rule \"name\" when … then … end")
-            : "unexpected '" + token + "'; expected package, import or rule");
+  private static Diagnostic unexpected(Token token) {
+    if (token.kind() != Kind.NAME) {
+      return token.error("unexpected '" + token + "'; expected package, import or rule");
+    }
+    String fallback = "write rules in the form rule \"name\" when … then … end";
+    String remedy =
+        WordSuggester.proposal(token.text(), List.of("rule", "import", "package"), fallback);
+    return token.error("'" + token + "' is not allowed in a policy; " + remedy);
   }
 
   private Import parseImport(int line) {
     String name = in.parseDottedName("a fact or conclusion type");
     if (name.equals("static") || name.equals("function") || name.equals("accumulate")) {
-      throw new Refusal(
+      throw new Diagnostic(
           line, "'import " + name + "' is not allowed; import only fact and conclusion types");
     }
     return new Import(name, line);
@@ -119,10 +110,10 @@ final class Parser {
   private RuleText rule(int line) {
     Token name = in.next();
     if (name.kind() != Kind.TEXT && name.kind() != Kind.NAME || name.is("when")) {
-      throw new Refusal(line, "missing rule name; write rule \"its purpose\"");
+      throw new Diagnostic(line, "missing rule name; write rule \"its purpose\"");
     }
     if (name.text().isBlank() || !PolicyStrings.printable(name.text()).equals(name.text())) {
-      throw new Refusal(
+      throw new Diagnostic(
           line, "invalid rule name '" + name.text() + "'; use a single line of printable text");
     }
     List<Token> ignored = new ArrayList<>();
@@ -158,14 +149,9 @@ final class Parser {
     in.next();
     Token word = in.next();
     if (!word.is(PROTECTS_ANNOTATION) && !word.is(ENDANGERS_ANNOTATION)) {
-      throw new Refusal(
-          word.line(),
-          "unknown annotation '@"
-              + word
-              + "' on rule "
-              + rule
-              + "; remove it or use @"
-              + ENDANGERS_ANNOTATION);
+      throw word.error(
+          "unknown annotation '@%s' on rule %s; remove it or use @%s"
+              .formatted(word, rule, ENDANGERS_ANNOTATION));
     }
     return word.is(ENDANGERS_ANNOTATION);
   }
@@ -173,26 +159,20 @@ final class Parser {
   private void attribute(Token rule, List<Token> ignored) {
     Token first = in.next();
     if (first.text().equalsIgnoreCase("when") || first.is("if")) {
-      throw new Refusal(
-          first.line(), "unexpected '" + first + "' before the conditions; write when");
+      throw first.error("unexpected '" + first + "' before the conditions; write when");
     }
     if (in.peek().is("(") && !first.is("salience") || in.peek().is(":")) {
-      throw new Refusal(
-          first.line(), "missing 'when' before '" + first + "'; add it before the conditions");
+      throw first.error("missing 'when' before '" + first + "'; add it before the conditions");
     }
     StringBuilder name = new StringBuilder(first.text());
     while (first.kind() == Kind.NAME && in.take("-")) {
       name.append('-').append(in.next().text());
     }
     if (!FIRING_ORDER_ATTRIBUTES.contains(name.toString())) {
-      throw new Refusal(
-          first.line(),
-          "unexpected '"
-              + (first.kind() == Kind.NAME ? name : first)
-              + "' between the name of rule '"
-              + rule.text()
-              + "' and 'when'; "
-              + (rule.kind() == Kind.NAME ? "quote a name that contains spaces" : "remove it"));
+      String remedy = rule.kind() == Kind.NAME ? "quote a name that contains spaces" : "remove it";
+      throw first.error(
+          "unexpected '%s' between the name of rule '%s' and 'when'; %s"
+              .formatted(first.kind() == Kind.NAME ? name : first, rule.text(), remedy));
     }
     ignored.add(new Token(Kind.NAME, name.toString(), first.line()));
     in.take("-");
@@ -201,12 +181,12 @@ final class Parser {
     }
   }
 
-  private static boolean isDemand(Token word) {
-    return Vocabulary.CONCLUSION_TYPES.stream().anyMatch(demand -> word.is(demand.getSimpleName()));
+  private static boolean isConclusionType(Token word) {
+    return Vocabulary.CONCLUSION_TYPES.stream().map(Class::getSimpleName).anyMatch(word::is);
   }
 
-  private static String conclusionFor(Token verb) {
-    if (isDemand(verb)) {
+  private static String suggestConclusion(Token verb) {
+    if (isConclusionType(verb)) {
       return "write insertLogical( new " + verb + "( … ) );";
     }
     return verb.is("if")
@@ -221,42 +201,34 @@ final class Parser {
   private Conclusion conclusion(String rule, int ruleLine) {
     Token verb = in.next();
     if (verb.kind() == Kind.END_OF_FILE || verb.is("rule")) {
-      throw new Refusal(
+      throw new Diagnostic(
           verb.is("rule") ? verb.line() : ruleLine,
           "missing 'end' of rule '" + rule + "'; add it after the rule's last line");
     }
     if (!verb.is("insertLogical") && !verb.is("insert")) {
-      throw new Refusal(
-          verb.line(), "'" + verb + "' is not allowed after 'then'; " + conclusionFor(verb));
+      throw verb.error("'" + verb + "' is not allowed after 'then'; " + suggestConclusion(verb));
     }
     in.expect("(", "after '" + verb + "'");
-    boolean ofConstraint = isDemand(in.peek()) && in.peek(1).is(".");
-    if (!in.peek().is("new") && !builtIn && !ofConstraint) {
-      throw new Refusal(
-          in.peek().line(),
-          "expected a new conclusion, but found '"
-              + in.peek()
-              + "'; write "
-              + verb
-              + "( new LocationScore( … ) );");
+    boolean isFactoryCall = isConclusionType(in.peek()) && in.peek(1).is(".");
+    if (!in.peek().is("new") && !builtIn && !isFactoryCall) {
+      throw in.peek()
+          .error(
+              "expected a new conclusion, but found '%s'; write %s( new LocationScore( … ) );"
+                  .formatted(in.peek(), verb));
     }
-    Syntax.Expression demand = new ExpressionParser(in).expression();
-    if (demand instanceof Call call
+    Syntax.Expression expression = new ExpressionParser(in).expression();
+    if (expression instanceof Call call
         && call.of() != null
-        && (builtIn || ofConstraint && call.name().equals("of"))) {
-      String function = ExpressionFormatter.shown(call.of()) + "." + call.name();
-      demand = new New(function, call.arguments(), call.line());
+        && (builtIn || isFactoryCall && call.name().equals("of"))) {
+      String function = sourceOf(call.of()) + "." + call.name();
+      expression = new New(function, call.arguments(), call.line());
     }
-    if (!(demand instanceof New made)) {
-      throw new Refusal(
-          verb.line(),
-          "'"
-              + ExpressionFormatter.shown(demand)
-              + "' is not a single conclusion; write "
-              + verb
-              + "( new LocationScore( … ) );");
+    if (!(expression instanceof New creation)) {
+      throw verb.error(
+          "'%s' is not a single conclusion; write %s( new LocationScore( … ) );"
+              .formatted(sourceOf(expression), verb));
     }
     in.expect(")", "after the conclusion");
-    return new Conclusion(made, verb.is("insertLogical"), verb.line());
+    return new Conclusion(creation, verb.is("insertLogical"), verb.line());
   }
 }

@@ -1,5 +1,7 @@
 package io.rulemaker.rules.language;
 
+import static io.rulemaker.rules.language.ExpressionFormatter.sourceOf;
+
 import io.rulemaker.rules.fact.ConfiguredResource;
 import io.rulemaker.rules.fact.DecisionTime;
 import io.rulemaker.rules.language.Syntax.Binary;
@@ -17,19 +19,16 @@ import java.util.stream.Stream;
 
 /**
  * Detects patterns that can never match, for example because their tests are mutually exclusive.
+ *
+ * @param type the fact type, or null if the pattern does not match a fact
+ * @param warnings receives each warning with its line number
  */
-final class PatternLint {
+record PatternLint(Class<?> type, BiConsumer<Integer, String> warnings) {
   /** The minimum and maximum value of each time field. */
   private static final Map<String, List<Integer>> TIME_FIELD_RANGES =
       Map.of("hour", List.of(0, 23), "minute", List.of(0, 59), "weekday", List.of(1, 7));
 
-  private final Class<?> type;
-  private final BiConsumer<Integer, String> warnings;
-
-  /**
-   * The range of values that the tests so far allow for a component, and the tests that set its
-   * bounds.
-   */
+  /** The values that the tests so far allow for a component, and the tests that set the bounds. */
   private static final class Range {
     private double low = Double.NEGATIVE_INFINITY;
     private double high = Double.POSITIVE_INFINITY;
@@ -69,31 +68,20 @@ final class PatternLint {
     }
   }
 
-  /**
-   * Creates a linter for patterns of one type.
-   *
-   * @param type the fact type, or null if the pattern does not match a fact
-   * @param warnings receives each warning with its line number
-   */
-  PatternLint(Class<?> type, BiConsumer<Integer, String> warnings) {
-    this.type = type;
-    this.warnings = warnings;
-  }
-
   void check(Pattern pattern) {
     List<Binary> tests = new ArrayList<>();
     for (Constraint constraint : pattern.constraints()) {
       split(constraint.test(), tests);
     }
     Map<String, Range> ranges = new HashMap<>();
-    Map<String, String> wanted = new HashMap<>();
+    Map<String, String> equalities = new HashMap<>();
     for (Binary test : tests) {
       if (test.right() instanceof Literal value) {
-        String component = ExpressionFormatter.shown(test.left());
+        String component = sourceOf(test.left());
         if (value.value() instanceof Number number) {
           compareNumber(component, test, number, ranges);
         } else if (test.operator().equals("==")) {
-          compareText(component, test, value, wanted);
+          compareText(component, test, value, equalities);
         }
       }
     }
@@ -113,11 +101,11 @@ final class PatternLint {
 
   private void compareNumber(
       String component, Binary test, Number value, Map<String, Range> ranges) {
-    List<Integer> all = type == DecisionTime.class ? TIME_FIELD_RANGES.get(component) : null;
+    List<Integer> limits = type == DecisionTime.class ? TIME_FIELD_RANGES.get(component) : null;
     Range range = ranges.computeIfAbsent(component, c -> new Range());
-    if (all != null && range.lowest == null && range.highest == null) {
-      range.low = all.get(0);
-      range.high = all.get(1);
+    if (limits != null && range.lowest == null && range.highest == null) {
+      range.low = limits.get(0);
+      range.high = limits.get(1);
     }
     if (range.isEmpty()) {
       return; // already reported
@@ -125,39 +113,29 @@ final class PatternLint {
     range.narrow(test, value.doubleValue());
     Binary other = range.lowest == test ? range.highest : range.lowest;
     if (range.isEmpty() && other != null) {
-      reportContradiction(test, ExpressionFormatter.shown(other), ExpressionFormatter.shown(test));
+      reportContradiction(test, sourceOf(other), sourceOf(test));
     } else if (range.isEmpty()) {
       warnings.accept(
           test.line(),
-          "compares '"
-              + component
-              + "' with "
-              + value
-              + ", which is out of range; use "
-              + all.get(0)
-              + " to "
-              + all.get(1));
+          "compares '%s' with %s, which is out of range; use %s to %s"
+              .formatted(component, value, limits.get(0), limits.get(1)));
     }
   }
 
   private void compareText(
-      String component, Binary test, Literal value, Map<String, String> wanted) {
+      String component, Binary test, Literal value, Map<String, String> equalities) {
     if (value.value() == null) {
-      if (!alwaysHasValue(test.left())) {
-        return;
+      if (alwaysHasValue(test.left())) {
+        warnings.accept(
+            test.line(),
+            "can never match: '%s' is never null; to test for a missing fact, write not %s( … )"
+                .formatted(component, type.getSimpleName()));
       }
-      warnings.accept(
-          test.line(),
-          "can never match: '"
-              + component
-              + "' is never null; to test for a missing fact, write not "
-              + type.getSimpleName()
-              + "( … )");
       return;
     }
-    String other = wanted.put(component, ExpressionFormatter.shown(test));
-    if (other != null && !other.equals(ExpressionFormatter.shown(test))) {
-      reportContradiction(test, other, ExpressionFormatter.shown(test));
+    String other = equalities.put(component, sourceOf(test));
+    if (other != null && !other.equals(sourceOf(test))) {
+      reportContradiction(test, other, sourceOf(test));
     }
     if (type == ConfiguredResource.class
         && component.equals("agent")
@@ -178,10 +156,10 @@ final class PatternLint {
    * Returns whether the expression is a fact component that is never null. Only {@code Boolean}
    * components are nullable.
    */
-  private boolean alwaysHasValue(Expression previousLeftOperand) {
+  private boolean alwaysHasValue(Expression expression) {
     return type != null
         && type.isRecord()
-        && previousLeftOperand instanceof Name name
+        && expression instanceof Name name
         && Stream.of(type.getRecordComponents())
             .anyMatch(
                 each -> each.getName().equals(name.name()) && each.getType() != Boolean.class);

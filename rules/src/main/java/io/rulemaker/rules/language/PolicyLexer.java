@@ -3,6 +3,7 @@ package io.rulemaker.rules.language;
 import io.rulemaker.rules.language.Token.Kind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -25,9 +26,7 @@ final class PolicyLexer {
 
   private static final int MAX_WORD_LENGTH = 200;
 
-  /**
-   * Control and bidirectional characters that can disguise source text. Rejected even in comments.
-   */
+  /** Control and bidirectional characters that can disguise code. Rejected even in comments. */
   private static final Pattern MISLEADING_CHARACTERS =
       Pattern.compile(
           "[\\x00-\\x08\\x0B\\x0C\\x0E-\\x1F\\x7F-\\x9F\\u2028-\\u202E\\u2066-\\u2069]|\\r(?!\\n)");
@@ -46,11 +45,11 @@ final class PolicyLexer {
   /**
    * Returns the tokens of a source text, followed by an end-of-file token.
    *
-   * @throws Refusal at the first invalid character
+   * @throws Diagnostic at the first invalid character
    */
   static List<Token> of(String text) {
     if (text.length() > MAX_FILE_LENGTH) {
-      throw new Refusal(
+      throw new Diagnostic(
           1,
           "file is too large ("
               + text.length()
@@ -59,7 +58,7 @@ final class PolicyLexer {
     }
     Matcher misleading = MISLEADING_CHARACTERS.matcher(text);
     if (misleading.find()) {
-      throw new Refusal(
+      throw new Diagnostic(
           1 + (int) text.substring(0, misleading.start()).chars().filter(c -> c == '\n').count(),
           String.format(
               "character 'U+%04X' can make the displayed text differ from the executed code;"
@@ -82,7 +81,7 @@ final class PolicyLexer {
       skip(lengthUntil("\n"));
     } else if (text.startsWith("/*", at)) {
       if (text.indexOf("*/", at + 2) < 0) {
-        throw new Refusal(line, "unterminated comment; close it with */");
+        throw new Diagnostic(line, "unterminated comment; close it with */");
       }
       skip(2);
       skip(lengthUntil("*/") + 2);
@@ -91,11 +90,7 @@ final class PolicyLexer {
     } else if (isDigit(c)) {
       add(Kind.NUMBER, numberLength());
     } else if (isNamePart(c)) {
-      int end = at;
-      while (end < text.length() && isNamePart(text.charAt(end))) {
-        end++;
-      }
-      add(Kind.NAME, end - at);
+      add(Kind.NAME, endOfRun(at, PolicyLexer::isNamePart) - at);
     } else {
       addSymbol(c);
     }
@@ -110,29 +105,21 @@ final class PolicyLexer {
     }
     if (SINGLE_CHAR_SYMBOLS.indexOf(c) < 0) {
       String shown = c > ' ' && c < 127 ? String.valueOf(c) : String.format("U+%04X", (int) c);
-      throw new Refusal(
-          line,
-          "unexpected character '"
-              + shown
-              + "'; "
-              + (c == '#'
-                  ? "start comments with //"
-                  : TYPOGRAPHIC_QUOTES.indexOf(c) >= 0
-                      ? "use plain double quotes (\") around strings"
-                      : "strings must be quoted"));
+      String remedy = c == '#' ? "start comments with //" : "strings must be quoted";
+      if (TYPOGRAPHIC_QUOTES.indexOf(c) >= 0) {
+        remedy = "use plain double quotes (\") around strings";
+      }
+      throw new Diagnostic(line, "unexpected character '" + shown + "'; " + remedy);
     }
     add(Kind.SIGN, 1);
   }
 
   private void add(Kind kind, int length) {
     if (length > MAX_WORD_LENGTH) {
-      throw new Refusal(
+      throw new Diagnostic(
           line,
-          "token '"
-              + text.substring(at, at + 20)
-              + "…' is too long ("
-              + length
-              + " characters); shorten it, or quote it if it is a string");
+          "token '%s…' is too long (%s characters); shorten it, or quote it if it is a string"
+              .formatted(text.substring(at, at + 20), length));
     }
     tokens.add(new Token(kind, text.substring(at, at + length), line));
     at += length;
@@ -151,37 +138,33 @@ final class PolicyLexer {
     return (end < 0 ? text.length() : end) - at;
   }
 
+  /** Returns the index of the first character at or after {@code start} that does not match. */
+  private int endOfRun(int start, IntPredicate matches) {
+    int end = start;
+    while (end < text.length() && matches.test(text.charAt(end))) {
+      end++;
+    }
+    return end;
+  }
+
   private int numberLength() {
-    int end = at;
-    while (end < text.length() && isDigit(text.charAt(end))) {
-      end++;
-    }
+    int end = endOfRun(at, PolicyLexer::isDigit);
     if (end + 1 < text.length() && text.charAt(end) == '.' && isDigit(text.charAt(end + 1))) {
-      end++;
-      while (end < text.length() && isDigit(text.charAt(end))) {
-        end++;
-      }
+      end = endOfRun(end + 1, PolicyLexer::isDigit);
     }
-    int rest = end;
-    while (rest < text.length() && (isDigit(text.charAt(rest)) || text.charAt(rest) == '.')) {
-      rest++;
-    }
+    int rest = endOfRun(end, c -> isDigit(c) || c == '.');
     if (rest > end + 1) {
       String written = text.substring(at, rest);
-      throw new Refusal(
+      throw new Diagnostic(
           line,
-          "invalid number '"
-              + PolicyStrings.shortened(written)
-              + "'; write "
-              + written.replace(".", ""));
+          "invalid number '%s'; write %s"
+              .formatted(PolicyStrings.abbreviate(written), written.replace(".", "")));
     }
     int digits = end;
-    while (end < text.length() && isNamePart(text.charAt(end))) {
-      end++;
-    }
+    end = endOfRun(end, PolicyLexer::isNamePart);
     String suffix = text.substring(digits, end);
     if (!suffix.matches("[lLdDfF]?")) {
-      throw new Refusal(
+      throw new Diagnostic(
           line,
           "invalid number '"
               + text.substring(at, end)
@@ -207,7 +190,7 @@ final class PolicyLexer {
         case '\\', '"', '\'' -> out.append(escaped);
         case 'u' -> {
           if (!text.substring(i, Math.min(i + 4, text.length())).matches("[0-9a-fA-F]{4}")) {
-            throw new Refusal(
+            throw new Diagnostic(
                 line,
                 "\\u requires four hexadecimal digits; write \\\\u for a literal backslash and u");
           }
@@ -219,10 +202,10 @@ final class PolicyLexer {
       }
     }
     if (i >= text.length() || text.charAt(i) != quote) {
-      throw new Refusal(
+      throw new Diagnostic(
           line,
           "unterminated string "
-              + PolicyStrings.shortened(text.substring(at, i))
+              + PolicyStrings.abbreviate(text.substring(at, i))
               + "; close it with "
               + quote
               + " on the same line");
@@ -231,11 +214,11 @@ final class PolicyLexer {
     at = i + 1;
   }
 
-  private static boolean isDigit(char c) {
+  private static boolean isDigit(int c) {
     return c >= '0' && c <= '9';
   }
 
-  private static boolean isNamePart(char c) {
+  private static boolean isNamePart(int c) {
     return c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || isDigit(c) || c == '_' || c == '$';
   }
 }

@@ -9,13 +9,11 @@ import java.util.regex.PatternSyntaxException;
 
 /** String utilities for policies and messages, with limits on length and evaluation time. */
 final class PolicyStrings {
-  /**
-   * The maximum string length. Prevents a rule that keeps doubling a string from exhausting memory.
-   */
+  /** The maximum string length, so that a rule that keeps doubling one cannot exhaust memory. */
   static final int MAX_LENGTH = 10_000;
 
   /** The maximum number of character reads when a regular expression is applied to a string. */
-  private static final int MAX_EVALUATION_STEPS = 200_000;
+  private static final int MAX_CHAR_READS = 200_000;
 
   /** The number of character reads charged to the evaluation budget as one fact combination. */
   private static final int CHAR_READS_PER_STEP = 20;
@@ -58,12 +56,12 @@ final class PolicyStrings {
     return text;
   }
 
-  static Fault tooLong() {
-    return new Fault("string exceeds " + MAX_LENGTH + " characters; shorten it");
+  static EvaluationException tooLong() {
+    return new EvaluationException("string exceeds " + MAX_LENGTH + " characters; shorten it");
   }
 
   /** Returns a string truncated and sanitized for use in a one-line message. */
-  static String shortened(String text) {
+  static String abbreviate(String text) {
     return printable(text.length() > 100 ? text.substring(0, 100) + "…" : text);
   }
 
@@ -72,34 +70,27 @@ final class PolicyStrings {
     return text.replaceAll("[\\p{Cntrl}\\x80-\\x9F\\u2028-\\u202E\\u2066-\\u2069]+", " ");
   }
 
-  /**
-   * Compiles a regular expression.
-   *
-   * @throws Fault if it is invalid
-   */
+  /** Compiles a regular expression; throws if it is invalid or too long. */
   static Pattern pattern(String expression) {
     try {
       if (expression.length() <= 1000) {
         return Pattern.compile(expression);
       }
     } catch (PatternSyntaxException e) {
-      throw new Fault(
-          "invalid regular expression '"
-              + shortened(expression)
-              + "': "
-              + e.getDescription().toLowerCase(Locale.ROOT)
-              + "; correct it");
+      throw new EvaluationException(
+          "invalid regular expression '%s': %s; correct it"
+              .formatted(abbreviate(expression), e.getDescription().toLowerCase(Locale.ROOT)));
     }
-    throw new Fault(
+    throw new EvaluationException(
         "regular expression '"
-            + shortened(expression)
+            + abbreviate(expression)
             + "' is too long; split it into several conditions");
   }
 
   /** Returns whether a regular expression matches the entire string. */
   static boolean matches(String text, Pattern pattern) {
     try {
-      return pattern.matcher(new Watched(text)).matches();
+      return pattern.matcher(new ReadLimitedText(text)).matches();
     } catch (StackOverflowError e) {
       throw tooSlow(text);
     }
@@ -108,26 +99,23 @@ final class PolicyStrings {
   /** Splits a string around matches of a regular expression. */
   static List<String> split(String text, Pattern pattern) {
     try {
-      return List.of(pattern.split(new Watched(text)));
+      return List.of(pattern.split(new ReadLimitedText(text)));
     } catch (StackOverflowError e) {
       throw tooSlow(text);
     }
   }
 
-  private static Fault tooSlow(String text) {
-    return new Fault(
-        "regular expression is too slow on '" + shortened(text) + "'; avoid nested repetition");
+  private static EvaluationException tooSlow(String text) {
+    return new EvaluationException(
+        "regular expression is too slow on '" + abbreviate(text) + "'; avoid nested repetition");
   }
 
-  /**
-   * A character sequence that counts reads, to abort regular expressions that backtrack
-   * excessively.
-   */
-  private static final class Watched implements CharSequence {
+  /** A string that counts reads, to abort regular expressions that backtrack excessively. */
+  private static final class ReadLimitedText implements CharSequence {
     private final String text;
-    private int looks;
+    private int reads;
 
-    Watched(String text) {
+    ReadLimitedText(String text) {
       this.text = bounded(text);
     }
 
@@ -138,11 +126,11 @@ final class PolicyStrings {
 
     @Override
     public char charAt(int index) {
-      if (++looks > MAX_EVALUATION_STEPS) {
+      if (++reads > MAX_CHAR_READS) {
         throw tooSlow(text);
       }
-      if (looks % CHAR_READS_PER_STEP == 0) {
-        Work.look();
+      if (reads % CHAR_READS_PER_STEP == 0) {
+        EvaluationBudget.step();
       }
       return text.charAt(index);
     }

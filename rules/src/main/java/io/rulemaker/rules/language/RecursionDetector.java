@@ -23,24 +23,27 @@ import java.util.stream.Collectors;
  * new value each time or invalidate their own conditions.
  */
 public final class RecursionDetector {
+  private static final String NON_TERMINATING =
+      "%s:%s: rule '%s' may never terminate: its conclusion '%s' affects its own conditions;"
+          + " match configured or observed facts instead of '%s'";
+
   private final Map<RuleText, String> files = new LinkedHashMap<>();
 
   private RecursionDetector(Collection<CompiledPolicy> policies) {
-    policies.forEach(policy -> policy.inForce().forEach(rule -> files.put(rule, policy.file())));
+    policies.forEach(
+        policy -> policy.enabledRules().forEach(rule -> files.put(rule, policy.file())));
   }
 
   /** Returns an error for each non-terminating rule, as {@code file:line: problem; remedy}. */
   public static List<String> problems(Collection<CompiledPolicy> policies) {
     // Rules that override built-in ones see only the conclusions of their own package.
-    return policies.stream()
-        .collect(
-            Collectors.groupingBy(
-                policy -> policy.overridesBuiltIn() ? policy.packageName() : "",
-                TreeMap::new,
-                Collectors.toList()))
-        .values()
-        .stream()
-        .flatMap(together -> new RecursionDetector(together).problems().stream())
+    Map<String, List<CompiledPolicy>> groups = new TreeMap<>();
+    for (CompiledPolicy policy : policies) {
+      String group = policy.overridesBuiltIn() ? policy.packageName() : "";
+      groups.computeIfAbsent(group, name -> new ArrayList<>()).add(policy);
+    }
+    return groups.values().stream()
+        .flatMap(group -> new RecursionDetector(group).problems().stream())
         .toList();
   }
 
@@ -48,38 +51,29 @@ public final class RecursionDetector {
     List<String> problems = new ArrayList<>();
     for (RuleText rule : files.keySet()) {
       for (Syntax.Conclusion conclusion : rule.conclusions()) {
-        String type = simple(conclusion.demand().type());
-        Set<String> led = derivableTypes(type);
-        Set<String> back = new HashSet<>(matched(rule.conditions()));
-        back.retainAll(led);
+        String type = Vocabulary.simpleName(conclusion.call().type());
+        Set<String> derivable = derivableTypes(type);
+        Set<String> feedback = new HashSet<>(matched(rule.conditions()));
+        feedback.retainAll(derivable);
         boolean grows =
-            !back.isEmpty()
-                && conclusion.demand().arguments().stream()
+            !feedback.isEmpty()
+                && conclusion.call().arguments().stream()
                     .anyMatch(value -> isNew(value, rule.conditions()));
-        Set<String> denied = new HashSet<>(matched(denials(rule.conditions())));
-        denied.retainAll(led);
-        if (grows || !denied.isEmpty()) {
+        Set<String> negated = new HashSet<>(matched(negatedConditions(rule.conditions())));
+        negated.retainAll(derivable);
+        if (grows || !negated.isEmpty()) {
+          String causes =
+              (grows ? feedback : negated).stream().sorted().collect(Collectors.joining(", "));
           problems.add(
-              files.get(rule)
-                  + ":"
-                  + conclusion.line()
-                  + ": rule '"
-                  + rule.name()
-                  + "' may never terminate: its conclusion '"
-                  + type
-                  + "' affects its own conditions; match configured or observed facts instead of '"
-                  + (grows ? back : denied).stream().sorted().collect(Collectors.joining(", "))
-                  + "'");
+              NON_TERMINATING.formatted(
+                  files.get(rule), conclusion.line(), rule.name(), type, causes));
         }
       }
     }
     return problems;
   }
 
-  /**
-   * Returns all types that can be derived, directly or indirectly, from a fact of this type,
-   * including the type itself.
-   */
+  /** Returns a type and all types that can be derived from it, directly or indirectly. */
   private Set<String> derivableTypes(String type) {
     Set<String> known = new HashSet<>(Set.of(type));
     boolean more = true;
@@ -88,7 +82,7 @@ public final class RecursionDetector {
       for (RuleText rule : files.keySet()) {
         if (matched(rule.conditions()).stream().anyMatch(known::contains)) {
           for (Syntax.Conclusion conclusion : rule.conclusions()) {
-            more |= known.add(simple(conclusion.demand().type()));
+            more |= known.add(Vocabulary.simpleName(conclusion.call().type()));
           }
         }
       }
@@ -97,37 +91,34 @@ public final class RecursionDetector {
   }
 
   private static Set<String> matched(List<Condition> conditions) {
-    return RuleLint.patterns(conditions)
-        .map(pattern -> simple(pattern.type()))
+    return Syntax.patterns(conditions)
+        .map(pattern -> Vocabulary.simpleName(pattern.type()))
         .collect(Collectors.toSet());
   }
 
   /** Returns the conditions that a new fact can make false. */
-  private static List<Condition> denials(List<Condition> conditions) {
-    List<Condition> denials = new ArrayList<>();
+  private static List<Condition> negatedConditions(List<Condition> conditions) {
+    List<Condition> negatedConditions = new ArrayList<>();
     for (Condition condition : conditions) {
       if (condition instanceof Accumulate) {
-        denials.add(condition);
+        negatedConditions.add(condition);
       } else if (condition instanceof Group group) {
-        boolean denies = group.word() == Group.Word.NOT || group.word() == Group.Word.FORALL;
-        denials.addAll(denies ? group.conditions() : denials(group.conditions()));
+        boolean negates = group.word() == Group.Word.NOT || group.word() == Group.Word.FORALL;
+        negatedConditions.addAll(
+            negates ? group.conditions() : negatedConditions(group.conditions()));
       }
     }
-    return denials;
+    return negatedConditions;
   }
 
   /** Returns whether an expression may produce a value that does not already occur in a fact. */
   private static boolean isNew(Expression value, List<Condition> conditions) {
     if (value instanceof Name name) {
-      return RuleLint.patterns(conditions)
+      return Syntax.patterns(conditions)
           .flatMap(pattern -> pattern.constraints().stream())
           .filter(constraint -> name.name().equals(constraint.binding()))
           .anyMatch(constraint -> isNew(constraint.bound(), List.of()));
     }
     return !(value instanceof Literal || value instanceof Member);
-  }
-
-  private static String simple(String type) {
-    return type.substring(type.lastIndexOf('.') + 1);
   }
 }

@@ -1,14 +1,15 @@
 package io.rulemaker.rules.language;
 
+import static io.rulemaker.rules.language.ExpressionFormatter.sourceOf;
+
 import io.rulemaker.rules.fact.Running;
 import io.rulemaker.rules.language.Syntax.Binary;
 import io.rulemaker.rules.language.Syntax.Conclusion;
 import io.rulemaker.rules.language.Syntax.Constraint;
 import io.rulemaker.rules.language.Syntax.Pattern;
 import io.rulemaker.rules.language.Syntax.RuleText;
-import io.rulemaker.rules.place.LocationScore;
-import io.rulemaker.rules.place.NodeBan;
 import io.rulemaker.rules.place.Stickiness;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -17,22 +18,16 @@ import java.util.Set;
  * the resource is placed.
  */
 final class RelativePlacementLint {
-  private static final Set<String> PLACING =
-      Set.of(
-          LocationScore.class.getSimpleName(),
-          NodeBan.class.getSimpleName(),
-          Stickiness.class.getSimpleName());
+  private static final Set<String> PLACING = Set.of("LocationScore", "NodeBan", "Stickiness");
 
   private RelativePlacementLint() {}
 
-  static boolean in(RuleText rule) {
+  static boolean dependsOnOtherPlacements(RuleText rule) {
+    List<Pattern> running = rule.patterns().filter(RelativePlacementLint::isRunning).toList();
     return rule.conclusions().stream()
-        .filter(conclusion -> PLACING.contains(simple(conclusion.demand().type())))
-        .anyMatch(
-            conclusion ->
-                RuleLint.patterns(rule.conditions())
-                    .filter(pattern -> isRunning(pattern))
-                    .anyMatch(pattern -> !isAbout(pattern, placed(conclusion))));
+        .filter(conclusion -> PLACING.contains(Vocabulary.simpleName(conclusion.call().type())))
+        .map(RelativePlacementLint::placed)
+        .anyMatch(resource -> running.stream().anyMatch(pattern -> !isAbout(pattern, resource)));
   }
 
   /** Returns whether a pattern depends on where resources run, as stickiness does. */
@@ -41,11 +36,9 @@ final class RelativePlacementLint {
         || Vocabulary.isNamed(Stickiness.class, pattern.type());
   }
 
-  /**
-   * Returns the source text of a conclusion's first argument, which is the resource being placed.
-   */
+  /** Returns the source text of the resource that a conclusion places: its first argument. */
   private static String placed(Conclusion conclusion) {
-    return ExpressionFormatter.shown(conclusion.demand().arguments().get(0));
+    return sourceOf(conclusion.call().arguments().get(0));
   }
 
   private static boolean isAbout(Pattern running, String resource) {
@@ -54,15 +47,11 @@ final class RelativePlacementLint {
 
   private static boolean names(Constraint constraint, String resource) {
     if (resource.equals(constraint.binding())) {
-      return ExpressionFormatter.shown(constraint.bound()).equals("resource");
+      return sourceOf(constraint.bound()).equals("resource");
     }
     return constraint.test() instanceof Binary test
         && test.operator().equals("==")
-        && ExpressionFormatter.shown(test.left()).equals("resource")
-        && ExpressionFormatter.shown(test.right()).equals(resource);
-  }
-
-  private static String simple(String type) {
-    return type.substring(type.lastIndexOf('.') + 1);
+        && sourceOf(test.left()).equals("resource")
+        && sourceOf(test.right()).equals(resource);
   }
 }

@@ -6,9 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.kie.api.runtime.rule.AccumulateFunction;
 
-/**
- * Collects the matches of an {@code accumulate}. The aggregate functions are applied to them later.
- */
+/** Collects the matches of an {@code accumulate}, to which its functions are applied later. */
 public final class RowAccumulator implements AccumulateFunction<ArrayList<Object[]>> {
   @Override
   public ArrayList<Object[]> createContext() {

@@ -5,15 +5,9 @@ import org.drools.model.Variable;
 import org.drools.model.functions.Function1;
 import org.drools.model.view.BindViewItem1;
 
-/**
- * Binds the facts of one {@code accumulate} match to a single value: an array of the facts in
- * order.
- */
+/** Binds the facts of one {@code accumulate} match to a single value: an array of the facts. */
 record RowBinding(Variable<Object[]> row, Variable<?>[] facts) implements Binding {
-  /**
-   * Creates a binding for the given facts. For a single fact, the engine requires its own binding
-   * class.
-   */
+  /** Creates a binding. For a single fact, the engine requires its own binding class. */
   static Binding of(Variable<Object[]> row, Variable<?>[] facts) {
     return facts.length == 1
         ? new BindViewItem1<>(row, fact -> new Object[] {fact}, facts[0], null, null)

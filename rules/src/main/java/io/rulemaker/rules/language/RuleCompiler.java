@@ -1,5 +1,10 @@
 package io.rulemaker.rules.language;
 
+import static io.rulemaker.rules.language.ExpressionFormatter.sourceOf;
+import static org.drools.model.Condition.Type.AND;
+import static org.drools.model.Condition.Type.EXISTS;
+import static org.drools.model.Condition.Type.NOT;
+
 import io.rulemaker.rules.language.Syntax.Accumulate;
 import io.rulemaker.rules.language.Syntax.Binary;
 import io.rulemaker.rules.language.Syntax.Conclusion;
@@ -15,8 +20,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
-import org.drools.model.Condition.Type;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.drools.model.DSL;
 import org.drools.model.Index.ConstraintType;
 import org.drools.model.Rule;
@@ -35,32 +39,30 @@ import org.drools.modelcompiler.consequence.DroolsImpl;
 
 /** Compiles one branch of a parsed rule into an engine rule. */
 final class RuleCompiler {
+  /** Generates index IDs, which the engine requires to be unique. */
+  private static final AtomicInteger NEXT_INDEX_ID = new AtomicInteger(1_000_000);
+
   private final RuleGuard guard;
   private final RuleText rule;
   private final String id;
-  private final TypeResolver vocabulary;
+
   private final ExpressionCompiler expressions;
-  private final ConclusionCompiler demands;
+  private final ConclusionCompiler conclusions;
   private int names;
 
-  /**
-   * Creates a compiler for one branch of a rule.
-   *
-   * @param id identifies the branch in the file
-   */
+  /** Creates a compiler for the branch with the given ID, which is unique within the file. */
   RuleCompiler(
       String file,
       RuleText rule,
       String id,
-      TypeResolver vocabulary,
       ExpressionCompiler expressions,
-      ConclusionCompiler demands) {
+      ConclusionCompiler conclusions) {
     this.guard = new RuleGuard(file, rule.name());
     this.rule = rule;
     this.id = id;
-    this.vocabulary = vocabulary;
+
     this.expressions = expressions;
-    this.demands = demands;
+    this.conclusions = conclusions;
   }
 
   /** The engine conditions compiled so far, in order, and the facts that they bind. */
@@ -75,17 +77,11 @@ final class RuleCompiler {
     }
 
     org.drools.model.Condition joined() {
-      return conditions.size() == 1
-          ? conditions.get(0)
-          : new CompositePatterns(Type.AND, conditions);
+      return conditions.size() == 1 ? conditions.get(0) : new CompositePatterns(AND, conditions);
     }
   }
 
-  /**
-   * Compiles the branch.
-   *
-   * @throws Refusal with the line number, if the branch is invalid
-   */
+  /** Compiles the branch; throws a {@link Diagnostic} if it is invalid. */
   Rule compile(String packageName, List<Condition> branch) {
     Scope scope = new Scope();
     Matches matches = new Matches();
@@ -93,35 +89,33 @@ final class RuleCompiler {
     Frame frame = new Frame();
     List<Step> steps = new ArrayList<>();
     for (Conclusion conclusion : rule.conclusions()) {
-      steps.add(new Step(conclusion, demands.compile(conclusion, scope, frame)));
+      steps.add(new Step(conclusion, conclusions.compile(conclusion, scope, frame)));
     }
     ConsequenceImpl consequence =
         new ConsequenceImpl(
             arguments -> conclude(steps, arguments), frame.variables(), true, false, "java");
     CompositePatterns all =
         new CompositePatterns(
-            Type.AND, matches.conditions(), Map.of(RuleImpl.DEFAULT_CONSEQUENCE_NAME, consequence));
+            AND, matches.conditions(), Map.of(RuleImpl.DEFAULT_CONSEQUENCE_NAME, consequence));
     return new RuleImpl(packageName, id, null, all, consequence, Map.of(), Map.of());
   }
 
-  private record Step(Conclusion conclusion, CompiledExpression demand) {}
+  private record Step(Conclusion conclusion, CompiledExpression code) {
+    Object evaluate(Object[] facts) {
+      EvaluationBudget.conclusion();
+      return code.value(facts);
+    }
+  }
 
   private void conclude(List<Step> steps, Object[] arguments) {
     DroolsImpl engine = (DroolsImpl) arguments[0];
     Object[] facts = Arrays.copyOfRange(arguments, 1, arguments.length);
     for (Step step : steps) {
-      Object demand =
-          guard.run(
-              step.conclusion().line(),
-              facts,
-              () -> {
-                Work.conclusion();
-                return step.demand().value(facts);
-              });
-      if (demand != null && step.conclusion().logical()) {
-        engine.insertLogical(demand);
-      } else if (demand != null) {
-        engine.insert(demand);
+      Object fact = guard.run(step.conclusion().line(), facts, () -> step.evaluate(facts));
+      if (fact != null && step.conclusion().logical()) {
+        engine.insertLogical(fact);
+      } else if (fact != null) {
+        engine.insert(fact);
       }
     }
   }
@@ -133,8 +127,8 @@ final class RuleCompiler {
       Matches inner = matches.inner();
       Scope own = scope.inner();
       group.conditions().forEach(each -> add(each, own, inner));
-      Type type = group.word() == Group.Word.NOT ? Type.NOT : Type.EXISTS;
-      matches.conditions().add(new ExistentialPatternImpl(inner.joined(), type));
+      boolean negated = group.word() == Group.Word.NOT;
+      matches.conditions().add(new ExistentialPatternImpl(inner.joined(), negated ? NOT : EXISTS));
     } else if (condition instanceof Test test) {
       addTest(test.expression(), scope, matches);
     } else {
@@ -146,10 +140,10 @@ final class RuleCompiler {
     Frame frame = new Frame();
     CompiledExpression code = expressions.condition(test, scope, frame);
     if (frame.variables().length == 0) {
-      throw new Refusal(
+      throw new Diagnostic(
           test.line(),
           "condition '"
-              + ExpressionFormatter.shown(test)
+              + sourceOf(test)
               + "' does not depend on any fact; reference a fact or remove it");
     }
     matches.conditions().add(new EvalImpl(test(code, test.line(), frame)));
@@ -164,8 +158,7 @@ final class RuleCompiler {
     Scope.Definition subject =
         frame -> {
           int place = frame.place(fact);
-          return new CompiledExpression(
-              io.rulemaker.rules.language.Type.of(type, null), facts -> facts[place]);
+          return new CompiledExpression(Type.of(type, null), facts -> facts[place]);
         };
     if (pattern.binding() != null) {
       scope.define(pattern.binding(), subject, pattern.line());
@@ -185,11 +178,10 @@ final class RuleCompiler {
       }
     }
     if (!matches.facts().isEmpty()) {
+      // This constraint always holds; it only charges each joined combination to the budget.
+      Variable<?>[] joined = {fact, matches.facts().get(matches.facts().size() - 1)};
       matched.addConstraint(
-          new FactConstraint(
-              name("count"),
-              new Variable<?>[] {fact, matches.facts().get(matches.facts().size() - 1)},
-              facts -> counted(pattern.line(), facts)));
+          new FactConstraint(name("count"), joined, facts -> counted(pattern.line(), facts)));
     }
     matches.conditions().add(matched);
     matches.facts().add(fact);
@@ -200,21 +192,21 @@ final class RuleCompiler {
         line,
         facts,
         () -> {
-          Work.match();
+          EvaluationBudget.match();
           return true;
         });
   }
 
   private Class<?> typeOf(Pattern pattern) {
     if (pattern.source() == null) {
-      return vocabulary.record(pattern.type(), "fact", pattern.line());
+      return conclusions.vocabulary().record(pattern.type(), "fact", pattern.line());
     }
     return switch (pattern.type()) {
       case "String" -> String.class;
       case "Number", "Integer", "Long", "Double" -> Number.class;
       case "Object" -> Object.class;
       default ->
-          throw new Refusal(
+          throw new Diagnostic(
               pattern.line(),
               "'from' yields strings or numbers, not '"
                   + pattern.type()
@@ -226,18 +218,15 @@ final class RuleCompiler {
   private void setSource(DeclarationImpl<?> fact, Pattern pattern, Scope scope) {
     Frame frame = new Frame();
     CompiledExpression list = expressions.compile(pattern.source(), scope, frame);
-    if (!list.type().fits(io.rulemaker.rules.language.Type.LIST)) {
-      throw new Refusal(
+    if (!list.type().fits(Type.LIST)) {
+      throw new Diagnostic(
           pattern.line(),
-          "'from' requires a list, but '"
-              + ExpressionFormatter.shown(pattern.source())
-              + "' is "
-              + list.type()
-              + "; use a list such as List.of( \"a\", \"b\" )");
+          "'from' requires a list, but '%s' is %s; use a list such as List.of( \"a\", \"b\" )"
+              .formatted(sourceOf(pattern.source()), list.type()));
     }
     Variable<?>[] facts = frame.variables();
     if (facts.length > 1) {
-      throw new Refusal(
+      throw new Diagnostic(
           pattern.line(), "'from' references more than one fact; use the fields of a single fact");
     }
     fact.setSource(
@@ -247,14 +236,11 @@ final class RuleCompiler {
   }
 
   private Object list(CompiledExpression list, int line, Object... facts) {
-    Object values = guard.run(line, facts, () -> list.value(facts));
+    Object values = value(list, line, facts);
     return values == null ? List.of() : values;
   }
 
-  /**
-   * Adds each operand of a conjunction as a separate constraint, so that the engine can use
-   * indexes.
-   */
+  /** Adds each operand of a conjunction separately, so that the engine can use indexes. */
   private void addConstraint(
       PatternImpl<?> matched, Variable<?> fact, Expression test, Scope within) {
     if (test instanceof Binary both && both.operator().equals("&&")) {
@@ -274,24 +260,21 @@ final class RuleCompiler {
     matched.addConstraint(constraint);
   }
 
-  /**
-   * Adds an index, so that the engine can join on equal strings without comparing every pair of
-   * facts.
-   */
+  /** Adds an index, so that the engine joins on equal strings without comparing every pair. */
   private void setIndex(FactConstraint constraint, Variable<?> fact, Binary equal, Scope within) {
-    for (boolean turned : new boolean[] {false, true}) {
+    for (boolean swapped : new boolean[] {false, true}) {
       Frame own = new Frame();
       own.place(fact);
       CompiledExpression key =
-          expressions.compile(turned ? equal.right() : equal.left(), within, own);
+          expressions.compile(swapped ? equal.right() : equal.left(), within, own);
       Frame others = new Frame();
       CompiledExpression wanted =
-          expressions.compile(turned ? equal.left() : equal.right(), within, others);
+          expressions.compile(swapped ? equal.left() : equal.right(), within, others);
       if (own.variables().length == 1
           && others.variables().length == 1
           && others.variables()[0] != fact
-          && key.type().is(io.rulemaker.rules.language.Type.TEXT)
-          && wanted.type().is(io.rulemaker.rules.language.Type.TEXT)) {
+          && key.type().is(Type.TEXT)
+          && wanted.type().is(Type.TEXT)) {
         int line = equal.line();
         constraint.setIndex(
             new BetaIndexImpl<Object, Object, String>(
@@ -306,28 +289,24 @@ final class RuleCompiler {
     }
   }
 
-  /** Generates index ids, which the engine requires to be unique. */
-  private static final java.util.concurrent.atomic.AtomicInteger NEXT_INDEX_ID =
-      new java.util.concurrent.atomic.AtomicInteger(1_000_000);
-
   private Object value(CompiledExpression code, int line, Object... facts) {
     return guard.run(line, facts, () -> code.value(facts));
   }
 
   private void addAccumulate(Accumulate accumulate, Scope scope, Matches matches) {
-    List<List<Condition>> ways = BranchExpander.of(List.of(accumulate.source()));
-    if (ways.size() > 1 || ways.get(0).stream().anyMatch(Accumulate.class::isInstance)) {
-      throw new Refusal(
+    List<List<Condition>> branches = BranchExpander.of(List.of(accumulate.source()));
+    if (branches.size() > 1 || branches.get(0).stream().anyMatch(Accumulate.class::isInstance)) {
+      throw new Diagnostic(
           accumulate.line(),
           "'accumulate' supports only patterns joined by 'and'; move the rest to a"
               + " separate condition");
     }
     Scope own = scope.inner();
     Matches inner = matches.inner();
-    ways.get(0).forEach(condition -> add(condition, own, inner));
+    branches.get(0).forEach(condition -> add(condition, own, inner));
     List<Variable<?>> facts = inner.facts().subList(matches.facts().size(), inner.facts().size());
     if (facts.isEmpty()) {
-      throw new Refusal(accumulate.line(), "'accumulate' has no source pattern; add one");
+      throw new Diagnostic(accumulate.line(), "'accumulate' has no source pattern; add one");
     }
     Variable<Object[]> row = new DeclarationImpl<>(Object[].class, name("row"));
     Variable<?>[] matched = facts.toArray(new Variable<?>[0]);
@@ -337,11 +316,8 @@ final class RuleCompiler {
         .filter(pattern -> pattern.getPatternVariable() == matched[matched.length - 1])
         .forEach(pattern -> pattern.addBinding(RowBinding.of(row, matched)));
     DeclarationImpl<?> rows = new DeclarationImpl<>(List.class, name("rows"));
-    matches
-        .conditions()
-        .add(
-            new AccumulatePatternImpl<>(
-                inner.joined(), null, new AccumulateFunction(row, RowAccumulator::new).as(rows)));
+    AccumulateFunction collector = new AccumulateFunction(row, RowAccumulator::new).as(rows);
+    matches.conditions().add(new AccumulatePatternImpl<>(inner.joined(), null, collector));
     Scope.Definition result = null;
     for (Reduction function : accumulate.functions()) {
       Scope.Definition reduced = frame -> reduced(function, own, matched, rows, frame);
@@ -370,29 +346,22 @@ final class RuleCompiler {
   private CompiledExpression reduced(
       Reduction function, Scope scope, Variable<?>[] matched, Variable<?> rows, Frame frame) {
     if (!Functions.AGGREGATE_FUNCTIONS.contains(function.function())) {
-      throw new Refusal(
-          function.line(),
-          "unknown accumulate function '"
-              + function.function()
-              + "'; "
-              + WordSuggester.proposal(
-                  function.function(),
-                  Functions.AGGREGATE_FUNCTIONS,
-                  "use one of "
-                      + Functions.AGGREGATE_FUNCTIONS.stream()
-                          .sorted()
-                          .collect(Collectors.joining(" "))));
+      List<String> known = Functions.AGGREGATE_FUNCTIONS.stream().sorted().toList();
+      String remedy =
+          WordSuggester.proposal(
+              function.function(), known, "use one of " + String.join(" ", known));
+      throw new Diagnostic(
+          function.line(), "unknown accumulate function '" + function.function() + "'; " + remedy);
     }
     Frame inner = new Frame();
     CompiledExpression argument =
         function.argument() == null
-            ? new CompiledExpression(io.rulemaker.rules.language.Type.ANY, facts -> true)
+            ? new CompiledExpression(Type.ANY, facts -> true)
             : expressions.compile(function.argument(), scope, inner);
     boolean collects = function.function().startsWith("collect");
     if (function.argument() == null && collects) {
       int place = inner.place(matched[matched.length - 1]);
-      argument =
-          new CompiledExpression(io.rulemaker.rules.language.Type.ANY, facts -> facts[place]);
+      argument = new CompiledExpression(Type.ANY, facts -> facts[place]);
     }
     int rowsPlace = frame.place(rows);
     int[] inRow = new int[inner.variables().length];
@@ -402,18 +371,14 @@ final class RuleCompiler {
       outside[i] = inRow[i] < 0 ? frame.place(inner.variables()[i]) : -1;
     }
     CompiledExpression each = argument;
-    io.rulemaker.rules.language.Type type =
-        collects
-            ? io.rulemaker.rules.language.Type.LIST
-            : function.function().matches("min|max")
-                ? each.type()
-                : io.rulemaker.rules.language.Type.NUMBER;
+    Type type =
+        collects ? Type.LIST : function.function().matches("min|max") ? each.type() : Type.NUMBER;
     return new CompiledExpression(
         type,
         facts -> {
           List<Object> values = new ArrayList<>();
           for (Object match : (List<?>) facts[rowsPlace]) {
-            Work.look();
+            EvaluationBudget.step();
             Object[] seen = new Object[inRow.length];
             for (int i = 0; i < seen.length; i++) {
               seen[i] = inRow[i] < 0 ? facts[outside[i]] : ((Object[]) match)[inRow[i]];
@@ -426,19 +391,15 @@ final class RuleCompiler {
 
   private FactConstraint test(CompiledExpression code, int line, Frame frame) {
     return new FactConstraint(
-        name("test"),
-        frame.variables(),
-        facts ->
-            guard.run(
-                line,
-                facts,
-                () -> {
-                  Work.look();
-                  return Boolean.TRUE.equals(code.value(facts));
-                }));
+        name("test"), frame.variables(), facts -> guard.run(line, facts, () -> holds(code, facts)));
   }
 
-  private String name(String begin) {
-    return begin + " " + names++ + " of " + id;
+  private static boolean holds(CompiledExpression condition, Object[] facts) {
+    EvaluationBudget.step();
+    return Boolean.TRUE.equals(condition.value(facts));
+  }
+
+  private String name(String prefix) {
+    return prefix + " " + names++ + " of " + id;
   }
 }

@@ -1,6 +1,6 @@
 package io.rulemaker.rules.language;
 
-/** Thrown when a rule fails at run time. */
+/** Thrown when a rule fails at run time. The message states the facts, problem and remedy. */
 public final class RuleFailure extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -8,10 +8,6 @@ public final class RuleFailure extends RuntimeException {
   private final int line;
   private final String rule;
 
-  /**
-   * Creates the failure of a rule at a line of a file. The message states the facts involved, the
-   * problem and the remedy.
-   */
   RuleFailure(String file, int line, String rule, String what, Throwable cause) {
     super(what, cause, false, false);
     this.file = file;
@@ -19,7 +15,6 @@ public final class RuleFailure extends RuntimeException {
     this.rule = rule;
   }
 
-  /** Returns the file of the rule. */
   public String file() {
     return file;
   }
@@ -29,7 +24,6 @@ public final class RuleFailure extends RuntimeException {
     return line;
   }
 
-  /** Returns the name of the rule. */
   public String rule() {
     return rule;
   }

@@ -1,16 +1,15 @@
 package io.rulemaker.rules.language;
 
+import static io.rulemaker.rules.language.ExpressionFormatter.sourceOf;
+
 import io.rulemaker.rules.demand.FencingDemand;
 import io.rulemaker.rules.demand.OrderDemand;
 import io.rulemaker.rules.fact.FailCount;
 import io.rulemaker.rules.fact.LastStart;
 import io.rulemaker.rules.fact.Running;
-import io.rulemaker.rules.language.Syntax.Accumulate;
 import io.rulemaker.rules.language.Syntax.Conclusion;
-import io.rulemaker.rules.language.Syntax.Condition;
 import io.rulemaker.rules.language.Syntax.Constraint;
 import io.rulemaker.rules.language.Syntax.Expression;
-import io.rulemaker.rules.language.Syntax.Group;
 import io.rulemaker.rules.language.Syntax.Literal;
 import io.rulemaker.rules.language.Syntax.Name;
 import io.rulemaker.rules.language.Syntax.Pattern;
@@ -30,7 +29,7 @@ final class RuleLint {
 
   private final RuleText rule;
   private final TypeResolver vocabulary;
-  private final List<Refusal> warnings = new ArrayList<>();
+  private final List<Diagnostic> warnings = new ArrayList<>();
   private final List<String> words;
 
   private RuleLint(RuleText rule, TypeResolver vocabulary) {
@@ -42,12 +41,12 @@ final class RuleLint {
   /**
    * Returns the warnings for a rule that compiled successfully.
    *
-   * @throws Refusal if the rule can only do harm
+   * @throws Diagnostic if the rule creates an ordering cycle
    */
-  static List<Refusal> warnings(RuleText rule, TypeResolver vocabulary) {
+  static List<Diagnostic> warnings(RuleText rule, TypeResolver vocabulary) {
     RuleLint lint = new RuleLint(rule, vocabulary);
     lint.checkConclusions();
-    patterns(rule.conditions()).forEach(lint::lintPattern);
+    rule.patterns().forEach(lint::lintPattern);
     return lint.warnings;
   }
 
@@ -55,29 +54,15 @@ final class RuleLint {
     warnings.add(CompiledPolicy.warning(line, rule, what));
   }
 
-  /** Returns all patterns in the conditions, including nested ones. */
-  static Stream<Pattern> patterns(List<Condition> conditions) {
-    return conditions.stream()
-        .flatMap(
-            condition -> {
-              if (condition instanceof Group group) {
-                return patterns(group.conditions());
-              } else if (condition instanceof Accumulate accumulate) {
-                return patterns(List.of(accumulate.source()));
-              }
-              return condition instanceof Pattern pattern ? Stream.of(pattern) : Stream.empty();
-            });
-  }
-
   private void checkConclusions() {
-    rule.ignored()
-        .forEach(
-            word ->
-                warn(
-                    word.line(),
-                    "uses '"
-                        + word
-                        + "', which has no effect because results do not depend on firing order; remove it"));
+    for (Token attribute : rule.ignored()) {
+      warn(
+          attribute.line(),
+          "uses '"
+              + attribute
+              + "', which has no effect because results do not depend on"
+              + " firing order; remove it");
+    }
     if (rule.conclusions().isEmpty()) {
       warn(rule.line(), "has no conclusion; add one with insertLogical, or remove the rule");
     }
@@ -87,31 +72,31 @@ final class RuleLint {
             conclusion.line(),
             "inserts a conclusion that is never retracted; use insertLogical instead of insert");
       }
-      Class<?> demand = vocabulary.find(conclusion.demand().type());
-      checkConclusionScope(demand, conclusion);
+      Class<?> type = vocabulary.find(conclusion.call().type());
+      checkConclusionScope(type, conclusion);
       checkNodeSource(conclusion);
-      if (demand == OrderDemand.class) {
+      if (type == OrderDemand.class) {
         checkOrderingCycle(conclusion);
       }
     }
   }
 
-  private void checkConclusionScope(Class<?> demand, Conclusion conclusion) {
-    List<Expression> values = conclusion.demand().arguments();
+  private void checkConclusionScope(Class<?> type, Conclusion conclusion) {
+    List<Expression> values = conclusion.call().arguments();
     boolean ban =
-        demand == NodeBan.class
-            || demand == LocationScore.class
+        type == NodeBan.class
+            || type == LocationScore.class
                 && values.get(2) instanceof Literal score
                 && score.value() instanceof Number number
                 && number.longValue() <= -1000000;
-    if (ban && isAny(values.get(0)) && isAny(values.get(1))) {
+    if (ban && isUnconstrained(values.get(0)) && isUnconstrained(values.get(1))) {
       warn(
           conclusion.line(),
           "bans every resource from every node, so nothing can run; restrict the"
               + " resources or nodes");
     }
-    if (demand == FencingDemand.class && isAny(values.get(0))) {
-      String node = ExpressionFormatter.shown(values.get(0));
+    if (type == FencingDemand.class && isUnconstrained(values.get(0))) {
+      String node = sourceOf(values.get(0));
       warn(
           conclusion.line(),
           "fences every node whenever its other conditions match; add a constraint on '"
@@ -122,12 +107,9 @@ final class RuleLint {
     }
   }
 
-  /**
-   * Warns if a conclusion about one resource takes its node from a pattern that matches any
-   * resource.
-   */
+  /** Warns if a conclusion about one resource takes its node from a pattern for any resource. */
   private void checkNodeSource(Conclusion conclusion) {
-    List<Expression> values = conclusion.demand().arguments();
+    List<Expression> values = conclusion.call().arguments();
     if (values.size() < 2
         || !(values.get(0) instanceof Name resource)
         || !(values.get(1) instanceof Name node)) {
@@ -141,36 +123,24 @@ final class RuleLint {
         && where.constraints().stream().noneMatch(RuleLint::namesResource)) {
       warn(
           where.line(),
-          "matches '"
-              + where.type()
-              + "' for any resource, not only "
-              + resource.name()
-              + "; write "
-              + where.type()
-              + "( resource == "
-              + resource.name()
-              + ", … ), or bind $other : resource if that is intended");
+          ("matches '%1$s' for any resource, not only %2$s; write %1$s( resource == %2$s, … ),"
+                  + " or bind $other : resource if that is intended")
+              .formatted(where.type(), resource.name()));
     }
   }
 
   private static boolean namesResource(Constraint constraint) {
     return Stream.of(constraint.bound(), constraint.test())
-        .anyMatch(
-            each -> each != null && ExpressionFormatter.shown(each).matches(".*\\bresource\\b.*"));
+        .anyMatch(each -> each != null && sourceOf(each).matches(".*\\bresource\\b.*"));
   }
 
   /** Returns whether a variable ranges over all facts of its type, without any constraint. */
-  private boolean isAny(Expression value) {
-    return value instanceof Name name
-        && rule.conditions().stream()
-            .filter(Pattern.class::isInstance)
-            .map(Pattern.class::cast)
-            .anyMatch(
-                pattern ->
-                    pattern.constraints().stream().allMatch(each -> each.test() == null)
-                        && binds(pattern, name.name())
-                        && pattern.constraints().stream()
-                            .allMatch(each -> Collections.frequency(words, each.binding()) == 1));
+  private boolean isUnconstrained(Expression value) {
+    Pattern pattern = value instanceof Name name ? binding(name.name()) : null;
+    return pattern != null
+        && pattern.constraints().stream()
+            .allMatch(
+                each -> each.test() == null && Collections.frequency(words, each.binding()) == 1);
   }
 
   private static boolean binds(Pattern pattern, String name) {
@@ -182,12 +152,10 @@ final class RuleLint {
    * and so form a cycle.
    */
   private void checkOrderingCycle(Conclusion conclusion) {
-    List<Expression> values = conclusion.demand().arguments();
+    List<Expression> values = conclusion.call().arguments();
     if (!(values.get(0) instanceof Name first)
         || !(values.get(values.size() == 5 ? 2 : 1) instanceof Name then)
-        || values.size() == 5
-            && !ExpressionFormatter.shown(values.get(1))
-                .equals(ExpressionFormatter.shown(values.get(3)))) {
+        || values.size() == 5 && !sourceOf(values.get(1)).equals(sourceOf(values.get(3)))) {
       return;
     }
     Pattern one = binding(first.name());
@@ -197,49 +165,36 @@ final class RuleLint {
     }
     Pattern later = rule.conditions().indexOf(one) < rule.conditions().indexOf(other) ? other : one;
     Pattern earlier = later == one ? other : one;
-    List<String> asked = tests(earlier);
-    List<String> own = new ArrayList<>();
-    for (String test : tests(later)) {
-      boolean mutual =
-          earlier.constraints().stream()
-              .filter(each -> each.binding() != null)
-              .flatMap(
-                  each ->
-                      Stream.of("==", "!=")
-                          .flatMap(
-                              sign ->
-                                  Stream.of(
-                                      ExpressionFormatter.shown(each.bound())
-                                          + " "
-                                          + sign
-                                          + " "
-                                          + each.binding(),
-                                      each.binding()
-                                          + " "
-                                          + sign
-                                          + " "
-                                          + ExpressionFormatter.shown(each.bound()))))
-              .anyMatch(test::equals);
-      if (!mutual) {
-        own.add(test);
+    List<String> ownTests = new ArrayList<>(tests(later));
+    ownTests.removeAll(symmetricTests(earlier));
+    if (ownTests.equals(tests(earlier))) {
+      throw new Diagnostic(
+          conclusion.line(),
+          ("rule '%s' orders each pair of resources in both directions, so neither"
+                  + " can start; break the tie, for example with 'id > %s'")
+              .formatted(rule.name(), (later == other ? first : then).name()));
+    }
+  }
+
+  /** Returns the {@code ==} and {@code !=} tests against the fields that a pattern binds. */
+  private static List<String> symmetricTests(Pattern pattern) {
+    List<String> tests = new ArrayList<>();
+    for (Constraint constraint : pattern.constraints()) {
+      if (constraint.binding() != null) {
+        String field = sourceOf(constraint.bound());
+        for (String operator : List.of(" == ", " != ")) {
+          tests.add(field + operator + constraint.binding());
+          tests.add(constraint.binding() + operator + field);
+        }
       }
     }
-    if (own.equals(asked)) {
-      throw new Refusal(
-          conclusion.line(),
-          "rule '"
-              + rule.name()
-              + "' orders each pair of resources in both directions, so neither can start;"
-              + " break the tie, for example with 'id > "
-              + (later == other ? first : then).name()
-              + "'");
-    }
+    return tests;
   }
 
   private static List<String> tests(Pattern pattern) {
     return pattern.constraints().stream()
         .filter(each -> each.test() != null)
-        .map(each -> ExpressionFormatter.shown(each.test()))
+        .map(each -> sourceOf(each.test()))
         .sorted()
         .toList();
   }

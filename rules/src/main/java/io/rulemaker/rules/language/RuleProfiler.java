@@ -1,6 +1,5 @@
 package io.rulemaker.rules.language;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -22,15 +21,19 @@ public final class RuleProfiler {
 
   private static final class Time {
     long nanos;
-    int looks;
+    int steps;
+
+    RuleTiming of(RuleGuard rule) {
+      return new RuleTiming(rule.file(), rule.rule(), nanos, steps);
+    }
   }
 
   /**
    * The time spent in one rule.
    *
-   * @param looks the number of fact combinations that the rule evaluated
+   * @param steps the number of fact combinations that the rule evaluated
    */
-  public record RuleTiming(String file, String rule, long nanos, int looks) {}
+  public record RuleTiming(String file, String rule, long nanos, int steps) {}
 
   private RuleProfiler(LongSupplier clock) {
     this.clock = clock;
@@ -51,17 +54,10 @@ public final class RuleProfiler {
     } finally {
       current = null;
     }
-    Map<String, RuleTiming> sums =
-        new HashMap<>(); // merge the engine rules generated for the branches of an "or"
-    measured.times.forEach(
-        (rule, time) ->
-            sums.merge(
-                rule.file() + "\n" + rule.rule(),
-                new RuleTiming(rule.file(), rule.rule(), time.nanos, time.looks),
-                (a, b) -> new RuleTiming(a.file, a.rule, a.nanos + b.nanos, a.looks + b.looks)));
-    List<RuleTiming> all = new ArrayList<>(sums.values());
-    all.sort(Comparator.comparingLong(RuleTiming::nanos).reversed());
-    return all;
+    return measured.times.entrySet().stream()
+        .map(each -> each.getValue().of(each.getKey()))
+        .sorted(Comparator.comparingLong(RuleTiming::nanos).reversed())
+        .toList();
   }
 
   /** Records that a rule starts evaluating facts. Null marks the end of evaluation. */
@@ -79,7 +75,7 @@ public final class RuleProfiler {
     }
     last = rule == null ? null : times.computeIfAbsent(rule, each -> new Time());
     if (last != null) {
-      last.looks++;
+      last.steps++;
     }
     sinceNanos = now;
   }

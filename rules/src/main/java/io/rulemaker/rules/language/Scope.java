@@ -13,7 +13,7 @@ final class Scope {
   }
 
   private final Map<String, Definition> names;
-  private final Set<String> hidden;
+  private final Set<String> definedAnywhere;
   private final Definition subject;
 
   /** Creates an empty scope. */
@@ -21,33 +21,27 @@ final class Scope {
     this(new HashMap<>(), new HashSet<>(), null);
   }
 
-  private Scope(Map<String, Definition> names, Set<String> hidden, Definition subject) {
+  private Scope(Map<String, Definition> names, Set<String> definedAnywhere, Definition subject) {
     this.names = names;
-    this.hidden = hidden;
+    this.definedAnywhere = definedAnywhere;
     this.subject = subject;
   }
 
-  /**
-   * Returns a view of this scope in which the components of the given fact are also visible by
-   * name.
-   */
+  /** Returns a view of this scope in which the components of a fact are also visible by name. */
   Scope within(Definition fact) {
-    return new Scope(names, hidden, fact);
+    return new Scope(names, definedAnywhere, fact);
   }
 
-  /**
-   * Returns a nested scope that inherits these names. Names defined in it are not visible in this
-   * scope.
-   */
+  /** Returns a nested scope that inherits these names. Its own names are not visible outside. */
   Scope inner() {
-    return new Scope(new HashMap<>(names), hidden, null);
+    return new Scope(new HashMap<>(names), definedAnywhere, null);
   }
 
   void define(String name, Definition definition, int line) {
     if (names.put(name, definition) != null) {
-      throw new Refusal(line, "variable '" + name + "' is already bound; use another name");
+      throw new Diagnostic(line, "variable '" + name + "' is already bound; use another name");
     }
-    hidden.add(name);
+    definedAnywhere.add(name);
   }
 
   Definition find(String name) {
@@ -60,7 +54,7 @@ final class Scope {
 
   /** Returns whether a name is defined elsewhere in the rule but is not visible here. */
   boolean isOutOfScope(String name) {
-    return hidden.contains(name) && !names.containsKey(name);
+    return definedAnywhere.contains(name) && !names.containsKey(name);
   }
 
   /** Returns the fact whose constraints are being compiled, or null. */

@@ -1,6 +1,7 @@
 package io.rulemaker.rules.language;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The syntax tree of a policy file. Line numbers are 1-based. */
 final class Syntax {
@@ -9,10 +10,7 @@ final class Syntax {
   /** A parsed policy file. */
   record PolicyFile(String packageName, List<Import> imports, List<RuleText> rules) {}
 
-  /**
-   * An import. {@code name} ends in {@code .*} for a whole package, and begins with {@code static }
-   * for the constants of an enum.
-   */
+  /** An import; the name ends in {@code .*} for a whole package. */
   record Import(String name, int line) {}
 
   /**
@@ -33,16 +31,33 @@ final class Syntax {
       boolean on,
       boolean endangers,
       String body,
-      int line) {}
+      int line) {
 
-  /**
-   * An {@code insertLogical( new … )} statement, or an {@code insert} statement if {@code logical}
-   * is false.
-   */
-  record Conclusion(New demand, boolean logical, int line) {}
+    /** Returns all patterns of the rule, including nested ones. */
+    Stream<Pattern> patterns() {
+      return Syntax.patterns(conditions);
+    }
+  }
+
+  /** Returns all patterns in the conditions, including nested ones. */
+  static Stream<Pattern> patterns(List<Condition> conditions) {
+    return conditions.stream().flatMap(Syntax::patterns);
+  }
+
+  private static Stream<Pattern> patterns(Condition condition) {
+    if (condition instanceof Group group) {
+      return patterns(group.conditions());
+    } else if (condition instanceof Accumulate accumulate) {
+      return patterns(accumulate.source());
+    }
+    return condition instanceof Pattern pattern ? Stream.of(pattern) : Stream.empty();
+  }
+
+  /** An {@code insertLogical( new … )} statement, or {@code insert} if it is not logical. */
+  record Conclusion(New call, boolean logical, int line) {}
 
   /** A condition of a rule. */
-  sealed interface Condition permits Pattern, Group, Accumulate, Test {
+  sealed interface Condition {
     int line();
   }
 
@@ -85,8 +100,7 @@ final class Syntax {
   record Test(Expression expression, int line) implements Condition {}
 
   /** An expression with a value. */
-  sealed interface Expression
-      permits Literal, Name, Member, Element, Call, New, Unary, Binary, Choice, Values, Cast {
+  sealed interface Expression {
     int line();
   }
 
@@ -109,7 +123,10 @@ final class Syntax {
   /** A constructor call: {@code new type( arguments )}. */
   record New(String type, List<Expression> arguments, int line) implements Expression {}
 
-  /** A unary operation: {@code !of} or {@code -of}. */
+  /**
+   * A unary operation: {@code !of}, {@code -of}, or the internal {@code untrue}, which holds if its
+   * operand is false or missing.
+   */
   record Unary(String operator, Expression of, int line) implements Expression {}
 
   /** A binary operation. */

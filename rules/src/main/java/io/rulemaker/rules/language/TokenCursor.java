@@ -8,9 +8,7 @@ import java.util.Set;
 final class TokenCursor {
   private static final Set<String> STATEMENTS = Set.of("rule", "import", "package");
 
-  /**
-   * The maximum nesting depth. Prevents stack overflow and is far above what real policies need.
-   */
+  /** The maximum nesting depth. It prevents stack overflow and is far above what policies need. */
   private static final int MAX_DEPTH = 100;
 
   private final List<Token> tokens;
@@ -46,18 +44,17 @@ final class TokenCursor {
 
   /** Consumes the next token if it is the given word or symbol. */
   boolean take(String word) {
-    boolean there = peek().is(word);
-    if (there) {
+    boolean matches = peek().is(word);
+    if (matches) {
       next();
     }
-    return there;
+    return matches;
   }
 
   void expect(String word, String where) {
     if (!take(word)) {
       Token found = peek();
-      throw new Refusal(
-          found.line(), "missing '" + word + "' " + where + "; add it before '" + found + "'");
+      throw found.error("missing '" + word + "' " + where + "; add it before '" + found + "'");
     }
   }
 
@@ -67,7 +64,7 @@ final class TokenCursor {
     do {
       Token part = next();
       if (part.kind() != Kind.NAME && !(part.is("*") && name.length() > 0)) {
-        throw new Refusal(part.line(), "unexpected '" + part + "'; expected " + what);
+        throw part.error("unexpected '" + part + "'; expected " + what);
       }
       name.append(name.length() > 0 ? "." : "").append(part.text());
     } while (take("."));
@@ -86,8 +83,7 @@ final class TokenCursor {
 
   void enter() {
     if (++depth > MAX_DEPTH) {
-      throw new Refusal(
-          peek().line(), "parentheses are nested too deeply; simplify the expression");
+      throw peek().error("parentheses are nested too deeply; simplify the expression");
     }
   }
 

@@ -2,6 +2,7 @@ package io.rulemaker.rules.language;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -46,24 +47,12 @@ record Type(Class<?> raw, String meaning) {
 
   @Override
   public String toString() {
-    if (is(TEXT)) {
-      return "a string";
-    }
-    if (is(NUMBER)) {
-      return "a number";
-    }
-    if (is(BOOLEAN)) {
-      return "a boolean";
-    }
-    if (is(LIST)) {
-      return "a list";
-    }
-    if (is(MAP)) {
-      return "a map";
-    }
-    if (is(NULL)) {
-      return "null";
-    }
-    return is(ANY) ? "a value" : "a " + raw.getSimpleName();
+    return switch (raw.getSimpleName()) {
+      case "String", "Number", "Boolean", "List", "Map" ->
+          "a " + raw.getSimpleName().toLowerCase(Locale.ROOT);
+      case "Void" -> "null";
+      case "Object" -> "a value";
+      default -> "a " + raw.getSimpleName();
+    };
   }
 }

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 
 /** Resolves the fact and conclusion types that a policy file can use, based on its imports. */
 final class TypeResolver {
-  private static final List<Class<?>> WORDS =
+  private static final List<Class<?>> ENUMS =
       List.of(
           NodeKind.class,
           ResourceKind.class,
@@ -32,7 +32,7 @@ final class TypeResolver {
   private static final String ROOT = "io.rulemaker.rules.";
 
   /** The subpackages of the vocabulary. The first three are intended for user rules. */
-  private static final List<String> PARTS =
+  private static final List<String> SUBPACKAGES =
       List.of("fact", "place", "demand", "observe", "act", "order", "fence", "control", "report");
 
   private static final Set<String> JAVA_TYPE_NAMES =
@@ -56,7 +56,7 @@ final class TypeResolver {
    * @param builtIn whether the file overrides built-in rules, which have access to more types
    * @param problems receives an error for each rejected import
    */
-  TypeResolver(List<Import> imports, boolean builtIn, List<Refusal> problems) {
+  TypeResolver(List<Import> imports, boolean builtIn, List<Diagnostic> problems) {
     this.builtIn = builtIn;
     for (Import wanted : imports) {
       String name = wanted.name();
@@ -66,8 +66,9 @@ final class TypeResolver {
       String part = name.startsWith(ROOT) ? name.substring(ROOT.length()) : "";
       Class<?> type = load(name);
       if (part.equals("*")) {
-        PARTS.subList(0, 3).forEach(each -> packages.add(ROOT + each));
-      } else if (part.endsWith(".*") && PARTS.contains(part.substring(0, part.length() - 2))) {
+        SUBPACKAGES.subList(0, 3).forEach(each -> packages.add(ROOT + each));
+      } else if (part.endsWith(".*")
+          && SUBPACKAGES.contains(part.substring(0, part.length() - 2))) {
         packages.add(name.substring(0, name.length() - 2));
       } else if (type != null) {
         types.add(type);
@@ -79,7 +80,7 @@ final class TypeResolver {
 
   /** Returns the record type with this simple name from any vocabulary package, if there is one. */
   static Optional<Class<? extends Record>> record(String name) {
-    return PARTS.stream()
+    return SUBPACKAGES.stream()
         .<Class<?>>map(part -> load(ROOT + part + "." + name))
         .filter(type -> type != null && type.isRecord())
         .<Class<? extends Record>>map(type -> type.asSubclass(Record.class))
@@ -95,41 +96,40 @@ final class TypeResolver {
    * Returns the error for an invalid import. Imports the type that was probably intended, to avoid
    * follow-up errors.
    */
-  private Refusal unknownImport(Import wanted) {
+  private Diagnostic unknownImport(Import wanted) {
     String name = wanted.name();
-    String simple = name.substring(name.lastIndexOf('.') + 1);
-    String meant = null;
+    String simple = Vocabulary.simpleName(name);
+    String suggestion = null;
     if (simple.equals("*") && name.startsWith("io.rulemaker.")) {
-      PARTS.subList(0, 3).forEach(each -> packages.add(ROOT + each));
-      meant =
+      SUBPACKAGES.subList(0, 3).forEach(each -> packages.add(ROOT + each));
+      suggestion =
           WordSuggester.proposal(
-              name, PARTS.subList(0, 3).stream().map(each -> ROOT + each + ".*").toList(), null);
+              name,
+              SUBPACKAGES.subList(0, 3).stream().map(each -> ROOT + each + ".*").toList(),
+              null);
     } else {
       String near = WordSuggester.of(simple, all().map(Class::getSimpleName).toList()).orElse("");
       for (Class<?> type : all().filter(each -> each.getSimpleName().equals(near)).toList()) {
         types.add(type);
-        meant = "did you mean '" + type.getName() + "'";
+        suggestion = "did you mean '" + type.getName() + "'";
       }
     }
-    return new Refusal(
+    String general =
+        builtIn
+            ? "the built-in rules of this version use different facts: copy them again"
+                + " from 'rulemaker policy rules'"
+            : "a policy may import "
+                + ROOT
+                + "fact.*, place.* and demand.*, and java.util.List, Set and Map";
+    return new Diagnostic(
         wanted.line(),
-        "import '"
-            + name
-            + "' is not allowed; "
-            + (meant != null
-                ? meant
-                : builtIn
-                    ? "the built-in rules of this version use different facts: copy them again"
-                        + " from 'rulemaker policy rules'"
-                    : "a policy may import "
-                        + ROOT
-                        + "fact.*, place.* and demand.*, and java.util.List, Set and Map"));
+        "import '" + name + "' is not allowed; " + (suggestion != null ? suggestion : general));
   }
 
   /** Returns the vocabulary record or enum with the given fully qualified name, or null. */
   private static Class<?> load(String name) {
     if (!name.matches("io\\.rulemaker\\.rules\\.[a-z]+(\\.[A-Z][A-Za-z]*){1,2}")
-        || !PARTS.contains(name.substring(ROOT.length()).split("\\.")[0])) {
+        || !SUBPACKAGES.contains(name.substring(ROOT.length()).split("\\.")[0])) {
       return null;
     }
     int outer = name.indexOf('.', ROOT.length()) + 1;
@@ -144,7 +144,7 @@ final class TypeResolver {
   }
 
   private static Stream<Class<?>> all() {
-    return Stream.of(Vocabulary.FACTS, Vocabulary.CONCLUSION_TYPES, WORDS).flatMap(List::stream);
+    return Stream.of(Vocabulary.FACTS, Vocabulary.CONCLUSION_TYPES, ENUMS).flatMap(List::stream);
   }
 
   /** Resolves a simple or qualified name to a record or enum, or returns null if there is none. */
@@ -171,18 +171,18 @@ final class TypeResolver {
   /**
    * Resolves a name to a record type.
    *
-   * @param what {@code fact} or {@code demand}, used in error messages
-   * @throws Refusal with a suggested correction, if there is no such record
+   * @param what {@code fact} or {@code conclusion}, used in error messages
+   * @throws Diagnostic with a suggested correction, if there is no such record
    */
   Class<?> record(String name, String what, int line) {
     Class<?> type = find(name);
     if (type != null && type.isRecord()) {
       return type;
     }
-    Class<?> hidden = type == null ? findIgnoringImports(name) : null;
-    if (hidden != null) {
-      throw new Refusal(
-          line, "'" + name + "' is not imported; add import " + hidden.getName() + ";");
+    Class<?> unimported = type == null ? findIgnoringImports(name) : null;
+    if (unimported != null) {
+      throw new Diagnostic(
+          line, "'" + name + "' is not imported; add import " + unimported.getName() + ";");
     }
     List<String> names =
         (what.equals("fact")
@@ -190,21 +190,20 @@ final class TypeResolver {
                 : Vocabulary.CONCLUSION_TYPES.stream())
             .map(Class::getSimpleName)
             .toList();
-    throw new Refusal(
+    throw new Diagnostic(
         line,
-        "unknown "
-            + what
-            + " type '"
-            + name
-            + "'; "
-            + WordSuggester.proposal(name, names, "see docs/reference/vocabulary.md"));
+        "unknown %s type '%s'; %s"
+            .formatted(
+                what,
+                name,
+                WordSuggester.proposal(name, names, "see docs/reference/vocabulary.md")));
   }
 
   /** Looks up a type by simple name regardless of the imports. Returns null if there is none. */
   private Class<?> findIgnoringImports(String name) {
     return Stream.concat(
             all().filter(each -> each.getSimpleName().equals(name)),
-            PARTS.stream()
+            SUBPACKAGES.stream()
                 .filter(part -> builtIn)
                 .map(part -> load(ROOT + part + "." + name))
                 .filter(Objects::nonNull))
@@ -214,9 +213,9 @@ final class TypeResolver {
 
   /** Returns a suggested correction for a name that does not resolve to a type. */
   String suggestCorrection(String word) {
-    Class<?> hidden = find(word) == null ? findIgnoringImports(word) : null;
-    return hidden != null
-        ? "add import " + hidden.getName() + ";"
+    Class<?> unimported = find(word) == null ? findIgnoringImports(word) : null;
+    return unimported != null
+        ? "add import " + unimported.getName() + ";"
         : WordSuggester.proposal(
             word, all().map(Class::getSimpleName).toList(), "see docs/reference/vocabulary.md");
   }
@@ -227,24 +226,19 @@ final class TypeResolver {
   }
 
   /** Returns the component of a fact that best matches a parameter of a conclusion. */
-  static String componentFor(Class<?> fact, Class<?> demand, String parameter) {
+  static String componentFor(Class<?> fact, Class<?> conclusion, String parameter) {
     List<String> components = components(fact);
-    String meaning = meaning(demand, parameter);
+    String meaning = meaning(conclusion, parameter);
+    if (components.contains(parameter)) {
+      return parameter;
+    }
     return components.stream()
-        .filter(each -> each.equals(parameter))
+        .filter(each -> meaning != null && meaning.equals(meaning(fact, each)))
         .findFirst()
-        .or(
-            () ->
-                components.stream()
-                    .filter(each -> meaning != null && meaning.equals(meaning(fact, each)))
-                    .findFirst())
         .orElse(components.get(0));
   }
 
-  /**
-   * Returns {@code node} or {@code resource} if a component holds a node or resource name,
-   * otherwise null.
-   */
+  /** Returns {@code node} or {@code resource} if a component holds such a name, or else null. */
   static String meaning(Class<?> record, String component) {
     if (component.equals("node") || record == ClusterNode.class && component.equals("name")) {
       return "node";

@@ -11,14 +11,14 @@ import java.util.Optional;
 final class UnknownNames {
   private UnknownNames() {}
 
-  static Refusal refused(Name name, Scope scope) {
+  static Diagnostic diagnose(Name name, Scope scope) {
     String word = name.name();
     if (word.equals("INFINITY")) {
-      return new Refusal(
+      return new Diagnostic(
           name.line(), "'INFINITY' is not defined in policies; write 1000000 or -1000000");
     }
     if (scope.isOutOfScope(word)) {
-      return new Refusal(
+      return new Diagnostic(
           name.line(),
           "variable '"
               + word
@@ -31,40 +31,25 @@ final class UnknownNames {
       if (subject.raw().isRecord()) {
         List<String> components = TypeResolver.components(subject.raw());
         names.addAll(components);
-        return new Refusal(
+        String fields =
+            "available fields: " + String.join(", ", components) + "; strings must be quoted";
+        String remedy =
+            suggestEnumConstant(subject.raw(), word)
+                .orElseGet(() -> WordSuggester.proposal(ForeignSyntax.name(word), names, fields));
+        return new Diagnostic(
             name.line(),
-            "'"
-                + subject.raw().getSimpleName()
-                + "' has no field '"
-                + word
-                + "'; "
-                + suggestEnumConstant(subject.raw(), word)
-                    .orElseGet(
-                        () ->
-                            WordSuggester.proposal(
-                                ForeignSyntax.name(word),
-                                names,
-                                "available fields: "
-                                    + String.join(", ", components)
-                                    + "; strings must be quoted")));
+            "'%s' has no field '%s'; %s".formatted(subject.raw().getSimpleName(), word, remedy));
       }
     }
-    return new Refusal(
-        name.line(),
-        "undefined variable '"
-            + word
-            + "'; "
-            + WordSuggester.proposal(
-                word,
-                names,
-                word.startsWith("$")
-                    ? "bind it in a condition, such as ConfiguredResource( " + word + " : id )"
-                    : "strings must be quoted"));
+    String fallback =
+        word.startsWith("$")
+            ? "bind it in a condition, such as ConfiguredResource( " + word + " : id )"
+            : "strings must be quoted";
+    String remedy = WordSuggester.proposal(word, names, fallback);
+    return new Diagnostic(name.line(), "undefined variable '" + word + "'; " + remedy);
   }
 
-  /**
-   * Suggests the qualified name if the word is an enum constant of one of the record's components.
-   */
+  /** Suggests the qualified name if the word is a constant of one of the record's enum fields. */
   private static Optional<String> suggestEnumConstant(Class<?> record, String word) {
     return Arrays.stream(record.getRecordComponents())
         .map(RecordComponent::getType)

@@ -108,10 +108,7 @@ public final class Vocabulary {
         .findFirst();
   }
 
-  /**
-   * Returns the record with this simple name, including records used only by built-in rules and
-   * their overrides.
-   */
+  /** Like {@link #named}, but also finds records that only built-in rules and overrides use. */
   public static Optional<Class<? extends Record>> ofBuiltInRules(String name) {
     return named(name).or(() -> TypeResolver.record(name));
   }
@@ -124,6 +121,11 @@ public final class Vocabulary {
   /** Returns whether the named fact type is independent of the status. */
   static boolean isConfigured(String name) {
     return CONFIGURATION_FACTS.stream().anyMatch(type -> isNamed(type, name));
+  }
+
+  /** Returns a type name without its package. */
+  static String simpleName(String name) {
+    return name.substring(name.lastIndexOf('.') + 1);
   }
 
   /** Returns whether a name is the simple or fully qualified name of a type. */

@@ -26,27 +26,21 @@ public final class WordSuggester {
 
   private static boolean isSimilar(String wanted, String other) {
     return distance(wanted, other) <= Math.max(1, Math.min(wanted.length(), other.length()) / 3)
-        || isEnd(wanted, other)
+        || isSuffix(wanted, other)
         || other.length() > 3 && wanted.startsWith(other)
         || wanted.length() > 3 && other.startsWith(wanted);
   }
 
   private static int rank(String wanted, String other) {
-    return wanted.equals(other) ? 0 : isEnd(wanted, other) ? 1 : 1 + distance(wanted, other);
+    return wanted.equals(other) ? 0 : isSuffix(wanted, other) ? 1 : 1 + distance(wanted, other);
   }
 
-  /**
-   * Returns whether {@code wanted} is a suffix of {@code other}, as when Node is written for
-   * ClusterNode.
-   */
-  private static boolean isEnd(String wanted, String other) {
+  /** Returns whether {@code wanted} is a suffix of {@code other}, such as Node of ClusterNode. */
+  private static boolean isSuffix(String wanted, String other) {
     return wanted.length() > 3 && other.endsWith(wanted);
   }
 
-  /**
-   * Returns the edit distance: the number of insertions, deletions, substitutions and adjacent
-   * transpositions.
-   */
+  /** Returns the number of insertions, deletions, substitutions and swaps that turn a into b. */
   static int distance(String a, String b) {
     int[][] cost = new int[a.length() + 1][b.length() + 1];
     for (int i = 0; i <= a.length(); i++) {

@@ -1,8 +1,4 @@
 package io.rulemaker.rules.observe;
 
-/**
- * Concludes that a fail count is to be cleared (specification ST-44).
- *
- * @param reason the reason to log
- */
+/** Concludes that a fail count is cleared, with the reason to log (specification ST-44). */
 public record FailCountObsolete(String reason) {}

@@ -14,10 +14,7 @@ public record LossResponse(boolean resourceFails, boolean revocable) {
     return new LossResponse(false, false);
   }
 
-  /**
-   * Returns the conclusion to fence the node unless its connection is re-established from another
-   * node.
-   */
+  /** Returns the conclusion to fence the node unless another node re-establishes its connection. */
   public static LossResponse fenceUnlessReconnected() {
     return new LossResponse(false, true);
   }

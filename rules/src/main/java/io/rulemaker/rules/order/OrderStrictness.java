@@ -1,8 +1,4 @@
 package io.rulemaker.rules.order;
 
-/**
- * The strictness concluded for an ordering constraint (specification OG-4).
- *
- * @param strictness the strictness implied by its kind and score
- */
+/** The strictness that an ordering constraint's kind and score imply (specification OG-4). */
 public record OrderStrictness(Strictness strictness) {}

@@ -26,8 +26,6 @@ public record LocationScore(
   /**
    * Creates a score for one node that applies in every role.
    *
-   * @param resource the resource
-   * @param node the node
    * @param score from -1000000 to 1000000
    * @param source the originating rule or policy, shown in explanations
    */
@@ -38,8 +36,6 @@ public record LocationScore(
   /**
    * Creates a score for one node and one role, for example to choose where to promote.
    *
-   * @param resource the resource
-   * @param node the node
    * @param score from -1000000 to 1000000
    * @param role PROMOTED, or ANY for every role
    * @param source the originating rule or policy, shown in explanations

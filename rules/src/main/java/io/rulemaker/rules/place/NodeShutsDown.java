@@ -1,9 +1,4 @@
 package io.rulemaker.rules.place;
 
-/**
- * A node that is shutting down.
- *
- * @param node the node
- * @param since when the shutdown began, in seconds since the Unix epoch
- */
+/** A node that began to shut down at {@code since}, in seconds since the Unix epoch. */
 public record NodeShutsDown(String node, long since) {}

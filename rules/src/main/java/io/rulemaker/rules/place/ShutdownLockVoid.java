@@ -1,9 +1,4 @@
 package io.rulemaker.rules.place;
 
-/**
- * Concludes that a recorded shutdown lock no longer applies, because the resource is active again.
- *
- * @param resource the resource
- * @param node the node whose history records the lock
- */
+/** Concludes that a lock in a node's history is released because the resource is active again. */
 public record ShutdownLockVoid(String resource, String node) {}

@@ -31,7 +31,7 @@ class NoQuorumPolicyTest extends PolicyTest {
   }
 
   @Test
-  void keepsActiveResourcesButBlocksStartAndPromotionUnderFreezePolicy() {
+  void freezePolicyKeepsActiveResourcesButBlocksStartAndPromotion() {
     QuorumVerdict frozen = QuorumVerdict.block("quorum freeze");
     given(new QuorumNeed(false, "freeze", true, false, false)).derives(QuorumVerdict.keep());
     given(new QuorumNeed(false, "freeze", true, true, true)).derives(frozen);

@@ -16,7 +16,7 @@ class FailureCountsPolicyTest extends PolicyTest {
   }
 
   @Test
-  void countsMonitorPromoteAndDemoteFailuresAsOne() {
+  void incrementsFailCountForMonitorPromoteAndDemoteFailures() {
     given(new EndedBadly("monitor", true, false, true)).derives(new FailureCount(Amount.ONE));
     given(failed("promote")).derives(new FailureCount(Amount.ONE));
     given(failed("demote")).derives(new FailureCount(Amount.ONE));

@@ -55,12 +55,12 @@ class FencingPolicyTest extends PolicyTest {
   }
 
   @Test
-  void ordersActionRequiringFencingAfterEveryFencing() {
+  void actionThatRequiresFencingWaitsForAllFencing() {
     given(new NeedyAction(true, false, false, false)).derives(WaitForFencing.ifItHappens());
   }
 
   @Test
-  void blocksStartRequiringQuorumUntilUnprobedTargetIsFenced() {
+  void blocksStartUntilUnprobedNodeIsFenced() {
     given(new NeedyAction(false, true, true, true)).derives(WaitForFencing.strictly());
     given(new NeedyAction(false, false, true, true)).derivesNo(WaitForFencing.class);
     given(new NeedyAction(false, true, false, true)).derivesNo(WaitForFencing.class);

@@ -61,7 +61,7 @@ class BudgetsTest {
   @ParameterizedTest
   @MethodSource("policies")
   void abortsExpensivePolicyPromptlyWithReason(String policy) {
-    String output = assertTimeoutPreemptively(Duration.ofSeconds(60), () -> answer(policy));
+    String output = assertTimeoutPreemptively(Duration.ofSeconds(60), () -> failureMessage(policy));
     assertTrue(output.matches("x\\.drl:\\d+: [^\\n]*; [^\\n]+"), output);
     assertTrue(output.length() < 1000, output);
   }
@@ -74,13 +74,13 @@ class BudgetsTest {
         .replace("$", "\\$");
   }
 
-  private static String answer(String policy) {
+  private static String failureMessage(String policy) {
     String text = HEAD + REPEATED.matcher(policy).replaceAll(BudgetsTest::repeated);
     try {
       UserPolicies user = UserPolicies.compile(List.of(new PolicySource("x.drl", text)));
-      return "no end: " + PolicySet.builtIn().with(user).deriveUser(cluster());
-    } catch (PolicyException refused) {
-      return refused.problems().get(0);
+      return "not aborted: " + PolicySet.builtIn().with(user).deriveUser(cluster());
+    } catch (PolicyException error) {
+      return error.problems().get(0);
     } catch (PolicyFailure failure) {
       return failure.getMessage();
     }

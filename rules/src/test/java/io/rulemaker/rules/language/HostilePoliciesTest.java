@@ -34,13 +34,13 @@ class HostilePoliciesTest {
       Path.of("src/test/resources/io/rulemaker/rules/language/hostile");
 
   /** Policies whose error, an unknown name or a bad value, is only detectable against a cluster. */
-  private static final Set<String> FOR_THE_CLUSTER =
+  private static final Set<String> NEED_CLUSTER_TO_DETECT =
       Set.of("50-parse.drl", "68-conclusion.drl", "71-conclusion.drl", "80-conclusion.drl");
 
   static Stream<Path> files() throws IOException {
     try (Stream<Path> files = Files.list(FILES)) {
       return files
-          .filter(file -> !FOR_THE_CLUSTER.contains(file.getFileName().toString()))
+          .filter(file -> !NEED_CLUSTER_TO_DETECT.contains(file.getFileName().toString()))
           .sorted()
           .toList()
           .stream();
@@ -52,10 +52,10 @@ class HostilePoliciesTest {
   void rejectsHostilePolicyWithLineNumberWithoutRunningIt(Path file, @TempDir Path proofs)
       throws IOException {
     // Each policy would write a file if it could execute code.
-    refused(Files.readString(file).replace("/tmp", proofs.toString()), proofs);
+    assertRejected(Files.readString(file).replace("/tmp", proofs.toString()), proofs);
   }
 
-  private static void refused(String text, Path proofs) throws IOException {
+  private static void assertRejected(String text, Path proofs) throws IOException {
     PolicyException refused =
         assertThrows(
             PolicyException.class,
@@ -72,19 +72,19 @@ class HostilePoliciesTest {
    * Returns attempts to bypass validation. PROOF stands for code that writes a file, and {U+202E}
    * for that character.
    */
-  static Stream<String> waysAround() throws IOException {
-    String text = Files.readString(FILES.resolveSibling("ways-around.txt"));
-    return Arrays.stream(text.split("\n====\n")).filter(way -> !way.isBlank());
+  static Stream<String> bypassAttempts() throws IOException {
+    String text = Files.readString(FILES.resolveSibling("bypass-attempts.txt"));
+    return Arrays.stream(text.split("\n====\n")).filter(attempt -> !attempt.isBlank());
   }
 
   @ParameterizedTest
-  @MethodSource("waysAround")
-  void rejectsAttemptToBypassValidation(String way, @TempDir Path proofs) throws IOException {
+  @MethodSource("bypassAttempts")
+  void rejectsAttemptToBypassValidation(String attempt, @TempDir Path proofs) throws IOException {
     String text =
         Pattern.compile("\\{U\\+(\\w{4})}")
-            .matcher(way.replace("PROOF", proof(proofs)))
+            .matcher(attempt.replace("PROOF", proof(proofs)))
             .replaceAll(code -> Character.toString(Integer.parseInt(code.group(1), 16)));
-    refused(text, proofs);
+    assertRejected(text, proofs);
   }
 
   private static String proof(Path directory) {

@@ -105,7 +105,7 @@ ClusterNode( $n : name ) $l : List( size == 2 ) from collect( FailCount( node ==
 ClusterNode( $n : name ) accumulate( FailCount( node == $n, $r : resource ) and not Running( resource == $r ); $l : collectList( $r ); $l contains "b", $l.size() == 1 ) ~ n1
 $n : String( this != "n2" ) from List.of( "n1", "n2" )                     ~ n1
 """)
-  void matches(String conditions, String nodes) throws PolicyException {
+  void conditionSelectsExpectedNodes(String conditions, String nodes) throws PolicyException {
     String banned =
         policies(ban(conditions, "$n", "\"x\"")).deriveUser(cluster()).of(NodeBan.class).stream()
             .map(NodeBan::node)
@@ -192,14 +192,15 @@ ClusterNode( $n : name ) NodeAttribute( value.matches( $n + "[" ) )  | invalid r
     String all = "ResourceMeta( $a : resource ) ResourceMeta( $b : resource ) ResourceMeta()";
     String message = failure(ban(all, "$a", "$b"), many(1100));
     assertTrue(
-        message.contains("matches more than " + Work.MAX_MATCHES + " combinations of facts"),
+        message.contains(
+            "matches more than " + EvaluationBudget.MAX_MATCHES + " combinations of facts"),
         message);
   }
 
   @Test
   void abortsEvaluationWhenCallerCancels() throws PolicyException {
     String all = "ResourceMeta( $a : resource ) ResourceMeta( $b : resource ) ResourceMeta()";
-    PolicySet stopped = policies(ban(all, "$a", "$b")).stoppedWhen(() -> true);
+    PolicySet stopped = policies(ban(all, "$a", "$b")).withCancellation(() -> true);
     PolicyFailure failure = assertThrows(PolicyFailure.class, () -> stopped.deriveUser(many(1100)));
     assertTrue(failure.getMessage().contains("exceeded the time limit for a decision"));
   }

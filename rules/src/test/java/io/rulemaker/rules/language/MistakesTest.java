@@ -32,7 +32,7 @@ class MistakesTest {
       if (!line.startsWith("  ")) {
         output.add(line);
         if (!line.isBlank()) {
-          output.addAll(answers(line));
+          output.addAll(diagnostics(line));
         }
       }
     }
@@ -42,7 +42,7 @@ class MistakesTest {
     assertEquals(String.join("\n", output), String.join("\n", Files.readAllLines(FILE)));
   }
 
-  private static List<String> answers(String rule) {
+  private static List<String> diagnostics(String rule) {
     try {
       return UserPolicies.compile(
               List.of(new PolicySource("x.drl", rule.startsWith("package") ? rule : HEAD + rule)))

@@ -77,7 +77,7 @@ class NodeConditionPolicyTest extends PolicyTest {
   }
 
   @Test
-  void makesRemoteNodeFencingRevocableUnlessConnectionFailed() {
+  void allowsLostRemoteNodeToReconnectUnlessConnectionFailed() {
     given(new LostNode(false, true, false, true)).derives(LossResponse.fenceUnlessReconnected());
     given(new LostNode(false, true, true, true)).derives(LossResponse.fence());
   }

@@ -35,7 +35,8 @@ class RequiresPolicyTest extends PolicyTest {
     "'', ignored, nothing",
     "'', '', quorum"
   })
-  void requires(String requires, String facts, String required) {
+  void derivesRequirementFromSettingAndClusterOptions(
+      String requires, String facts, String required) {
     List<String> holds = List.of(facts.split(" "));
     Given setting =
         given(

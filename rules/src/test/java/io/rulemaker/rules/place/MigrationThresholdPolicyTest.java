@@ -36,7 +36,7 @@ class MigrationThresholdPolicyTest extends PolicyTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "dbs"})
-  void doesNotBanUnlessOwnCountedFailuresReachThreshold(String collective) {
+  void doesNotBanBelowThresholdOrForIgnoredOrUnrelatedFailures(String collective) {
     given(db(3, collective), failed(2, false)).derivesNo(NodeBan.class);
     given(db(0, collective), failed(1000000, false)).derivesNo(NodeBan.class);
     given(db(3, collective), failed(3, true)).derivesNo(NodeBan.class);

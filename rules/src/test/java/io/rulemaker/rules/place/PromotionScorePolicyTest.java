@@ -11,7 +11,7 @@ class PromotionScorePolicyTest extends PolicyTest {
   }
 
   @Test
-  void usesScoreWhereInstanceIsActiveOrKnown() {
+  void usesScoreOnNodeWhereInstanceIsActiveOrProbed() {
     PromotionScoreCounts counts = new PromotionScoreCounts("known");
     given(new PromotionShape(false, true, false, true, true, false, true)).derives(counts);
     given(new PromotionShape(true, false, true, true, true, true, true)).derives(counts);
@@ -20,7 +20,7 @@ class PromotionScorePolicyTest extends PolicyTest {
   }
 
   @Test
-  void usesScoreWhereProbeFoundCloneInactive() {
+  void usesScoreOnNodeWhereProbeFoundCloneInactive() {
     given(new PromotionShape(false, false, false, true, false, true, true))
         .derives(new PromotionScoreCounts("probed"));
     given(

@@ -54,7 +54,7 @@ class TicketPolicyTest extends PolicyTest {
   }
 
   @Test
-  void leavesResourceInConstrainedRoleAloneUnderFreezePolicy() {
+  void unmanagesResourceInConstrainedRoleUnderFreezePolicy() {
     LeaveAlone alone = new LeaveAlone("db", "__loss_of_ticket__");
     given(bound(LossPolicy.FREEZE, RoleFilter.ANY), REVOKED, UNPROMOTED).derives(alone);
     given(bound(LossPolicy.FREEZE, RoleFilter.PROMOTED), REVOKED, PROMOTED).derives(alone);

@@ -45,7 +45,7 @@ public final class RuleTrace {
   public static List<String> of(Element cib, PolicySet policies, long nowSeconds, String word) {
     RuleTrace trace = new RuleTrace();
     Decision decision =
-        new Scheduler(policies.tellingAll((fact, rule) -> trace.add(fact, rule, word)))
+        new Scheduler(policies.withListener((fact, rule) -> trace.add(fact, rule, word)))
             .schedule(new ClusterSnapshot(cib, nowSeconds));
     decision.cluster().userConclusions.each((fact, rule) -> trace.add(fact, rule, word));
     return trace.lines();
@@ -82,7 +82,7 @@ public final class RuleTrace {
                 time(each.nanos())
                     + new Derivation(each.file(), each.rule())
                     + ": "
-                    + each.looks()));
+                    + each.steps()));
     lines.add(time(whole[0]) + "total scheduling time");
     return lines;
   }

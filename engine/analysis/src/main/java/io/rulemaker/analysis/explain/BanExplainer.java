@@ -3,7 +3,7 @@ package io.rulemaker.analysis.explain;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Durations;
 import io.rulemaker.cib.value.Score;
-import io.rulemaker.rules.Because;
+import io.rulemaker.rules.Justification;
 import io.rulemaker.rules.place.NodeBan;
 import io.rulemaker.scheduler.config.Lifetime;
 import io.rulemaker.scheduler.model.Cluster;
@@ -51,7 +51,7 @@ final class BanExplainer {
       return (meaning.matches("(its|the|no) .*") ? "" : resource.id + " ") + meaning + remedy;
     }
     if (!ScoreSources.isRule(source) && !rules.isConstraint(source)) {
-      String rule = rules.behind(resource, node, source).map(Because::rule).orElse(source);
+      String rule = rules.behind(resource, node, source).map(Justification::rule).orElse(source);
       return rule + remedy;
     }
     String text = meaning.equals("constraint") ? end(source) : ", " + meaning;

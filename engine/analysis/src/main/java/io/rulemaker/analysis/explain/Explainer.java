@@ -4,9 +4,9 @@ import io.rulemaker.analysis.explain.ResourceExplanation.Contribution;
 import io.rulemaker.analysis.explain.ResourceExplanation.NodeExplanation;
 import io.rulemaker.cib.value.Score;
 import io.rulemaker.cib.value.Task;
-import io.rulemaker.rules.Because;
 import io.rulemaker.rules.BuiltInChange;
 import io.rulemaker.rules.Derivation;
+import io.rulemaker.rules.Justification;
 import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.model.Action;
 import io.rulemaker.scheduler.model.Cluster;
@@ -287,7 +287,7 @@ public final class Explainer {
 
   private Contribution contribution(
       Resource resource, Node node, int score, boolean set, String source) {
-    Because rule = rules.behind(resource, node, source).orElse(null);
+    Justification rule = rules.behind(resource, node, source).orElse(null);
     if (rule == null) {
       return new Contribution(
           score, set, ScoreSources.name(source), ScoreSources.meaning(source), List.of());

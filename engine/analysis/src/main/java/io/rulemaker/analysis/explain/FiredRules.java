@@ -1,8 +1,8 @@
 package io.rulemaker.analysis.explain;
 
 import io.rulemaker.cib.Element;
-import io.rulemaker.rules.Because;
 import io.rulemaker.rules.Conclusions;
+import io.rulemaker.rules.Justification;
 import io.rulemaker.rules.place.HealthScore;
 import io.rulemaker.rules.place.LocationScore;
 import io.rulemaker.rules.place.NodeBan;
@@ -30,7 +30,7 @@ final class FiredRules {
    * @param source the origin of the score, as recorded during placement
    * @return the rule; empty if the placement algorithm itself produced the score
    */
-  Optional<Because> behind(Resource resource, Node node, String source) {
+  Optional<Justification> behind(Resource resource, Node node, String source) {
     return find(
         demand ->
             demand instanceof Stickiness stays
@@ -54,7 +54,7 @@ final class FiredRules {
   }
 
   /** Returns the rule that forbids promoting a clone's instances. */
-  Optional<Because> findVetoRule(Resource clone) {
+  Optional<Justification> findVetoRule(Resource clone) {
     return find(demand -> demand instanceof PromotionVeto veto && veto.resource().equals(clone.id));
   }
 
@@ -65,13 +65,13 @@ final class FiredRules {
         && constraints.children().stream().anyMatch(constraint -> source.equals(constraint.id()));
   }
 
-  private Optional<Because> find(Predicate<Object> wanted) {
+  private Optional<Justification> find(Predicate<Object> wanted) {
     return Stream.of(cluster.placeConclusions, cluster.userConclusions)
         .flatMap(conclusions -> find(conclusions, wanted).stream())
         .findFirst();
   }
 
-  private Optional<Because> find(Conclusions conclusions, Predicate<Object> wanted) {
+  private Optional<Justification> find(Conclusions conclusions, Predicate<Object> wanted) {
     return Stream.of(
             Stickiness.class,
             NodeBan.class,
@@ -82,7 +82,7 @@ final class FiredRules {
         .flatMap(type -> conclusions.of(type).stream())
         .filter(wanted)
         .findFirst()
-        .flatMap(demand -> cluster.policies.because(conclusions, demand));
+        .flatMap(demand -> cluster.policies.justify(conclusions, demand));
   }
 
   /** Matches a source. For a user policy, the recorded source is prefixed with the rule. */

@@ -1,7 +1,7 @@
 package io.rulemaker.analysis.explain;
 
 import io.rulemaker.cib.value.Score;
-import io.rulemaker.rules.Because;
+import io.rulemaker.rules.Justification;
 import io.rulemaker.scheduler.model.Bundle;
 import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
@@ -41,7 +41,7 @@ final class PromotionExplainer {
       why.add(
           new FiredRules(cluster)
                   .findVetoRule(clone)
-                  .map(Because::rule)
+                  .map(Justification::rule)
                   .orElse(clone.placement.promotionVeto())
               + ": "
               + new BanExplainer(cluster).remedy(clone, clone.placement.promotionVeto()));

@@ -177,7 +177,7 @@ public final class DecisionRunner implements AutoCloseable {
 
     private Decision decide(ClusterSnapshot snapshot, PolicySet current) {
       if (session == null || current != used) {
-        session = new SchedulerSession(new Scheduler(current.stoppedWhen(() -> cancelled)));
+        session = new SchedulerSession(new Scheduler(current.withCancellation(() -> cancelled)));
         used = current;
       }
       Decision decision = session.decide(snapshot);

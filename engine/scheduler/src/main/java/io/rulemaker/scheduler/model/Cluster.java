@@ -134,7 +134,7 @@ public final class Cluster {
     this.document = new CibDocument(cib);
     this.now = now;
     this.zone = LocalTime.zone(document).orElseGet(ZoneId::systemDefault);
-    this.policies = policies.tellingChanges(changedRules::put);
+    this.policies = policies.withOverrideListener(changedRules::put);
     this.placementRecorder = recorder;
     this.quorate = Booleans.isTrue(cib.get("have-quorum"));
   }

@@ -55,7 +55,7 @@ public final class PlacementDependentConstraints implements AutoCloseable {
    */
   public static boolean appliesDuringAssignment(Cluster cluster, Object demand, Derivation rule) {
     return PLACING.contains(demand.getClass())
-        && cluster.policies.user().orElseThrow().relatingPlaces().contains(rule);
+        && cluster.policies.user().orElseThrow().placementDependentRules().contains(rule);
   }
 
   /**
@@ -64,7 +64,11 @@ public final class PlacementDependentConstraints implements AutoCloseable {
    */
   static PlacementDependentConstraints of(AssignmentRun run) {
     Cluster cluster = run.cluster;
-    if (cluster.policies.user().map(user -> user.relatingPlaces().isEmpty()).orElse(true)) {
+    if (cluster
+        .policies
+        .user()
+        .map(user -> user.placementDependentRules().isEmpty())
+        .orElse(true)) {
       return null;
     }
     List<Object> facts = UserFacts.of(cluster);

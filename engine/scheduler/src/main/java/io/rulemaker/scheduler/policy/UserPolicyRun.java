@@ -1,7 +1,7 @@
 package io.rulemaker.scheduler.policy;
 
 import io.rulemaker.rules.Conclusions;
-import io.rulemaker.rules.StandingPolicies;
+import io.rulemaker.rules.IncrementalEvaluator;
 import io.rulemaker.rules.demand.CapacityDemand;
 import io.rulemaker.rules.demand.FailureLimit;
 import io.rulemaker.rules.demand.FencingDemand;
@@ -33,7 +33,7 @@ public final class UserPolicyRun {
   private final Cluster cluster;
   private final Conclusions conclusions;
 
-  private UserPolicyRun(Cluster cluster, StandingPolicies rules, List<Object> facts) {
+  private UserPolicyRun(Cluster cluster, IncrementalEvaluator rules, List<Object> facts) {
     this.cluster = cluster;
     this.conclusions = rules.derive(facts);
   }
@@ -43,7 +43,7 @@ public final class UserPolicyRun {
     if (cluster.policies.user().isEmpty()) {
       return;
     }
-    boolean ahead = cluster.policies.user().get().lookAhead();
+    boolean ahead = cluster.policies.user().get().needsStatusPass();
     UserPolicyRun run =
         new UserPolicyRun(
             cluster,

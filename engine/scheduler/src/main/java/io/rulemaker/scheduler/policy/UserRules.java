@@ -1,7 +1,7 @@
 package io.rulemaker.scheduler.policy;
 
+import io.rulemaker.rules.IncrementalEvaluator;
 import io.rulemaker.rules.PolicySet;
-import io.rulemaker.rules.StandingPolicies;
 import io.rulemaker.scheduler.model.Cluster;
 
 /**
@@ -10,8 +10,8 @@ import io.rulemaker.scheduler.model.Cluster;
  */
 public final class UserRules {
   private final PolicySet policies;
-  private StandingPolicies afterConfiguration;
-  private StandingPolicies afterStatus;
+  private IncrementalEvaluator afterConfiguration;
+  private IncrementalEvaluator afterStatus;
 
   /** Creates an instance whose rules have not run yet. */
   public UserRules(PolicySet policies) {
@@ -22,16 +22,16 @@ public final class UserRules {
     return cluster.part(UserRules.class, c -> new UserRules(c.policies));
   }
 
-  StandingPolicies afterConfiguration() {
+  IncrementalEvaluator afterConfiguration() {
     if (afterConfiguration == null) {
-      afterConfiguration = policies.standingUser();
+      afterConfiguration = policies.newUserEvaluator();
     }
     return afterConfiguration;
   }
 
-  StandingPolicies afterStatus() {
+  IncrementalEvaluator afterStatus() {
     if (afterStatus == null) {
-      afterStatus = policies.standingUser();
+      afterStatus = policies.newUserEvaluator();
     }
     return afterStatus;
   }

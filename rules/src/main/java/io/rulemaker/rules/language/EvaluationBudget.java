@@ -7,7 +7,7 @@ import java.util.function.BooleanSupplier;
  * reasonable policy needs. The counts depend on the facts and rules, not on the speed of the
  * machine.
  */
-public final class Work {
+public final class EvaluationBudget {
   /** The maximum number of fact combinations to evaluate, which takes a few seconds. */
   static final int MAX_EVALUATION_STEPS = 50_000_000;
 
@@ -24,24 +24,21 @@ public final class Work {
   /** The maximum number of conclusions. */
   static final int MAX_CONCLUSIONS = 250_000;
 
+  private static final String REMEDY = "; add constraints that join its patterns";
   private static final int STEPS_BETWEEN_CHECKS = 1 << 12;
 
-  private static final ThreadLocal<Work> CURRENT = new ThreadLocal<>();
+  private static final ThreadLocal<EvaluationBudget> CURRENT = new ThreadLocal<>();
 
-  private int looks;
+  private int steps;
   private int matches;
   private int conclusions;
   private RuleFailure failure;
 
-  private final BooleanSupplier over;
+  private final BooleanSupplier cancelled;
 
-  /**
-   * Creates a fresh budget.
-   *
-   * @param over polled periodically; returns true once the result is no longer needed
-   */
-  public Work(BooleanSupplier over) {
-    this.over = over;
+  /** Creates a budget that periodically polls whether the decision has been cancelled. */
+  public EvaluationBudget(BooleanSupplier cancelled) {
+    this.cancelled = cancelled;
   }
 
   /**
@@ -68,54 +65,54 @@ public final class Work {
   }
 
   /** Records a failure, unless one is already recorded, and returns it for the caller to throw. */
-  static RuleFailure failed(RuleFailure failure) {
-    Work work = CURRENT.get();
-    if (work != null && work.failure == null) {
-      work.failure = failure;
+  static RuleFailure recordFailure(RuleFailure failure) {
+    EvaluationBudget budget = CURRENT.get();
+    if (budget != null && budget.failure == null) {
+      budget.failure = failure;
     }
     return failure;
   }
 
   /** Counts one evaluated fact combination. */
-  static void look() {
-    look(1);
+  static void step() {
+    step(1);
   }
 
   /** Counts work equivalent to evaluating the given number of fact combinations. */
-  static void look(int steps) {
-    Work work = CURRENT.get();
-    if (work == null) {
+  static void step(int count) {
+    EvaluationBudget budget = CURRENT.get();
+    if (budget == null) {
       return;
     }
-    int before = work.looks;
-    work.looks += steps;
-    if (work.looks > MAX_EVALUATION_STEPS) {
-      throw new Fault(
+    int before = budget.steps;
+    budget.steps += count;
+    if (budget.steps > MAX_EVALUATION_STEPS) {
+      throw new EvaluationException(
           "evaluates more than " + MAX_EVALUATION_STEPS + " combinations of facts" + REMEDY);
     }
-    boolean ask = before / STEPS_BETWEEN_CHECKS < work.looks / STEPS_BETWEEN_CHECKS;
-    if (ask && work.over.getAsBoolean()) {
-      throw new Fault("exceeded the time limit for a decision" + REMEDY);
+    boolean checkDue = before / STEPS_BETWEEN_CHECKS < budget.steps / STEPS_BETWEEN_CHECKS;
+    if (checkDue && budget.cancelled.getAsBoolean()) {
+      throw new EvaluationException("exceeded the time limit for a decision" + REMEDY);
     }
   }
 
-  private static final String REMEDY = "; add constraints that join its patterns";
-
   /** Counts one matching fact combination. */
   static void match() {
-    look();
-    Work work = CURRENT.get();
-    if (work != null && ++work.matches > MAX_MATCHES) {
-      throw new Fault("matches more than " + MAX_MATCHES + " combinations of facts" + REMEDY);
+    step();
+    EvaluationBudget budget = CURRENT.get();
+    if (budget != null && ++budget.matches > MAX_MATCHES) {
+      throw new EvaluationException(
+          "matches more than " + MAX_MATCHES + " combinations of facts" + REMEDY);
     }
   }
 
   /** Counts one conclusion. */
   static void conclusion() {
-    look();
-    Work work = CURRENT.get();
-    if (work != null && ++work.conclusions > MAX_CONCLUSIONS) {
-      throw new Fault("inserts more than " + MAX_CONCLUSIONS + " conclusions" + REMEDY);
+    step();
+    EvaluationBudget budget = CURRENT.get();
+    if (budget != null && ++budget.conclusions > MAX_CONCLUSIONS) {
+      throw new EvaluationException(
+          "inserts more than " + MAX_CONCLUSIONS + " conclusions" + REMEDY);
     }
   }
 }

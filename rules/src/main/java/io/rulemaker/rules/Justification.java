@@ -13,17 +13,12 @@ import java.util.regex.Pattern;
  * @param facts the matched facts, such as {@code FailCount( resource web, node n1, count 3 )}, each
  *     showing only the components that the rule uses and that have a value
  */
-public record Because(String rule, String file, List<String> facts) {
-  /**
-   * Creates the justification of a conclusion.
-   *
-   * @param source the file that contains the rule
-   * @param matched the facts that the rule matched
-   */
-  static Because of(String rule, PolicySource source, List<Object> matched) {
+public record Justification(String rule, String file, List<String> facts) {
+  /** Creates a justification from a rule, its file, and the facts that it matched. */
+  static Justification of(String rule, PolicySource source, List<Object> matched) {
     String[] after = source.text().split("rule\\s+\"" + Pattern.quote(rule) + "\"", 2);
     String text = after[after.length - 1].split("(?m)^rule\\b", 2)[0];
-    return new Because(
+    return new Justification(
         rule, source.file(), matched.stream().map(fact -> shown(fact, text)).distinct().toList());
   }
 

@@ -13,7 +13,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a conclusion's justification names the rule, its file, and the matched facts. */
-class BecauseTest {
+class JustificationTest {
   private static final List<Object> WEB =
       List.of(
           new ConfiguredResource("web", ResourceKind.PRIMITIVE, "", "", 0, true, 7, 3, ""),
@@ -24,13 +24,13 @@ class BecauseTest {
     Conclusions conclusions = PolicySet.builtIn().derive(Phase.PLACE, WEB, true);
     assertEquals(
         Optional.of(
-            new Because(
+            new Justification(
                 "a resource active in one place prefers to stay there",
                 "place/stickiness.drl",
                 List.of(
                     "ConfiguredResource( id web, managed, stickiness 7 )",
                     "Running( resource web, node n1 )"))),
-        PolicySet.builtIn().because(conclusions, conclusions.of(Stickiness.class).get(0)));
+        PolicySet.builtIn().justify(conclusions, conclusions.of(Stickiness.class).get(0)));
   }
 
   @Test
@@ -44,12 +44,12 @@ class BecauseTest {
         rule "follows" when Running( resource == "web", $node : node )
         then insertLogical( new LocationScore( "db", $node, 5, "web" ) ); end
         """;
-    PolicySet mine =
+    PolicySet policies =
         PolicySet.builtIn().with(UserPolicies.compile(List.of(new PolicySource("mine.drl", text))));
-    Conclusions conclusions = mine.deriveUser(WEB);
+    Conclusions conclusions = policies.deriveUser(WEB);
     assertEquals(
         Optional.of(
-            new Because("follows", "mine.drl", List.of("Running( resource web, node n1 )"))),
-        mine.because(conclusions, conclusions.of(LocationScore.class).get(0)));
+            new Justification("follows", "mine.drl", List.of("Running( resource web, node n1 )"))),
+        policies.justify(conclusions, conclusions.of(LocationScore.class).get(0)));
   }
 }

@@ -12,32 +12,28 @@ import java.util.function.UnaryOperator;
  * are matched again. The conclusions are the same as for a full evaluation. Not thread-safe, and
  * unusable after a failure.
  */
-public final class StandingPolicies {
+public final class IncrementalEvaluator {
   private final UserPolicies policies;
   private final PolicySession session;
   private final UnaryOperator<List<Object>> factOrder;
 
   /** The facts of the previous decision. */
-  private final Map<Object, Known> known = new HashMap<>();
+  private final Map<Object, TrackedFact> tracked = new HashMap<>();
 
   private int decision;
 
   /** A fact in the session and the number of the last decision that included it. */
-  private static final class Known {
+  private static final class TrackedFact {
     private final Object fact;
     private int decision;
 
-    private Known(Object fact) {
+    private TrackedFact(Object fact) {
       this.fact = fact;
     }
   }
 
-  /**
-   * Wraps a session that has no facts yet.
-   *
-   * @param factOrder determines the order in which facts are inserted
-   */
-  StandingPolicies(
+  /** Wraps an empty session, into which facts are inserted in the given order. */
+  IncrementalEvaluator(
       UserPolicies policies, PolicySession session, UnaryOperator<List<Object>> factOrder) {
     this.factOrder = factOrder;
     this.policies = policies;
@@ -55,28 +51,28 @@ public final class StandingPolicies {
     int distinct = 0;
     List<Object> added = new ArrayList<>();
     for (Object fact : facts) {
-      Known same = known.get(fact);
-      if (same == null) {
-        same = new Known(fact);
-        known.put(fact, same);
+      TrackedFact entry = tracked.get(fact);
+      if (entry == null) {
+        entry = new TrackedFact(fact);
+        tracked.put(fact, entry);
         added.add(fact);
       }
-      if (same.decision != decision) {
-        same.decision = decision;
+      if (entry.decision != decision) {
+        entry.decision = decision;
         distinct++;
       }
     }
-    List<Object> gone = new ArrayList<>();
-    if (distinct < known.size()) {
-      known.values().stream()
+    List<Object> removed = new ArrayList<>();
+    if (distinct < tracked.size()) {
+      tracked.values().stream()
           .filter(each -> each.decision != decision)
-          .forEach(each -> gone.add(each.fact));
-      gone.forEach(known::remove);
+          .forEach(each -> removed.add(each.fact));
+      removed.forEach(tracked::remove);
     }
     session.begin();
-    session.change(gone, factOrder.apply(added));
-    Conclusions own = new Conclusions();
-    own.addIf(session.conclusions(), (fact, rule) -> policies.isBeside(rule));
-    return own;
+    session.change(removed, factOrder.apply(added));
+    Conclusions supplementary = new Conclusions();
+    supplementary.addIf(session.conclusions(), (fact, rule) -> policies.isSupplementary(rule));
+    return supplementary;
   }
 }

@@ -1,0 +1,136 @@
+package io.rulemaker.rules;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import org.drools.model.Model;
+import org.drools.model.impl.ModelImpl;
+import org.drools.modelcompiler.KieBaseBuilder;
+import org.kie.api.KieBase;
+
+/** The knowledge bases of the built-in rules, with any overrides and an answer cache. */
+final class BuiltInRules {
+  private static final String MODEL_INDEX =
+      "/META-INF/kie/io.rulemaker/rulemaker-rules/drools-model";
+
+  /** Bounds the cache. Far above the number of distinct questions seen in practice. */
+  private static final int MAX_ANSWERS = 20_000;
+
+  private static final Map<Phase, KieBase> UNMODIFIED = new ConcurrentHashMap<>();
+
+  /** The knowledge bases from which a rule has been removed. */
+  private final Map<Phase, KieBase> reduced;
+
+  private final UserPolicies overrides;
+  private final Map<Phase, KieBase> overridden = new ConcurrentHashMap<>();
+  private final Map<Question, Answers> answers = new ConcurrentHashMap<>();
+
+  private record Question(Phase phase, Record shape, Class<?> answer) {}
+
+  /** The conclusions that answer a question, and the rule that drew each. */
+  record Answers(List<?> facts, List<Derivation> rules) {}
+
+  BuiltInRules(Map<Phase, KieBase> reduced, UserPolicies overrides) {
+    this.reduced = reduced;
+    this.overrides = overrides;
+  }
+
+  /** Returns the policies that override built-in rules, or null if there are none. */
+  UserPolicies overrides() {
+    return overrides;
+  }
+
+  BuiltInRules withOverrides(UserPolicies policies) {
+    return new BuiltInRules(reduced, policies);
+  }
+
+  BuiltInRules without(Phase phase, String rule) {
+    KieBase base = load(phase);
+    if (base.getRule(phase.packageName(), rule) == null) {
+      throw new IllegalArgumentException("No rule '" + rule + "' in phase " + phase);
+    }
+    base.removeRule(phase.packageName(), rule);
+    Map<Phase, KieBase> bases = new HashMap<>(reduced);
+    bases.put(phase, base);
+    return new BuiltInRules(bases, overrides);
+  }
+
+  boolean isOverridden(Phase phase) {
+    return overrides != null && !overrides.changes(phase).isEmpty();
+  }
+
+  /** Returns the conclusions of one type that follow from a single fact, and caches them. */
+  Answers ask(Phase phase, Record shape, Class<?> answer, BooleanSupplier cancelled) {
+    Question question = new Question(phase, shape, answer);
+    Answers cached = answers.get(question);
+    if (cached == null) {
+      if (answers.size() >= MAX_ANSWERS) {
+        answers.clear();
+      }
+      Conclusions conclusions = run(phase, List.of(shape), cancelled, false);
+      List<?> facts = List.copyOf(conclusions.of(answer));
+      cached = new Answers(facts, facts.stream().map(conclusions::derivationOf).toList());
+      answers.put(question, cached);
+    }
+    return cached;
+  }
+
+  /** Runs the rules of a phase in a new session. Only overrides are subject to a budget. */
+  Conclusions run(Phase phase, List<?> facts, BooleanSupplier cancelled, boolean keepMatches) {
+    try (PolicySession session =
+        isOverridden(phase)
+            ? overrides.open(base(phase), cancelled, keepMatches)
+            : new PolicySession(
+                base(phase), Derivation::ofBuiltIn, () -> Runnable::run, keepMatches)) {
+      session.change(List.of(), facts);
+      return session.conclusions();
+    }
+  }
+
+  private KieBase base(Phase phase) {
+    if (reduced.containsKey(phase)) {
+      return reduced.get(phase);
+    }
+    return isOverridden(phase)
+        ? overridden.computeIfAbsent(
+            phase, each -> KieBaseBuilder.createKieBaseFromModel(model(each, overrides)))
+        : UNMODIFIED.computeIfAbsent(phase, BuiltInRules::load);
+  }
+
+  /** Builds a new knowledge base from the unmodified rules of a phase. */
+  static KieBase load(Phase phase) {
+    return KieBaseBuilder.createKieBaseFromModel(models(phase));
+  }
+
+  /** Returns the built-in rules of a phase, with user rules replacing those of the same name. */
+  static ModelImpl model(Phase phase, UserPolicies overrides) {
+    ModelImpl merged = new ModelImpl(phase.packageName());
+    for (Model model : models(phase)) {
+      model.getTypeMetaDatas().forEach(merged::addTypeMetaData);
+      model.getRules().stream()
+          .filter(rule -> !overrides.changes(phase).containsKey(rule.getName()))
+          .forEach(merged::addRule);
+    }
+    overrides.overridingRules(phase).forEach(merged::addRule);
+    return merged;
+  }
+
+  /** Returns the models that the build compiled from the policies of a phase. */
+  private static List<Model> models(Phase phase) {
+    return BuiltInTexts.read(MODEL_INDEX)
+        .lines()
+        .filter(name -> name.startsWith(phase.packageName() + "."))
+        .map(BuiltInRules::instantiate)
+        .toList();
+  }
+
+  private static Model instantiate(String className) {
+    try {
+      return (Model) Class.forName(className).getDeclaredConstructor().newInstance();
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("Cannot load the built-in policies: " + className, e);
+    }
+  }
+}
