@@ -69,6 +69,9 @@ final class StatementCursor {
   /** Consumes a {@code NAME=VALUE} word and returns its name and value. */
   Pair nextPair() throws EditException {
     String[] parts = next("NAME=VALUE").split("=", 2);
+    if (parts.length < 2) {
+      throw error("expected NAME=VALUE, but found '" + parts[0] + "'");
+    }
     return new Pair(parts[0], parts[1]);
   }
 

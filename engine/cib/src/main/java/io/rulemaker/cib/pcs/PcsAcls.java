@@ -26,7 +26,7 @@ final class PcsAcls {
       return "access control lists: " + subject + "d";
     }
     if (subject.equals("permission")) {
-      return permission(words.next("the subcommand"));
+      return permission(words.verb("add", "delete", "remove"));
     }
     String verb =
         subject.equals("role")

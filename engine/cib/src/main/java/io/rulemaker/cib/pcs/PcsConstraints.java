@@ -78,7 +78,8 @@ record PcsConstraints(ConfigurationEdit edit, PcsArguments words) {
       String id = "location-" + first.replaceAll("[^\\w.-]", "") + "-" + node;
       edit.result()
           .getOrCreateChild("constraints")
-          .removeChildren(old -> old.id() != null && old.id().startsWith(id + "-"));
+          .removeChildren(
+              old -> old.get("id", "").startsWith(id + "-") && node.equals(old.get("node")));
       statement(List.of("location", id + "-" + score, resource, score + ":", node));
       created.add(node + " (" + score + ")");
     }

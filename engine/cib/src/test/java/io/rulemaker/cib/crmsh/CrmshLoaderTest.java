@@ -398,6 +398,19 @@ monitor a:Promoted 7s:30s
     assertRejected("line 1: <lrm> cannot be configured on its own", "xml <lrm id=\"1\"/>");
   }
 
+  @Test
+  void rejectsRuleOptionWithoutValue() {
+    assertRejected(
+        "line 1: expected NAME=VALUE, but found '$role'", "location l a rule $role 1: x");
+  }
+
+  @Test
+  void mergesReferenceIntoExistingOptionSet() throws EditException {
+    load("rsc_defaults priority=1");
+    update("rsc_defaults @shared");
+    assertTrue(xml("rsc_defaults").contains("<nvpair id-ref=\"shared\"/>"), xml("rsc_defaults"));
+  }
+
   /** Published examples list their statements in arbitrary order. */
   @Test
   void acceptsStatementsInAnyOrder() throws EditException {

@@ -45,6 +45,7 @@ class PcsRemovalTest {
     "stonith level ad 1 n1 pdu, unknown subcommand 'ad'",
     "resource op ad a monitor, unknown subcommand 'ad'",
     "resource group remove g a c, 'c' is not in group 'g'",
+    "acl permission ad ops-0, unknown subcommand 'ad'",
     "resource ungroup c, not a group",
     "resource ungroup g a c, 'c' is not in group 'g'"
   })
@@ -64,6 +65,20 @@ class PcsRemovalTest {
   void removesNamedObject(String command, String removed) throws CibException, EditException {
     assertTrue(new CrmshPrinter(cluster().result()).all().contains(removed));
     assertFalse(after(command).contains(removed));
+  }
+
+  @Test
+  void locationPreferenceKeepsConstraintForNodeWithLongerName() throws CibException, EditException {
+    String configuration = after("constraint location c prefers db=10");
+    assertTrue(configuration.contains("c 10: db\n"), configuration);
+    assertTrue(configuration.contains("c 50: db-2\n"), configuration);
+  }
+
+  @Test
+  void locationPreferenceReplacesEarlierOneForSameNode() throws CibException, EditException {
+    String configuration = after("constraint location c prefers db-2=10");
+    assertTrue(configuration.contains("c 10: db-2\n"), configuration);
+    assertFalse(configuration.contains("c 50: db-2\n"), configuration);
   }
 
   @Test
