@@ -82,12 +82,12 @@ final class TryCommand {
               description = "Recorded clusters to compare instead of random ones.")
           List<Path> files)
       throws CommandFailure, CibException, IOException {
-    if (!DifferentialRun.possible()) {
+    if (!DifferentialRun.isPeerInstalled()) {
       throw new CommandFailure(
           ExitCodes.NO_SUCH_THING,
           "crm_simulate is not installed: install the package pacemaker-cli-utils");
     }
-    DifferentialRun run = new DifferentialRun(folder, console.out(), !whole, NOW);
+    DifferentialRun run = new DifferentialRun(folder, console::line, !whole, NOW);
     DifferentialRun.Result result =
         files == null
             ? run.run(first, first + count)
@@ -97,7 +97,7 @@ final class TryCommand {
             + " clusters scheduled by both, "
             + result.equal()
             + " identical, "
-            + result.refused()
+            + result.rejected()
             + " rejected by crm_simulate, known differences "
             + result.known()
             + ", unexplained "
@@ -131,13 +131,13 @@ final class TryCommand {
               description = "Recorded clusters to corrupt in addition to random ones.")
           List<Path> files)
       throws CommandFailure, CibException, IOException {
-    FuzzRun run = new FuzzRun(folder, console.out(), files == null ? List.of() : files);
+    FuzzRun run = new FuzzRun(folder, console::line, files == null ? List.of() : files);
     FuzzRun.Result result = run.run(first, first + count);
     console.line(
         "%s scheduled, %s rejected, %s crashed, %s too slow; slowest %s ms"
             .formatted(
                 result.decided(),
-                result.refused(),
+                result.rejected(),
                 result.crashed(),
                 result.tooSlow(),
                 result.slowestMs()));

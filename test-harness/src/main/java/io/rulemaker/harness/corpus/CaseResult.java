@@ -1,16 +1,12 @@
 package io.rulemaker.harness.corpus;
 
+import java.util.stream.Stream;
+
 /** The output of a case, compared with the expected one. */
 public record CaseResult(
     CorpusCase corpusCase, CaseOutput output, OutputComparison verdict, long milliseconds) {
-
   /** Returns whether the case ran without error and matches at every level. */
   public boolean passesEverything() {
-    for (Level level : Level.values()) {
-      if (!verdict.passes(level)) {
-        return false;
-      }
-    }
-    return output.error() == null;
+    return output.error() == null && Stream.of(Level.values()).allMatch(verdict::passes);
   }
 }

@@ -17,16 +17,8 @@ import java.util.stream.Stream;
  * scores/} hold their input and expected output. An optional {@code cases.tsv} lists the cases with
  * their tier and arguments.
  */
-public final class Corpus {
-  private static final Pattern TIME = Pattern.compile("-t\\s+(?:\"([^\"]*)\"|'([^']*)'|(\\S+))");
-
-  private final Path directory;
-  private final List<CorpusCase> cases;
-
-  private Corpus(Path directory, List<CorpusCase> cases) {
-    this.directory = directory;
-    this.cases = List.copyOf(cases);
-  }
+public record Corpus(Path directory, List<CorpusCase> cases) {
+  private static final Pattern TIME = Pattern.compile("-t\\s+(\"[^\"]*\"|'[^']*'|\\S+)");
 
   /**
    * Opens a corpus.
@@ -77,20 +69,7 @@ public final class Corpus {
 
   private static String time(String arguments) {
     Matcher matcher = TIME.matcher(arguments);
-    if (!matcher.find()) {
-      return null;
-    }
-    for (int group = 1; group <= 3; group++) {
-      if (matcher.group(group) != null) {
-        return matcher.group(group);
-      }
-    }
-    return null;
-  }
-
-  /** Returns all cases in the order listed. */
-  public List<CorpusCase> cases() {
-    return cases;
+    return matcher.find() ? matcher.group(1).replaceAll("^[\"']|[\"']$", "") : null;
   }
 
   /** Returns the path of a case's recorded cluster. */

@@ -6,18 +6,14 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * Reports the results of a corpus run, as summary tables and as files for an independent checker.
- */
+/** Reports the results of a corpus run as tables, and as files for an independent checker. */
 public record CorpusReport(List<CaseResult> results) {
-  /**
-   * Returns a table with one row per tier and a total row, showing cases, errors, and passes per
-   * level.
-   */
+  /** Returns the number of cases, errors and passes at each level, by tier and in total. */
   public List<String> table() {
     Map<Integer, List<CaseResult>> byTier = new TreeMap<>();
     for (CaseResult result : results) {
@@ -54,14 +50,12 @@ public record CorpusReport(List<CaseResult> results) {
         byLine.computeIfAbsent(line, l -> new ArrayList<>()).add(result.corpusCase().name());
       }
     }
-    List<String> lines = new ArrayList<>();
-    byLine.entrySet().stream()
-        .sorted((a, b) -> b.getValue().size() - a.getValue().size())
-        .forEach(
+    return byLine.entrySet().stream()
+        .sorted(Comparator.comparingInt(error -> -error.getValue().size()))
+        .map(
             e ->
-                lines.add(
-                    e.getValue().size() + " x " + e.getKey() + " [" + e.getValue().get(0) + "]"));
-    return lines;
+                "%s x %s (e.g. %s)".formatted(e.getValue().size(), e.getKey(), e.getValue().get(0)))
+        .toList();
   }
 
   /** Returns all differences of one case. */

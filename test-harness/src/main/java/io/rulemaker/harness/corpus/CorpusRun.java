@@ -1,68 +1,51 @@
 package io.rulemaker.harness.corpus;
 
+import io.rulemaker.analysis.report.ScoreFormatter;
+import io.rulemaker.analysis.simulate.Simulation;
+import io.rulemaker.analysis.simulate.SimulationPrinter;
+import io.rulemaker.analysis.simulate.SimulationRequest;
+import io.rulemaker.cib.CibReader;
+import io.rulemaker.cib.CibWriter;
 import io.rulemaker.common.DaemonThread;
+import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.Scheduler;
+import io.rulemaker.scheduler.place.ScoreListener;
+import io.rulemaker.scheduler.transition.GraphXml;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicInteger;
 
-/** Runs cases in parallel in one JVM. A case that hangs or fails does not affect the others. */
-public final class CorpusRun {
+/**
+ * Runs cases in parallel in one JVM. A case that hangs or fails does not affect the others.
+ *
+ * @param clockSeconds the time for cases that do not record one, in seconds since the Unix epoch
+ */
+public record CorpusRun(Corpus corpus, Scheduler scheduler, long clockSeconds) {
   private static final long CASE_TIMEOUT_MS = 60_000;
 
-  private final Corpus corpus;
-  private final CaseRunner runner;
-
   /**
-   * Creates a run over a corpus.
-   *
-   * @param clockSeconds the time for cases that do not record one, in seconds since the Unix epoch
-   */
-  public CorpusRun(Corpus corpus, Scheduler scheduler, long clockSeconds) {
-    this.corpus = corpus;
-    this.runner = new CaseRunner(corpus, scheduler, clockSeconds);
-  }
-
-  /**
-   * Runs the cases and compares their output with the expected output. The results are in the order
-   * of the cases.
+   * Runs the cases and compares their output with the expected one; keeps the order of the cases.
    */
   public List<CaseResult> run(List<CorpusCase> cases, int threads)
-      throws IOException, InterruptedException {
-    CaseResult[] results = new CaseResult[cases.size()];
-    AtomicInteger next = new AtomicInteger();
-    List<IOException> failures = new ArrayList<>();
-    List<Thread> workers = new ArrayList<>();
-    for (int i = 0; i < threads; i++) {
-      Thread worker = new Thread(() -> work(cases, results, next, failures), "corpus-" + (i + 1));
-      worker.start();
-      workers.add(worker);
-    }
-    for (Thread worker : workers) {
-      worker.join();
-    }
-    if (!failures.isEmpty()) {
-      throw failures.get(0);
-    }
-    return List.of(results);
-  }
-
-  private void work(
-      List<CorpusCase> cases,
-      CaseResult[] results,
-      AtomicInteger next,
-      List<IOException> failures) {
+      throws InterruptedException, ExecutionException {
+    ExecutorService pool = Executors.newFixedThreadPool(threads);
     try {
-      for (int i = next.getAndIncrement(); i < cases.size(); i = next.getAndIncrement()) {
-        results[i] = runAndCompare(cases.get(i));
+      List<Future<CaseResult>> running =
+          cases.stream().map(each -> pool.submit(() -> runAndCompare(each))).toList();
+      List<CaseResult> results = new ArrayList<>();
+      for (Future<CaseResult> each : running) {
+        results.add(each.get());
       }
-    } catch (IOException e) {
-      synchronized (failures) {
-        failures.add(e);
-      }
-      next.set(cases.size());
+      return results;
+    } finally {
+      pool.shutdownNow();
     }
   }
 
@@ -78,7 +61,7 @@ public final class CorpusRun {
   private CaseOutput runWithTimeout(CorpusCase corpusCase) {
     CaseOutput[] output = new CaseOutput[1];
     DaemonThread thread =
-        DaemonThread.begin(() -> output[0] = runner.run(corpusCase), corpusCase.name());
+        DaemonThread.begin(() -> output[0] = simulate(corpusCase), corpusCase.name());
     thread.await(CASE_TIMEOUT_MS);
     if (output[0] != null) {
       return output[0];
@@ -86,5 +69,46 @@ public final class CorpusRun {
     TimeoutException timeout = new TimeoutException("timed out after " + CASE_TIMEOUT_MS + " ms");
     timeout.setStackTrace(thread.getStackTrace());
     return new CaseOutput("", "", "", timeout);
+  }
+
+  /**
+   * Follows the regression procedure (SO-43), but combines its two runs into one. After a failure,
+   * the output contains the error and everything written before it.
+   */
+  private CaseOutput simulate(CorpusCase corpusCase) {
+    List<String> summary = new ArrayList<>();
+    List<String> scores = new ArrayList<>();
+    StringBuilder graph = new StringBuilder();
+    SimulationPrinter.Options options =
+        new SimulationPrinter.Options(false, false, false, Set.of());
+    SimulationPrinter printer =
+        new SimulationPrinter(summary::add, summary::add, options) {
+          @Override
+          public ScoreListener scheduling() {
+            return new ScoreFormatter(true, false, scores::add);
+          }
+
+          @Override
+          public void decided(Decision decision) {
+            graph.append(
+                GraphContent.withoutIgnored(CibWriter.write(GraphXml.write(decision.graph()))));
+            super.decided(decision);
+          }
+        };
+    SimulationRequest request =
+        new SimulationRequest(SimulationRequest.Stage.SIMULATE, corpusCase.time());
+    Throwable error = null;
+    try {
+      new Simulation(scheduler, request, printer, clockSeconds)
+          .run(CibReader.read(corpus.input(corpusCase)));
+    } catch (Exception | StackOverflowError | AssertionError e) {
+      error = e;
+    }
+    Collections.sort(scores);
+    return new CaseOutput(text(summary), graph.toString(), text(scores), error);
+  }
+
+  private static String text(List<String> lines) {
+    return lines.isEmpty() ? "" : String.join("\n", lines) + "\n";
   }
 }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
@@ -32,7 +33,7 @@ public record GraphContent(
     return IGNORED.matcher(graph).replaceAll("");
   }
 
-  /** Parses a graph, throwing an exception if the text is not a valid graph. */
+  /** Parses the XML of a transition graph. */
   public static GraphContent of(String graph) throws CibException {
     byte[] bytes = withoutIgnored(graph).getBytes(StandardCharsets.UTF_8);
     Element root = CibReader.read(new ByteArrayInputStream(bytes), "graph", "transition_graph");
@@ -50,32 +51,27 @@ public record GraphContent(
   }
 
   private static List<String> edges(Element root, Map<String, String> keyById) {
-    Map<String, String> edges = new TreeMap<>();
+    Set<String> edges = new TreeSet<>();
     for (Element synapse : root.children("synapse")) {
       for (Element inputs : synapse.children("inputs")) {
         for (Element trigger : inputs.children()) {
           for (Element input : trigger.children()) {
             String from = keyById.getOrDefault(input.id(), key(input));
             for (Element action : actionsOf(synapse)) {
-              edges.put(from + " -> " + key(action), "");
+              edges.add(from + " -> " + key(action));
             }
           }
         }
       }
     }
-    return new ArrayList<>(edges.keySet());
+    return List.copyOf(edges);
   }
 
   private static List<Element> actionsOf(Element synapse) {
-    List<Element> actions = new ArrayList<>();
-    for (Element set : synapse.children("action_set")) {
-      for (Element child : set.children()) {
-        if (ACTIONS.contains(child.name())) {
-          actions.add(child);
-        }
-      }
-    }
-    return actions;
+    return synapse.children("action_set").stream()
+        .flatMap(set -> set.children().stream())
+        .filter(child -> ACTIONS.contains(child.name()))
+        .toList();
   }
 
   private static String key(Element action) {
@@ -99,9 +95,8 @@ public record GraphContent(
     if (ACTIONS.contains(element.name())) {
       attributes.remove("id");
     }
-    List<String> children = new ArrayList<>();
-    element.children().forEach(child -> children.add(canonical(child)));
-    children.sort(null);
+    List<String> children =
+        element.children().stream().map(GraphContent::canonical).sorted().toList();
     return element.name() + attributes + (children.isEmpty() ? "" : children.toString());
   }
 }

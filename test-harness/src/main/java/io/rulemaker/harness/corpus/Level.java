@@ -1,5 +1,7 @@
 package io.rulemaker.harness.corpus;
 
+import java.util.Locale;
+
 /** The parts of a decision that are compared. */
 public enum Level {
   L1("transition summary, as a set"),
@@ -8,7 +10,7 @@ public enum Level {
   L3C("status before, lines in order"),
   L4A("graph: actions"),
   L4B("graph: direct inputs"),
-  L4X("graph: every attribute, child, priority, header"),
+  L4X("graph: all attributes, children and priorities, and the header"),
   L5("scores"),
   LX("everything, as text, in order");
 
@@ -18,7 +20,6 @@ public enum Level {
     this.meaning = meaning;
   }
 
-  /** Returns a description of the part. */
   public String meaning() {
     return meaning;
   }
@@ -27,6 +28,6 @@ public enum Level {
   public String label() {
     return this == LX
         ? "LX"
-        : name().substring(0, 2) + name().substring(2).toLowerCase(java.util.Locale.ROOT);
+        : name().substring(0, 2) + name().substring(2).toLowerCase(Locale.ROOT);
   }
 }

@@ -4,11 +4,13 @@ import io.rulemaker.cib.CibException;
 import io.rulemaker.harness.corpus.SummarySections.Section;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The differences between an actual output and the expected one.
@@ -35,25 +37,21 @@ public record OutputComparison(Map<Level, List<String>> differences) {
 
   private static void compareSummaries(
       String expected, String actual, Map<Level, List<String>> into) {
-    SummarySections wanted = SummarySections.of(expected);
-    SummarySections given = SummarySections.of(actual);
-    into.put(Level.L1, compare(wanted, given, Section.TRANSITION, Level.L1));
-    into.put(Level.L2, compare(wanted, given, Section.EXECUTING, Level.L2));
-    into.put(Level.L3, compare(wanted, given, Section.REVISED, Level.L3));
-    into.put(Level.L3C, compare(wanted, given, Section.CURRENT, Level.L3C));
+    Map<Section, List<String>> wanted = SummarySections.of(expected);
+    Map<Section, List<String>> given = SummarySections.of(actual);
+    for (Section section : Section.values()) {
+      into.put(section.level, compare(section, wanted.get(section), given.get(section)));
+    }
   }
 
-  private static List<String> compare(
-      SummarySections wanted, SummarySections given, Section section, Level level) {
-    List<String> expected = wanted.get(section);
-    List<String> actual = given.get(section);
+  private static List<String> compare(Section section, List<String> expected, List<String> actual) {
     if (expected == null || actual == null) {
       return expected == actual ? List.of() : List.of("section " + section + " on one side only");
     }
-    return switch (level) {
-      case L1 -> Difference.diffUnordered(new TreeSet<>(expected), new TreeSet<>(actual));
-      case L2 -> Difference.diffUnordered(expected, actual);
-      default -> Difference.diffOrdered(expected, actual);
+    return switch (section) {
+      case TRANSITION -> Difference.diffUnordered(new TreeSet<>(expected), new TreeSet<>(actual));
+      case EXECUTING -> Difference.diffUnordered(expected, actual);
+      case CURRENT, REVISED -> Difference.diffOrdered(expected, actual);
     };
   }
 
@@ -88,52 +86,34 @@ public record OutputComparison(Map<Level, List<String>> differences) {
   }
 
   private static List<String> compareTexts(CaseOutput expected, CaseOutput actual) {
+    Map<String, Function<CaseOutput, Stream<String>>> parts = new LinkedHashMap<>();
+    parts.put("summary", output -> withoutWhitespace(output.summary()));
+    parts.put("exp", output -> withoutWhitespace(GraphContent.withoutIgnored(output.graph())));
+    parts.put("scores", output -> withoutWhitespace(output.scores()).sorted());
     List<String> differences = new ArrayList<>();
-    if (!normalizeWhitespace(expected.summary()).equals(normalizeWhitespace(actual.summary()))) {
-      differences.add(
-          "summary: "
-              + first(
-                  normalizeWhitespace(expected.summary()), normalizeWhitespace(actual.summary())));
-    }
-    List<String> wanted = normalizeWhitespace(GraphContent.withoutIgnored(expected.graph()));
-    List<String> given = normalizeWhitespace(GraphContent.withoutIgnored(actual.graph()));
-    if (!wanted.equals(given)) {
-      differences.add("exp: " + first(wanted, given));
-    }
-    List<String> wantedScores = normalizeWhitespace(expected.scores());
-    List<String> givenScores = normalizeWhitespace(actual.scores());
-    Collections.sort(wantedScores);
-    Collections.sort(givenScores);
-    if (!wantedScores.equals(givenScores)) {
-      differences.add("scores: " + first(wantedScores, givenScores));
-    }
+    parts.forEach(
+        (name, lines) -> {
+          Object[] wanted = lines.apply(expected).toArray();
+          Object[] given = lines.apply(actual).toArray();
+          int at = Arrays.mismatch(wanted, given);
+          if (at >= 0) {
+            differences.add(
+                "%s: line %s expected %s got %s"
+                    .formatted(name, at + 1, line(wanted, at), line(given, at)));
+          }
+        });
     return differences;
   }
 
-  private static String first(List<String> expected, List<String> actual) {
-    int at = 0;
-    while (at < Math.min(expected.size(), actual.size())
-        && expected.get(at).equals(actual.get(at))) {
-      at++;
-    }
-    String wanted = at < expected.size() ? expected.get(at) : "<end>";
-    String given = at < actual.size() ? actual.get(at) : "<end>";
-    return "line " + (at + 1) + " expected " + wanted + " got " + given;
+  private static Object line(Object[] lines, int index) {
+    return index < lines.length ? lines[index] : "<end>";
   }
 
   private static List<String> lines(String text) {
-    return new ArrayList<>(
-        Arrays.stream(text.split("\n"))
-            .map(SummarySections::collapse)
-            .filter(line -> !line.isEmpty())
-            .toList());
+    return text.lines().map(SummarySections::collapse).filter(line -> !line.isEmpty()).toList();
   }
 
-  private static List<String> normalizeWhitespace(String text) {
-    return new ArrayList<>(
-        Arrays.stream(text.split("\n"))
-            .map(line -> line.replaceAll("\\s+", ""))
-            .filter(line -> !line.isEmpty())
-            .toList());
+  private static Stream<String> withoutWhitespace(String text) {
+    return text.lines().map(line -> line.replaceAll("\\s+", "")).filter(line -> !line.isEmpty());
   }
 }

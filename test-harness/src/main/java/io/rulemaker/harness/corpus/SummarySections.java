@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The four sections of a summary, with whitespace collapsed. */
+/** Splits a summary into its four sections, with whitespace collapsed. */
 final class SummarySections {
   private static final Pattern TITLE =
       Pattern.compile(
@@ -19,18 +19,23 @@ final class SummarySections {
 
   /** A section, named after the first word of its title. */
   enum Section {
-    CURRENT,
-    TRANSITION,
-    EXECUTING,
-    REVISED
-  }
+    CURRENT(Level.L3C),
+    TRANSITION(Level.L1),
+    EXECUTING(Level.L2),
+    REVISED(Level.L3);
 
-  private final Map<Section, List<String>> lines = new EnumMap<>(Section.class);
+    final Level level;
+
+    Section(Level level) {
+      this.level = level;
+    }
+  }
 
   private SummarySections() {}
 
-  static SummarySections of(String summary) {
-    SummarySections sections = new SummarySections();
+  /** Returns the lines of each section that the summary contains. */
+  static Map<Section, List<String>> of(String summary) {
+    Map<Section, List<String>> sections = new EnumMap<>(Section.class);
     Section current = null;
     for (String line : summary.lines().toList()) {
       if (line.isBlank()) {
@@ -41,17 +46,12 @@ final class SummarySections {
       if (!indented && title.matches()) {
         String word = title.group(1).toUpperCase(Locale.ROOT);
         current = Section.valueOf(word.substring(0, word.indexOf(' ')));
-        sections.lines.computeIfAbsent(current, s -> new ArrayList<>());
+        sections.computeIfAbsent(current, s -> new ArrayList<>());
       } else if (current != null && (indented || line.startsWith("*"))) {
-        sections.lines.get(current).add(collapse(line));
+        sections.get(current).add(collapse(line));
       }
     }
     return sections;
-  }
-
-  /** Returns the lines of a section, or null if it is missing. */
-  List<String> get(Section section) {
-    return lines.get(section);
   }
 
   /** Trims a line and collapses each run of whitespace to a single space. */

@@ -2,7 +2,6 @@ package io.rulemaker.harness.differential;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.NameValueBlocks;
-import io.rulemaker.cib.value.Score;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -11,28 +10,26 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/**
- * The properties of a cluster that are needed to explain known differences between the schedulers.
- */
+/** The properties of a cluster that explain known differences between the schedulers. */
 final class ClusterShape {
   private final LocalDecisionFacts own;
   private boolean inquorate;
   private boolean remoteNodes;
   private final Map<String, Element> resources = new HashMap<>();
   private final Map<String, String> properties = new HashMap<>();
-  private final List<Element> colocations = new ArrayList<>();
-  private final Set<String> primaries = new HashSet<>();
+  private final List<Colocation> colocations = new ArrayList<>();
+
   private final Set<String> joining = new HashSet<>();
   private final Set<String> active = new HashSet<>();
   private final Set<String> maintained = new HashSet<>();
   private final Set<String> recordedInMaintenance = new HashSet<>();
-  private final Set<String> mandatorilyColocated = new HashSet<>();
   private final Map<String, Map<String, Integer>> capacities = new HashMap<>();
 
-  /** Extracts the properties of a cluster from its CIB. */
   ClusterShape(Element cib) {
     this.own = new LocalDecisionFacts(cib);
     cib.walk(this::read);
@@ -76,14 +73,7 @@ final class ClusterShape {
           properties.put(element.get("name"), element.get("value"));
         }
       }
-      case "rsc_colocation" -> {
-        colocations.add(element);
-        primaries.addAll(Colocations.primaries(element));
-        if (Math.abs(Score.parse(element.get("score", "0")).orElse(0)) >= Score.INFINITY) {
-          mandatorilyColocated.addAll(Colocations.primaries(element));
-          mandatorilyColocated.addAll(Colocations.dependents(element));
-        }
-      }
+      case "rsc_colocation" -> colocations.add(new Colocation(element));
       default -> {}
     }
   }
@@ -98,12 +88,16 @@ final class ClusterShape {
 
   /** Returns the name of the node that an element of the nodes or status section belongs to. */
   private static String nodeOf(Element element) {
-    for (Element at = element; at != null; at = at.parent()) {
-      if (at.is("node") || at.is("node_state")) {
-        return at.get("uname", "");
-      }
-    }
-    return "";
+    return selfAndAncestors(element)
+        .filter(at -> at.is("node") || at.is("node_state"))
+        .findFirst()
+        .map(node -> node.get("uname", ""))
+        .orElse("");
+  }
+
+  /** Returns an element and its ancestors, innermost first; nothing for null. */
+  private static Stream<Element> selfAndAncestors(Element element) {
+    return Stream.iterate(element, Objects::nonNull, Element::parent);
   }
 
   private static Map<String, Integer> capacity(Element node) {
@@ -123,7 +117,12 @@ final class ClusterShape {
 
   /** Returns whether a resource is part of a mandatory colocation. */
   boolean hasMandatoryColocation(String id) {
-    return mandatorilyColocated.contains(id);
+    return colocations.stream()
+        .anyMatch(each -> each.isMandatory() && each.anyResource(id::equals));
+  }
+
+  private boolean isPrimary(String id) {
+    return colocations.stream().anyMatch(colocation -> colocation.primaries().contains(id));
   }
 
   boolean hasCapacities() {
@@ -145,28 +144,16 @@ final class ClusterShape {
         .sum();
   }
 
-  /**
-   * Returns whether this scheduler makes more than one attempt to keep an instance on its current
-   * node.
-   */
+  /** Returns whether this scheduler tries more than once to keep an instance on its node. */
   boolean isRetried(String id) {
     return own.retried().contains(id);
   }
 
-  /**
-   * Returns whether {@code isRetried} holds for any instance of a clone or any container of a
-   * bundle.
-   */
+  /** Returns whether {@link #isRetried} holds for an instance of a clone or bundle. */
   boolean hasRetriedInstance(String id) {
-    Element collective = resources.get(id);
-    return collective != null
-        && (collective.is("clone") && collective.children().stream().anyMatch(this::isRetriedChild)
-            || collective.is("bundle")
-                && own.retried().stream().anyMatch(tried -> isContainerOf(id, tried)));
-  }
-
-  private boolean isRetriedChild(Element child) {
-    return child.id() != null && isRetried(child.id());
+    return isClone(id)
+        ? resources.get(id).children().stream().map(Element::id).anyMatch(this::isRetried)
+        : isBundle(id) && own.retried().stream().anyMatch(tried -> isContainerOf(id, tried));
   }
 
   boolean isClone(String id) {
@@ -191,14 +178,8 @@ final class ClusterShape {
     return resources.containsKey(plain) && !is(plain, "primitive");
   }
 
-  /** Returns whether a resource is inside a clone. */
   boolean isInClone(String id) {
-    for (Element at = resources.get(id); at != null; at = at.parent()) {
-      if (at.is("clone")) {
-        return at != resources.get(id);
-      }
-    }
-    return false;
+    return selfAndAncestors(resources.get(id)).skip(1).anyMatch(at -> at.is("clone"));
   }
 
   private static boolean indicatesActive(Element operation) {
@@ -224,15 +205,9 @@ final class ClusterShape {
   }
 
   private boolean lacksActivePredecessor(String id, String node) {
-    for (Element member : resources.get(id).parent().children("primitive")) {
-      if (member.id().equals(id)) {
-        return false;
-      }
-      if (!active.contains(activity(node, member.id()))) {
-        return true;
-      }
-    }
-    return false;
+    return members(id).stream()
+        .takeWhile(member -> !member.id().equals(id))
+        .anyMatch(member -> !active.contains(activity(node, member.id())));
   }
 
   /** Returns whether a resource is, or belongs to, a bundle that is the primary of a colocation. */
@@ -241,7 +216,7 @@ final class ClusterShape {
         .anyMatch(
             resource ->
                 resource.is("bundle")
-                    && primaries.contains(resource.id())
+                    && isPrimary(resource.id())
                     && (id.equals(resource.id())
                         || id.startsWith(resource.id() + "-")
                         || resource.children("primitive").stream()
@@ -263,19 +238,14 @@ final class ClusterShape {
     return id.matches(Pattern.quote(bundle) + "-(docker|podman)-\\d+");
   }
 
-  /** Returns whether a resource is a member of a cloned group. */
   boolean isInClonedGroup(String id) {
     return isInClone(id) && resources.get(id).parent().is("group");
   }
 
   /** Returns whether a resource is in an ordered clone or in a bundle. */
   boolean isOrderedInstance(String id) {
-    for (Element at = resources.get(id); at != null; at = at.parent()) {
-      if (at.is("bundle") || at.is("clone") && "true".equals(meta(at, "ordered"))) {
-        return true;
-      }
-    }
-    return false;
+    return selfAndAncestors(resources.get(id))
+        .anyMatch(at -> at.is("bundle") || at.is("clone") && "true".equals(meta(at, "ordered")));
   }
 
   private static String meta(Element resource, String name) {
@@ -284,17 +254,10 @@ final class ClusterShape {
 
   /** Returns whether two resources are in the same group, with the first preceding the second. */
   boolean precedes(String earlier, String later) {
-    Element first = resources.get(earlier);
-    Element second = resources.get(later);
-    return first != null
-        && second != null
-        && first != second
-        && first.parent() == second.parent()
-        && first.parent().is("group")
-        && first.parent().children().indexOf(first) < first.parent().children().indexOf(second);
+    int index = isMember(later) ? members(later).indexOf(resources.get(earlier)) : -1;
+    return index >= 0 && index < members(later).indexOf(resources.get(later));
   }
 
-  /** Returns whether the cluster has remote nodes and no quorum. */
   boolean isInquorateWithRemoteNodes() {
     return inquorate && remoteNodes;
   }
@@ -306,12 +269,7 @@ final class ClusterShape {
 
   /** Returns whether a meta-attribute is set on a resource or on one of its ancestors. */
   boolean hasMeta(String id, String name) {
-    for (Element at = resources.get(id); at != null; at = at.parent()) {
-      if (meta(at, name) != null) {
-        return true;
-      }
-    }
-    return false;
+    return selfAndAncestors(resources.get(id)).anyMatch(at -> meta(at, name) != null);
   }
 
   /** Returns whether a resource is a group member other than the first. */
@@ -337,8 +295,8 @@ final class ClusterShape {
     Element group = isMember(id) ? resource.parent() : resource;
     return group != null
         && group.is("group")
-        && (primaries.contains(group.id())
-            || group.children("primitive").stream().anyMatch(m -> primaries.contains(m.id())));
+        && (isPrimary(group.id())
+            || group.children("primitive").stream().anyMatch(m -> isPrimary(m.id())));
   }
 
   /**
@@ -362,27 +320,23 @@ final class ClusterShape {
     return Integer.parseInt(instances) >= own.availableNodes();
   }
 
-  /**
-   * Returns whether a resource is a cloned group. If {@code unmanaged} is set, the group must also
-   * have an unmanaged member.
-   */
-  boolean isClonedGroup(String id, boolean unmanaged) {
-    return isClone(id)
-        && resources.get(id).children("group").stream()
-            .anyMatch(
-                group ->
-                    !unmanaged
-                        || group.children("primitive").stream()
-                            .anyMatch(member -> own.isUnmanaged(member.id())));
+  boolean isClonedGroup(String id) {
+    return isClone(id) && resources.get(id).child("group") != null;
+  }
+
+  boolean isClonedGroupWithUnmanagedMember(String id) {
+    return isClonedGroup(id)
+        && resources.get(id).child("group").children("primitive").stream()
+            .anyMatch(member -> own.isUnmanaged(member.id()));
   }
 
   /**
-   * Returns whether a resource, or any of its parts or dependents, is a bundle or, ignoring
-   * colocations, may run on only one node and has a negative score on another.
+   * Returns whether a resource, or any of its parts or dependents, is a bundle or is pinned to one
+   * node.
    */
   boolean mayRunOnOneNodeOnly(String id) {
     return withTransitiveDependents(id).stream()
-        .anyMatch(part -> own.bound().contains(part) || resources.get(part).is("bundle"));
+        .anyMatch(part -> own.pinned().contains(part) || resources.get(part).is("bundle"));
   }
 
   /**
@@ -401,9 +355,9 @@ final class ClusterShape {
       if (!resource.parent().is("resources")) {
         open.add(resource.parent().id());
       }
-      for (Element colocation : colocations) {
-        if (Colocations.primaries(colocation).contains(resource.id())) {
-          open.addAll(Colocations.dependents(colocation));
+      for (Colocation colocation : colocations) {
+        if (colocation.primaries().contains(resource.id())) {
+          open.addAll(colocation.dependents());
         }
       }
     }
@@ -416,16 +370,12 @@ final class ClusterShape {
    */
   boolean hasDependents(String id) {
     Element resource = resources.get(id);
-    if (resource == null) {
-      return false;
-    }
-    if (primaries.contains(id)
-        || resource.is("group")
-        || resource.parent().is("group")
-        || meta(resource, "remote-node") != null) {
-      return true;
-    }
-    return resource.children("group").size() > 0;
+    return resource != null
+        && (isPrimary(id)
+            || isGroup(id)
+            || isMember(id)
+            || resource.child("group") != null
+            || meta(resource, "remote-node") != null);
   }
 
   private boolean is(String id, String tag) {

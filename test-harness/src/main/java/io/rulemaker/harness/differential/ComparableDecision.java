@@ -1,11 +1,11 @@
 package io.rulemaker.harness.differential;
 
 import io.rulemaker.cib.CibException;
+import io.rulemaker.harness.corpus.Difference;
 import io.rulemaker.harness.corpus.GraphContent;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.TreeMap;
 
 /**
  * A decision in a normalized form, for comparing two schedulers.
@@ -38,12 +38,11 @@ record ComparableDecision(List<String> actions, List<String> edges, List<String>
   }
 
   private static void add(String what, List<String> theirs, List<String> ours, List<String> into) {
-    TreeMap<String, Integer> surplus = new TreeMap<>();
-    theirs.forEach(line -> surplus.merge(line, -1, Integer::sum));
-    ours.forEach(line -> surplus.merge(line, 1, Integer::sum));
-    surplus.forEach(
-        (line, count) ->
-            into.addAll(
-                Collections.nCopies(Math.abs(count), what + (count < 0 ? " - " : " + ") + line)));
+    Difference.surplus(theirs, ours)
+        .forEach(
+            (line, count) ->
+                into.addAll(
+                    Collections.nCopies(
+                        Math.abs(count), what + (count < 0 ? " - " : " + ") + line)));
   }
 }

@@ -7,22 +7,12 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
 
-/** Compares the decisions of both schedulers for a cluster. */
-final class Comparison {
-  private final LocalSchedulerRunner own = new LocalSchedulerRunner();
-  private final PeerScheduler peer;
-  private final long now;
-
-  /**
-   * Creates a comparison against the peer scheduler.
-   *
-   * @param now the decision time for clusters that do not record one, in seconds since the Unix
-   *     epoch
-   */
-  Comparison(PeerScheduler peer, long now) {
-    this.peer = peer;
-    this.now = now;
-  }
+/**
+ * Compares the decisions of both schedulers for a cluster.
+ *
+ * @param now the decision time for clusters that do not record one, in seconds since the Unix epoch
+ */
+record Comparison(PeerScheduler peer, long now) {
 
   /** Returns the differences, or an empty optional if the peer rejects the cluster. */
   Optional<List<String>> of(Element cib) {
@@ -39,9 +29,9 @@ final class Comparison {
     }
   }
 
-  private List<String> difference(Element cib, ComparableDecision theirs) {
+  private static List<String> difference(Element cib, ComparableDecision theirs) {
     try {
-      return own.decide(cib).differencesFrom(theirs);
+      return LocalSchedulerRunner.decide(cib).differencesFrom(theirs);
     } catch (CibException | RuntimeException | StackOverflowError e) {
       return List.of("! " + e);
     }

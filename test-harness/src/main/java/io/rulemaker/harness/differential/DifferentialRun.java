@@ -4,10 +4,11 @@ import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibReader;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
+import io.rulemaker.harness.corpus.Difference;
 import io.rulemaker.harness.generate.RandomClusters;
 import io.rulemaker.harness.generate.RandomEdits;
 import java.io.IOException;
-import java.io.PrintWriter;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -16,20 +17,23 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /** Runs this scheduler and the peer scheduler on the same clusters and reports every difference. */
 public final class DifferentialRun {
   private static final int MAX_SHOWN_LINES = 12;
+  private static final String MATCHES_RECORDING =
+      "the decision matches a later Pacemaker release's recording of the same cluster";
 
   private final Path directory;
-  private final PrintWriter out;
+  private final Consumer<String> out;
   private final Comparison comparison;
   private final KnownDifferences knownDifferences;
   private final TreeMap<String, Integer> known = new TreeMap<>();
-  private final boolean minimising;
+  private final boolean minimize;
   private int decided;
   private int equal;
-  private int refused;
+  private int rejected;
   private int unexplained;
 
   /**
@@ -37,35 +41,33 @@ public final class DifferentialRun {
    *
    * @param decided the number of clusters that both schedulers decided
    * @param equal the number of those with identical decisions
-   * @param refused the number of clusters that the peer rejected
+   * @param rejected the number of clusters that the peer rejected
    * @param known the number of clusters with a known difference, by reason; a cluster may count
    *     under several reasons
    * @param unexplained the number of clusters with any other difference
    */
   public record Result(
-      int decided, int equal, int refused, TreeMap<String, Integer> known, int unexplained) {}
+      int decided, int equal, int rejected, TreeMap<String, Integer> known, int unexplained) {}
 
   /**
    * Creates a run that writes minimized clusters to a directory.
    *
-   * @param minimising whether to reduce each differing cluster to a minimal one that still differs
+   * @param minimize whether to reduce each differing cluster to a minimal one that still differs
    * @param now the decision time for clusters that do not record one, in seconds since the Unix
    *     epoch
    */
-  public DifferentialRun(Path directory, PrintWriter out, boolean minimising, long now)
+  public DifferentialRun(Path directory, Consumer<String> out, boolean minimize, long now)
       throws IOException {
     this.directory = Files.createDirectories(directory);
     Files.deleteIfExists(directory.resolve("reasons.txt"));
     this.comparison =
         new Comparison(new PeerScheduler(Files.createDirectories(directory.resolve("peer"))), now);
-    this.knownDifferences =
-        new KnownDifferences(Release215Differences.differences(), comparison::of);
+    this.knownDifferences = new KnownDifferences(comparison);
     this.out = out;
-    this.minimising = minimising;
+    this.minimize = minimize;
   }
 
-  /** Returns whether the peer scheduler is installed. */
-  public static boolean possible() {
+  public static boolean isPeerInstalled() {
     return PeerScheduler.installed();
   }
 
@@ -87,7 +89,7 @@ public final class DifferentialRun {
   public Result run(List<Path> files) throws IOException, CibException {
     for (Path file : files) {
       Element cib = CibReader.read(file);
-      compare(nameOf(file), cib, () -> Recorded.matchesRecordedDecision(file, cib));
+      compare(nameOf(file), cib, () -> matchesRecording(file, cib));
     }
     return result();
   }
@@ -96,16 +98,35 @@ public final class DifferentialRun {
     return file.getFileName().toString().replaceFirst("\\.xml$", "");
   }
 
+  /** Returns whether the corpus has a decision for a file, and this scheduler's is the same. */
+  private static boolean matchesRecording(Path file, Element cib) {
+    Path graph = file.resolveSibling("../exp/" + nameOf(file) + ".exp");
+    Path scores = file.resolveSibling("../scores/" + nameOf(file) + ".scores");
+    if (!Files.exists(graph) || !Files.exists(scores)) {
+      return false;
+    }
+    try {
+      List<String> lines =
+          Files.readAllLines(scores).stream().filter(line -> line.contains(" score ")).toList();
+      ComparableDecision recorded = ComparableDecision.of(Files.readString(graph), lines);
+      return LocalSchedulerRunner.decide(cib).differencesFrom(recorded).isEmpty();
+    } catch (CibException e) {
+      return false;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
   /**
    * Compares the decisions for random mutations of recorded clusters.
    *
-   * @param changed the number of mutations to generate from each cluster
+   * @param count the number of mutations to generate from each cluster
    */
-  public Result runMutated(List<Path> files, int changed) throws IOException, CibException {
+  public Result runMutated(List<Path> files, int count) throws IOException, CibException {
     for (Path file : files) {
       String name = nameOf(file);
       Element recorded = CibReader.read(file);
-      for (int seed = 1; seed <= changed; seed++) {
+      for (int seed = 1; seed <= count; seed++) {
         long mixed = 1_000_003L * seed + name.hashCode();
         compare(name + "-changed-" + seed, RandomEdits.of(recorded, mixed), () -> false);
       }
@@ -114,23 +135,18 @@ public final class DifferentialRun {
   }
 
   private Result result() {
-    return new Result(decided, equal, refused, known, unexplained);
+    return new Result(decided, equal, rejected, known, unexplained);
   }
 
-  private void compare(String name, Element cib, BooleanSupplier confirmed) throws IOException {
-    Optional<List<String>> differences = comparison.of(cib);
-    if (differences.isEmpty()) {
-      refused++;
-      out.println(name + ": rejected by crm_simulate");
-    } else {
-      decided++;
-      judge(name, cib, differences.get(), confirmed);
-    }
-    out.flush();
-  }
-
-  private void judge(String name, Element cib, List<String> differences, BooleanSupplier confirmed)
+  private void compare(String name, Element cib, BooleanSupplier matchesRecording)
       throws IOException {
+    List<String> differences = comparison.of(cib).orElse(null);
+    if (differences == null) {
+      rejected++;
+      out.accept(name + ": rejected by crm_simulate");
+      return;
+    }
+    decided++;
     if (differences.isEmpty()) {
       equal++;
       return;
@@ -138,15 +154,15 @@ public final class DifferentialRun {
     Optional<Set<String>> reasons = knownDifferences.reasons(cib, differences);
     if (reasons.isPresent()) {
       reasons.get().forEach(reason -> known.merge(reason, 1, Integer::sum));
-      note(name, reasons.get());
+      appendReasons(name, reasons.get());
       return;
     }
-    if (confirmed.getAsBoolean()) {
-      known.merge(Recorded.REASON, 1, Integer::sum);
+    if (matchesRecording.getAsBoolean()) {
+      known.merge(MATCHES_RECORDING, 1, Integer::sum);
       return;
     }
     unexplained++;
-    if (!minimising) {
+    if (!minimize) {
       show(name, knownDifferences.findUnexplained(cib, differences));
       return;
     }
@@ -160,7 +176,7 @@ public final class DifferentialRun {
   }
 
   /** Appends one line for a cluster with a known difference, so that the reasons can be counted. */
-  private void note(String name, Set<String> reasons) throws IOException {
+  private void appendReasons(String name, Set<String> reasons) throws IOException {
     Files.writeString(
         directory.resolve("reasons.txt"),
         name + "\t" + String.join("\t", reasons) + "\n",
@@ -169,11 +185,8 @@ public final class DifferentialRun {
   }
 
   private void show(String title, List<String> differences) {
-    out.println(title);
-    differences.stream().limit(MAX_SHOWN_LINES).forEach(line -> out.println("  " + line));
-    if (differences.size() > MAX_SHOWN_LINES) {
-      out.println("  ... " + (differences.size() - MAX_SHOWN_LINES) + " more");
-    }
+    out.accept(title);
+    Difference.truncate(differences, MAX_SHOWN_LINES).forEach(line -> out.accept("  " + line));
   }
 
   private List<String> unexplained(Element cib) {

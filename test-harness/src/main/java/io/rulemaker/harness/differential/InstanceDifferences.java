@@ -1,225 +1,152 @@
 package io.rulemaker.harness.differential;
 
+import static io.rulemaker.harness.differential.ClusterShape.withoutInstance;
+import static io.rulemaker.harness.differential.KnownDifference.causedBy;
+import static io.rulemaker.harness.differential.KnownDifference.causedByColocation;
+import static io.rulemaker.harness.differential.KnownDifference.inLines;
+
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Score;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.regex.MatchResult;
 
-/** Differences in how the instances of clones and bundles are placed and promoted. */
+/** Known differences in how the instances of clones and bundles are placed and promoted. */
 final class InstanceDifferences {
-  private InstanceDifferences() {}
+  static final List<KnownDifference> ALL =
+      List.of(
+          inLines(
+              "instances are assigned in a single pass (corpus: 594,"
+                  + " clone-fail-block-colocation)",
+              "(?:action|edge) \\+ .*cancel\\[(.+)_monitor_\\d+]@\\S+"
+                  + "|score \\+ (pcmk__(?:primitive|group)_assign: (\\S+) allocation score on \\S+:) \\S+",
+              InstanceDifferences::isRepeatedPlacementAttempt),
+          causedBy(
+              "instances are assigned in a single pass, which causes unnecessary moves"
+                  + " (corpus: clone-recover-no-shuffle-7, bug-5143-ms-shuffle)",
+              "rsc_location|nvpair",
+              InstanceDifferences::isClonePreference),
+          causedByColocation(
+              "clones that run everywhere merge their dependents' preferences"
+                  + " differently (corpus: unrunnable-2, probe-2, novell-239087)",
+              InstanceDifferences::isColocationWithClone),
+          causedByColocation(
+              "a failed assignment attempt leaves colocation scores on the instance"
+                  + " (CL-19; corpus: migrate-start-complex)",
+              (cluster, colocation) ->
+                  colocation.hasFiniteScore()
+                      && colocation.anyDependent(cluster::hasRetriedInstance)),
+          causedByColocation(
+              "colocations of the promoted role are ignored for cloned groups (CL-31;"
+                  + " corpus: coloc-cloned-group-promoted-dependent1 and -2)",
+              (cluster, colocation) ->
+                  isOfPromotedRole(colocation) && colocation.anyDependent(cluster::isClonedGroup)),
+          causedByColocation(
+              "colocations of the promoted role add the primary's preferences to"
+                  + " promotion scores (CL-33; corpus:"
+                  + " coloc-optional-promoted-dependent-stays-2)",
+              (cluster, colocation) ->
+                  isOfPromotedRole(colocation) && colocation.anyDependent(cluster::isClone)),
+          causedByColocation(
+              "group members after an unmanaged one also inherit their clone's mandatory"
+                  + " colocations (PL-28, no corpus case)",
+              (cluster, colocation) ->
+                  colocation.anyScore(score -> score >= Score.INFINITY)
+                      && colocation.anyDependent(cluster::isClonedGroupWithUnmanagedMember)),
+          causedBy(
+              "instances of cloned groups are assigned in a single pass and can stay"
+                  + " unassigned (CL-21; corpus: promoted-failed-demote,"
+                  + " promoted-failed-demote-2)",
+              "lrm_resource",
+              (cluster, history) ->
+                  cluster.isInClonedGroup(withoutInstance(history.id()))
+                      && cluster.isRetried(withoutInstance(history.id()))),
+          causedByColocation(
+              "colocations with a bundle's role are scored differently (BR-15, BR-16;"
+                  + " corpus: bundle-promoted-colocation-1 to -4)",
+              (cluster, colocation) ->
+                  (colocation.element().has("rsc-role")
+                          || colocation.element().has("with-rsc-role"))
+                      && colocation.anyResource(cluster::isBundle)),
+          inLines(
+              "a group member that lacked capacity in an assignment attempt is treated"
+                  + " as stopped (PL-41, CL-30, no corpus case)",
+              "score ([+-]) ((\\S+):\\d+ promotion score on \\S+:) \\S+",
+              InstanceDifferences::isPromotionWithoutCapacity),
+          causedByColocation(
+              "containers ignore the preferences of resources colocated with their"
+                  + " bundle (BR-15; corpus: bundle-order-partial-start-2, route-remote-notify)",
+              (cluster, colocation) -> colocation.anyPrimary(cluster::isBundle)),
+          causedBy(
+              "promotion scores: single-pass instance assignment causes unnecessary"
+                  + " moves (corpus: clone-recover-no-shuffle-7, -9 and -10)",
+              "nvpair",
+              (cluster, pair) -> pair.get("name", "").matches("(?:master|promoted)-.+")),
+          inLines(
+              "a bundle is reassigned for each resource colocated with it (BR-24;"
+                  + " corpus: bundle-order-fencing, bundle-order-stop)",
+              "score - pcmk__bundle_assign: (\\S+) allocation score on \\S+: \\S+",
+              (cluster, line, all) ->
+                  cluster.isPartOfPrimaryBundle(withoutInstance(line.group(1)))),
+          inLines(
+              "containers are assigned in a single pass (corpus: clone-recover-no-shuffle-3)",
+              "score ([+-]) (pcmk__primitive_assign: (\\S+) allocation score on \\S+:) \\S+",
+              InstanceDifferences::isRepeatedContainerScore));
 
-  static List<KnownDifference> all() {
-    return List.of(
-        new KnownLines(
-            "instances are assigned in a single pass (corpus: 594,"
-                + " clone-fail-block-colocation)",
-            InstanceDifferences::isRepeatedPlacementAttempt),
-        new KnownCause(
-            "instances are assigned in a single pass, which causes unnecessary moves"
-                + " (corpus: clone-recover-no-shuffle-7, bug-5143-ms-shuffle)",
-            InstanceDifferences::isClonePreference),
-        new KnownCause(
-            "clones that run everywhere merge their dependents' preferences"
-                + " differently (corpus: unrunnable-2, probe-2, novell-239087)",
-            InstanceDifferences::isColocationWithClone),
-        new KnownCause(
-            "a failed assignment attempt leaves colocation scores on the instance"
-                + " (CL-19; corpus: migrate-start-complex)",
-            InstanceDifferences::isColocationOfRetriedInstance),
-        new KnownCause(
-            "colocations of the promoted role are ignored for cloned groups (CL-31;"
-                + " corpus: coloc-cloned-group-promoted-dependent1 and -2)",
-            InstanceDifferences::isColocationOfPromotedGroup),
-        new KnownCause(
-            "colocations of the promoted role add the primary's preferences to"
-                + " promotion scores (CL-33; corpus:"
-                + " coloc-optional-promoted-dependent-stays-2)",
-            InstanceDifferences::isColocationOfPromotedRole),
-        new KnownCause(
-            "group members after an unmanaged one also inherit their clone's mandatory"
-                + " colocations (PL-28, no corpus case)",
-            InstanceDifferences::isColocationOfUnmanagedGroup),
-        new KnownCause(
-            "instances of cloned groups are assigned in a single pass and can stay"
-                + " unassigned (CL-21; corpus: promoted-failed-demote,"
-                + " promoted-failed-demote-2)",
-            InstanceDifferences::isRetriedInstance),
-        new KnownCause(
-            "colocations with a bundle's role are scored differently (BR-15, BR-16;"
-                + " corpus: bundle-promoted-colocation-1 to -4)",
-            InstanceDifferences::isColocationWithBundleRole),
-        new KnownLines(
-            "a group member that lacked capacity in an assignment attempt is treated"
-                + " as stopped (PL-41, CL-30, no corpus case)",
-            InstanceDifferences::isPromotionWithoutCapacity),
-        new KnownCause(
-            "containers ignore the preferences of resources colocated with their"
-                + " bundle (BR-15; corpus: bundle-order-partial-start-2, route-remote-notify)",
-            InstanceDifferences::isColocationWithBundle),
-        new KnownCause(
-            "promotion scores: single-pass instance assignment causes unnecessary"
-                + " moves (corpus: clone-recover-no-shuffle-7, -9 and -10)",
-            InstanceDifferences::isPromotionScore),
-        new KnownLines(
-            "a bundle is reassigned for each resource colocated with it (BR-24;"
-                + " corpus: bundle-order-fencing, bundle-order-stop)",
-            InstanceDifferences::isRepeatedBundleScore),
-        new KnownLines(
-            "containers are assigned in a single pass (corpus: clone-recover-no-shuffle-3)",
-            InstanceDifferences::isRepeatedContainerScore));
-  }
+  private InstanceDifferences() {}
 
   /**
    * Returns whether a line results from this scheduler's repeated placement attempts for an
-   * instance: either a score line that the peer prints fewer times, or the cancellation of an
-   * unconfigured monitor, because members of a cloned group keep state from an earlier attempt. No
-   * other kind of difference may be present.
+   * instance: either the cancellation of an unconfigured monitor, because members of a cloned group
+   * keep state from an earlier attempt, or a score line that the peer prints fewer times. No other
+   * kind of difference may be present.
    */
   private static boolean isRepeatedPlacementAttempt(
-      ClusterShape cluster, Element cib, List<String> all, String line) {
-    if (all.stream().anyMatch(l -> !l.startsWith("score") && !l.contains("cancel["))) {
+      ClusterShape cluster, MatchResult line, List<String> all) {
+    if (all.stream().anyMatch(other -> !other.startsWith("score") && !other.contains("cancel["))) {
       return false;
     }
-    Matcher cancel =
-        Pattern.compile("(?:action|edge) \\+ .*cancel\\[(.+)_monitor_\\d+]@\\S+").matcher(line);
-    if (cancel.matches()) {
-      return cluster.isInClonedGroup(ClusterShape.withoutInstance(cancel.group(1)));
+    if (line.group(1) != null) {
+      return cluster.isInClonedGroup(withoutInstance(line.group(1)));
     }
-    Matcher score =
-        Pattern.compile(
-                "score \\+ (pcmk__(?:primitive|group)_assign: (\\S+) allocation score on \\S+:)"
-                    + " \\S+")
-            .matcher(line);
-    if (!score.matches() || !cluster.isInClone(ClusterShape.withoutInstance(score.group(2)))) {
-      return false;
-    }
-    String otherValue = "score - " + score.group(1) + " ";
-    return all.stream().noneMatch(l -> l.startsWith(otherValue));
+    return cluster.isInClone(withoutInstance(line.group(3)))
+        && all.stream().noneMatch(other -> other.startsWith("score - " + line.group(2) + " "));
   }
 
-  /**
-   * Returns whether an element gives a clone or bundle a location score, or is a node health
-   * attribute, which scores every resource.
-   */
+  /** Matches the locations of clones and bundles, and node health, which scores every resource. */
   private static boolean isClonePreference(ClusterShape cluster, Element element) {
+    String resource = element.get("rsc");
     return element.is("rsc_location")
-            && (!element.has("rsc")
-                || cluster.isClone(element.get("rsc"))
-                || cluster.isBundle(element.get("rsc")))
-        || element.is("nvpair")
-            && element.get("name", "").startsWith("#health")
-            && cluster.hasClones();
+        ? resource == null || cluster.isClone(resource) || cluster.isBundle(resource)
+        : element.get("name", "").startsWith("#health") && cluster.hasClones();
   }
 
   /**
-   * Returns whether an element is a colocation with a clone, or of a clone itself. Clones with
-   * fewer instances than nodes are treated alike, and so are negative colocations.
+   * Both schedulers agree on negative colocations, and on clones with fewer instances than nodes.
    */
-  private static boolean isColocationWithClone(ClusterShape cluster, Element element) {
-    return element.is("rsc_colocation")
-        && Colocations.highestScore(element) > 0
-        && (Colocations.anyPrimary(element, cluster::isSpreadOverAllNodes)
-            || Colocations.isFinite(element)
-                && Colocations.anyDependent(element, cluster::isSpreadOverAllNodes));
+  private static boolean isColocationWithClone(ClusterShape cluster, Colocation colocation) {
+    return colocation.anyScore(score -> score > 0)
+        && (colocation.anyPrimary(cluster::isSpreadOverAllNodes)
+            || colocation.hasFiniteScore()
+                && colocation.anyDependent(cluster::isSpreadOverAllNodes));
   }
 
-  /**
-   * Returns whether an element is the operation history of a cloned group member that only this
-   * scheduler tried to place repeatedly.
-   */
-  private static boolean isRetriedInstance(ClusterShape cluster, Element element) {
-    return element.is("lrm_resource")
-        && cluster.isInClonedGroup(ClusterShape.withoutInstance(element.id()))
-        && cluster.isRetried(ClusterShape.withoutInstance(element.id()));
-  }
-
-  private static boolean isColocationWithBundleRole(ClusterShape cluster, Element element) {
-    return element.is("rsc_colocation")
-        && (element.has("rsc-role") || element.has("with-rsc-role"))
-        && Stream.concat(
-                Colocations.dependents(element).stream(), Colocations.primaries(element).stream())
-            .anyMatch(cluster::isBundle);
+  private static boolean isOfPromotedRole(Colocation colocation) {
+    return colocation.element().get("rsc-role", "").matches("Promoted|Master");
   }
 
   private static boolean isPromotionWithoutCapacity(
-      ClusterShape cluster, Element cib, List<String> all, String line) {
-    Matcher score =
-        Pattern.compile("score ([+-]) ((\\S+):\\d+ promotion score on \\S+:) (\\S+)").matcher(line);
-    if (!score.matches() || !cluster.isGroup(score.group(3)) || !cluster.hasCapacities()) {
-      return false;
-    }
-    String banned = "score - " + score.group(2) + " -INFINITY";
-    return line.equals(banned) || (score.group(1).equals("+") && all.contains(banned));
+      ClusterShape cluster, MatchResult line, List<String> all) {
+    String banned = "score - " + line.group(2) + " -INFINITY";
+    return cluster.isGroup(line.group(3))
+        && cluster.hasCapacities()
+        && (line.group().equals(banned) || (line.group(1).equals("+") && all.contains(banned)));
   }
 
-  private static boolean isColocationWithBundle(ClusterShape cluster, Element element) {
-    return element.is("rsc_colocation") && Colocations.anyPrimary(element, cluster::isBundle);
-  }
-
-  private static boolean isPromotionScore(ClusterShape cluster, Element element) {
-    return element.is("nvpair") && element.get("name", "").matches("(?:master|promoted)-.+");
-  }
-
-  /**
-   * Returns whether a line is a score line that only the peer prints, for a bundle that is the
-   * primary of a colocation.
-   */
-  private static boolean isRepeatedBundleScore(
-      ClusterShape cluster, Element cib, List<String> all, String line) {
-    Matcher score =
-        Pattern.compile("score - pcmk__bundle_assign: (\\S+) allocation score on \\S+: \\S+")
-            .matcher(line);
-    return score.matches()
-        && cluster.isPartOfPrimaryBundle(ClusterShape.withoutInstance(score.group(1)));
-  }
-
-  /**
-   * Returns whether a line is a container's score line that one scheduler merely prints fewer times
-   * than the other.
-   */
+  /** Returns whether one scheduler merely prints a container's score fewer times than the other. */
   private static boolean isRepeatedContainerScore(
-      ClusterShape cluster, Element cib, List<String> all, String line) {
-    if (all.stream().anyMatch(l -> !l.startsWith("score"))) {
-      return false;
-    }
-    Matcher score =
-        Pattern.compile(
-                "score ([+-]) (pcmk__primitive_assign: (\\S+) allocation score on \\S+:) \\S+")
-            .matcher(line);
-    if (!score.matches() || !cluster.isContainer(score.group(3))) {
-      return false;
-    }
-    String opposite = "score " + (score.group(1).equals("+") ? "-" : "+") + " " + score.group(2);
-    return all.stream().noneMatch(l -> l.startsWith(opposite));
-  }
-
-  /**
-   * Returns whether an element is a finite colocation that is applied again when placement of an
-   * instance is retried.
-   */
-  private static boolean isColocationOfRetriedInstance(ClusterShape cluster, Element element) {
-    return element.is("rsc_colocation")
-        && Colocations.isFinite(element)
-        && Colocations.anyDependent(element, cluster::hasRetriedInstance);
-  }
-
-  private static boolean isColocationOfPromotedGroup(ClusterShape cluster, Element element) {
-    return isColocationOfPromotedRole(cluster, element)
-        && Colocations.anyDependent(element, id -> cluster.isClonedGroup(id, false));
-  }
-
-  private static boolean isColocationOfPromotedRole(ClusterShape cluster, Element element) {
-    return element.is("rsc_colocation")
-        && element.get("rsc-role", "").matches("Promoted|Master")
-        && Colocations.anyDependent(element, cluster::isClone);
-  }
-
-  private static boolean isColocationOfUnmanagedGroup(ClusterShape cluster, Element element) {
-    return element.is("rsc_colocation")
-        && Colocations.highestScore(element) >= Score.INFINITY
-        && Colocations.anyDependent(element, id -> cluster.isClonedGroup(id, true));
+      ClusterShape cluster, MatchResult line, List<String> all) {
+    String opposite = "score " + (line.group(1).equals("+") ? "-" : "+") + " " + line.group(2);
+    return cluster.isContainer(line.group(3))
+        && all.stream().allMatch(other -> other.startsWith("score") && !other.startsWith(opposite));
   }
 }

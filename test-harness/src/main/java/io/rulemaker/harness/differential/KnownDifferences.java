@@ -6,27 +6,22 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Classifies differences from release 2.1.5 of the peer scheduler. They are known if every line
  * matches a known reason, or if they disappear when the causes of known differences are removed
  * from the CIB.
  */
-final class KnownDifferences {
-  private final List<KnownDifference> explanations;
-  private final Function<Element, Optional<List<String>>> compare;
-
-  /**
-   * Creates a classifier that uses the given explanations.
-   *
-   * @param compare returns the differences for a CIB; empty if the decisions cannot be compared
-   */
-  KnownDifferences(
-      List<KnownDifference> explanations, Function<Element, Optional<List<String>>> compare) {
-    this.explanations = explanations;
-    this.compare = compare;
-  }
+record KnownDifferences(Comparison comparison) {
+  private static final List<KnownDifference> EXPLANATIONS =
+      Stream.of(
+              OrderDifferences.ALL,
+              StatusDifferences.ALL,
+              PlacementDifferences.ALL,
+              InstanceDifferences.ALL)
+          .flatMap(List::stream)
+          .toList();
 
   /**
    * Returns the reasons for all differences of a cluster; empty if any difference is unexplained.
@@ -39,15 +34,15 @@ final class KnownDifferences {
     // Remove the causes one at a time, since removing one may uncover another.
     List<KnownDifference> causes = new ArrayList<>();
     Element cured = cib.copy();
-    for (KnownDifference explanation : explanations) {
-      if (explanation.removeCause(cured)) {
+    for (KnownDifference explanation : EXPLANATIONS) {
+      if (explanation.removeCauseFrom(cured)) {
         causes.add(explanation);
       }
     }
     if (causes.isEmpty() || !isResolvedByRemoving(cib, causes, reasons)) {
       return Optional.empty();
     }
-    // Keeps only the causes that are needed.
+    // Keep only the causes that are needed.
     for (KnownDifference cause : List.copyOf(causes)) {
       List<KnownDifference> fewer = new ArrayList<>(causes);
       fewer.remove(cause);
@@ -67,25 +62,25 @@ final class KnownDifferences {
   /** Returns a copy of the CIB with the causes of all known differences removed. */
   Element withoutCauses(Element cib) {
     Element cured = cib.copy();
-    explanations.forEach(explanation -> explanation.removeCause(cured));
+    EXPLANATIONS.forEach(explanation -> explanation.removeCauseFrom(cured));
     return cured;
   }
 
   private boolean isResolvedByRemoving(
       Element cib, List<KnownDifference> causes, Set<String> reasons) {
     Element cured = cib.copy();
-    causes.forEach(cause -> cause.removeCause(cured));
-    Optional<List<String>> left = compare.apply(cured);
+    causes.forEach(cause -> cause.removeCauseFrom(cured));
+    Optional<List<String>> left = comparison.of(cured);
     return left.isPresent() && unexplained(cured, left.get(), reasons).isEmpty();
   }
 
   private List<String> unexplained(Element cib, List<String> differences, Set<String> reasons) {
     List<String> left = differences;
-    for (KnownDifference explanation : explanations) {
+    for (KnownDifference explanation : EXPLANATIONS) {
       if (left.isEmpty()) {
         break;
       }
-      List<String> fewer = explanation.unexplained(cib, left);
+      List<String> fewer = explanation.unexplained().apply(cib, left);
       if (fewer.size() < left.size()) {
         reasons.add(explanation.reason());
       }

@@ -1,13 +1,16 @@
 package io.rulemaker.harness.differential;
 
+import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.Element;
+import io.rulemaker.harness.generate.Elements;
+import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Resource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,26 +20,40 @@ import java.util.regex.Pattern;
  * computed on first use; if scheduling fails, all results are empty.
  */
 final class LocalDecisionFacts {
-  private static final Pattern TRIAL =
+  private static final Pattern ATTEMPT =
       Pattern.compile("pcmk__(?:group|primitive)_assign: (\\S+) allocation score on (\\S+): \\S+");
 
   private static final Pattern SCORE =
       Pattern.compile("pcmk__primitive_assign: (\\S+) allocation score on \\S+: (\\S+)");
 
   private final Element cib;
-  private Optional<LocalSchedulerRunner.Decided> decided;
+  private Decided decided;
   private Set<String> retried;
-  private Set<String> bound;
+  private Set<String> pinned;
+
+  /** A decision, or empty lists if scheduling failed. */
+  private record Decided(
+      List<Node> nodes, List<? extends Resource> resources, List<String> scores) {}
 
   LocalDecisionFacts(Element cib) {
     this.cib = cib;
   }
 
-  private Optional<LocalSchedulerRunner.Decided> decided() {
+  private Decided decided() {
     if (decided == null) {
-      decided = LocalSchedulerRunner.decided(cib);
+      decided = decide(cib);
     }
     return decided;
+  }
+
+  private static Decided decide(Element cib) {
+    List<String> scores = new ArrayList<>();
+    try {
+      Cluster cluster = LocalSchedulerRunner.decide(cib, scores).cluster();
+      return new Decided(cluster.nodes, cluster.resources, scores);
+    } catch (CibException | RuntimeException e) {
+      return new Decided(List.of(), List.of(), List.of()); // Comparison reports the failure.
+    }
   }
 
   /**
@@ -47,10 +64,10 @@ final class LocalDecisionFacts {
     if (retried == null) {
       retried = new HashSet<>();
       Set<String> seen = new HashSet<>();
-      for (String line : linesOf(decided())) {
-        Matcher trial = TRIAL.matcher(line);
-        if (trial.matches() && !seen.add(line.substring(0, trial.end(2)))) {
-          retried.add(ClusterShape.withoutInstance(trial.group(1)));
+      for (String line : decided().scores()) {
+        Matcher attempt = ATTEMPT.matcher(line);
+        if (attempt.matches() && !seen.add(line.substring(0, attempt.end(2)))) {
+          retried.add(ClusterShape.withoutInstance(attempt.group(1)));
         }
       }
     }
@@ -58,20 +75,15 @@ final class LocalDecisionFacts {
   }
 
   /** Returns the number of available nodes, including connected remote and guest nodes. */
-  int availableNodes() {
-    return decided()
-        .map(
-            own ->
-                (int)
-                    own.cluster().nodes.stream()
-                        .filter(node -> node.available() && !node.isBundleNode())
-                        .count())
-        .orElse(0);
+  long availableNodes() {
+    return decided().nodes().stream()
+        .filter(node -> node.available() && !node.isBundleNode())
+        .count();
   }
 
   /** Returns whether a resource, or any instance of it, is unmanaged. */
   boolean isUnmanaged(String id) {
-    return decided().isPresent() && isUnmanaged(decided().get().cluster().resources, id);
+    return isUnmanaged(decided().resources(), id);
   }
 
   private static boolean isUnmanaged(List<? extends Resource> resources, String id) {
@@ -86,11 +98,13 @@ final class LocalDecisionFacts {
    * Returns the IDs, without instance numbers, of primitives that can run on exactly one node and
    * have a negative score on at least one other, ignoring colocations.
    */
-  Set<String> bound() {
-    if (bound == null) {
-      bound = new HashSet<>();
+  Set<String> pinned() {
+    if (pinned == null) {
+      pinned = new HashSet<>();
       Map<String, List<Boolean>> usable = new HashMap<>();
-      for (String line : linesOf(LocalSchedulerRunner.decided(withoutColocations()))) {
+      Element independent = cib.copy();
+      Elements.find(independent, "rsc_colocation").forEach(Element::detach);
+      for (String line : decide(independent).scores()) {
         Matcher score = SCORE.matcher(line);
         if (score.matches()) {
           usable
@@ -101,27 +115,10 @@ final class LocalDecisionFacts {
       usable.forEach(
           (resource, nodes) -> {
             if (nodes.contains(false) && nodes.stream().filter(node -> node).count() == 1) {
-              bound.add(ClusterShape.withoutInstance(resource));
+              pinned.add(ClusterShape.withoutInstance(resource));
             }
           });
     }
-    return bound;
-  }
-
-  private static List<String> linesOf(Optional<LocalSchedulerRunner.Decided> decided) {
-    return decided.map(LocalSchedulerRunner.Decided::scores).orElse(List.of());
-  }
-
-  private Element withoutColocations() {
-    Element copy = cib.copy();
-    List<Element> found = new ArrayList<>();
-    copy.walk(
-        element -> {
-          if (element.is("rsc_colocation")) {
-            found.add(element);
-          }
-        });
-    found.forEach(Element::detach);
-    return copy;
+    return pinned;
   }
 }

@@ -1,7 +1,7 @@
 package io.rulemaker.harness.differential;
 
 import io.rulemaker.cib.Element;
-import java.util.ArrayList;
+import io.rulemaker.harness.generate.Elements;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -10,6 +10,9 @@ import java.util.function.Predicate;
  * still holds.
  */
 final class Minimizer {
+  private static final String SECTIONS =
+      "cib|configuration|crm_config|nodes|resources|constraints|status|cluster_property_set";
+
   private Minimizer() {}
 
   /** Returns the smallest reduction of {@code cib} found that still satisfies {@code property}. */
@@ -46,26 +49,8 @@ final class Minimizer {
     return best;
   }
 
-  /**
-   * Returns all elements except the structural sections of the CIB, in document order (parents
-   * first).
-   */
+  /** Returns all elements except the sections of the CIB, parents first. */
   private static List<Element> removable(Element cib) {
-    List<Element> list = new ArrayList<>();
-    cib.walk(
-        element -> {
-          switch (element.name()) {
-            case "cib",
-                "configuration",
-                "crm_config",
-                "nodes",
-                "resources",
-                "constraints",
-                "status",
-                "cluster_property_set" -> {}
-            default -> list.add(element);
-          }
-        });
-    return list;
+    return Elements.find(cib, element -> !element.name().matches(SECTIONS));
   }
 }

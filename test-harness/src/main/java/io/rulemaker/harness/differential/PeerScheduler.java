@@ -3,10 +3,10 @@ package io.rulemaker.harness.differential;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
+import io.rulemaker.harness.generate.Elements;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -14,9 +14,9 @@ import java.util.concurrent.TimeUnit;
 /**
  * Runs the installed {@code crm_simulate} as an external process.
  *
- * @param folder an existing scratch directory
+ * @param directory an existing scratch directory
  */
-record PeerScheduler(Path folder) {
+record PeerScheduler(Path directory) {
   private static final Path PROGRAM = Path.of("/usr/sbin/crm_simulate");
   private static final int TIMEOUT_SECONDS = 60;
 
@@ -31,7 +31,6 @@ record PeerScheduler(Path folder) {
     {"cancel-removed-actions", "stop-orphan-actions"},
   };
 
-  /** Whether the program is installed. */
   static boolean installed() {
     return Files.isExecutable(PROGRAM);
   }
@@ -43,28 +42,26 @@ record PeerScheduler(Path folder) {
    */
   private static Element withAlignedDefaults(Element cib) {
     Element copy = cib.copy();
-    List<Element> forgotten = new ArrayList<>();
-    List<String> configured = new ArrayList<>();
-    copy.walk(
-        element -> {
-          if (element.is("nvpair") && "probe_complete".equals(element.get("name"))) {
-            forgotten.add(element);
-          }
-          if (element.is("nvpair") && element.parent().is("cluster_property_set")) {
-            configured.add(element.get("name", ""));
-          }
-          if (element.is("node_state")) {
-            replaceTimestamp(element, "in_ccm", "true", "false");
-            replaceTimestamp(element, "crmd", "online", "offline");
-          }
-        });
-    forgotten.forEach(Element::detach);
+    List<Element> pairs = Elements.find(copy, "nvpair");
+    boolean setsConcurrentFencing =
+        pairs.stream()
+            .anyMatch(
+                pair ->
+                    "concurrent-fencing".equals(pair.get("name"))
+                        && pair.parent().is("cluster_property_set"));
+    pairs.stream()
+        .filter(pair -> "probe_complete".equals(pair.get("name")))
+        .forEach(Element::detach);
+    for (Element state : Elements.find(copy, "node_state")) {
+      replaceTimestamp(state, "in_ccm", "true", "false");
+      replaceTimestamp(state, "crmd", "online", "offline");
+    }
     if (!copy.get("crm_feature_set", "").matches(PER_OPERATION_FAIL_COUNT_FEATURE_SET)) {
       copy.set("crm_feature_set", "3.0.14");
     }
     Element configuration = copy.child("configuration");
     Element options = configuration == null ? null : configuration.child("crm_config");
-    if (options != null && !configured.contains("concurrent-fencing")) {
+    if (options != null && !setsConcurrentFencing) {
       options
           .add(new Element("cluster_property_set").set("id", "our-defaults"))
           .add(new Element("nvpair"))
@@ -75,10 +72,11 @@ record PeerScheduler(Path folder) {
     return copy;
   }
 
-  private static void replaceTimestamp(Element state, String attribute, String since, String not) {
+  private static void replaceTimestamp(
+      Element state, String attribute, String ifSet, String ifZero) {
     String text = state.get(attribute, "");
     if (text.matches("\\d+")) {
-      state.set(attribute, text.matches("0+") ? not : since);
+      state.set(attribute, text.matches("0+") ? ifZero : ifSet);
     }
   }
 
@@ -104,9 +102,9 @@ record PeerScheduler(Path folder) {
 
   /** Returns the peer's decision; empty if it rejects the input, crashes or times out. */
   Optional<ComparableDecision> decide(Element cib) throws IOException, InterruptedException {
-    Path input = folder.resolve("cluster.xml");
-    Path graph = folder.resolve("graph.xml");
-    Path scores = folder.resolve("scores.txt");
+    Path input = directory.resolve("cluster.xml");
+    Path graph = directory.resolve("graph.xml");
+    Path scores = directory.resolve("scores.txt");
     Files.writeString(input, toPeerSyntax(CibWriter.write(withAlignedDefaults(cib))));
     Files.deleteIfExists(graph);
     ProcessBuilder builder =

@@ -2,9 +2,10 @@ package io.rulemaker.harness.fuzz;
 
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
+import io.rulemaker.harness.generate.Elements;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 
 /**
@@ -58,8 +59,7 @@ public record CibMutator(Random random) {
    * attribute.
    */
   public void change(Element cib) {
-    List<Element> all = new ArrayList<>();
-    cib.walk(all::add);
+    List<Element> all = Elements.find(cib, element -> true);
     Element target = all.get(random.nextInt(all.size()));
     Element other = all.get(random.nextInt(all.size()));
     switch (random.nextInt(6)) {
@@ -79,31 +79,24 @@ public record CibMutator(Random random) {
           target.detach();
         }
       }
-      case 3 -> {
-        String attribute = randomAttribute(target);
-        if (attribute != null) {
-          target.set(attribute, null);
-        }
-      }
+      case 3 -> randomAttribute(target).ifPresent(name -> target.set(name, null));
       case 4 -> {
-        String attribute = randomAttribute(target);
-        String from = randomAttribute(other);
-        if (attribute != null && from != null) {
-          target.set(attribute, other.get(from));
-        }
+        Optional<String> attribute = randomAttribute(target);
+        Optional<String> value = randomAttribute(other).map(other::get);
+        attribute.ifPresent(name -> value.ifPresent(copied -> target.set(name, copied)));
       }
-      default -> {
-        String attribute = randomAttribute(target);
-        if (attribute != null) {
-          target.set(attribute, EXTREME_VALUES.get(random.nextInt(EXTREME_VALUES.size())));
-        }
-      }
+      default -> randomAttribute(target).ifPresent(name -> target.set(name, extremeValue()));
     }
   }
 
-  private String randomAttribute(Element element) {
-    List<String> names = new ArrayList<>();
-    element.forEachAttribute((name, value) -> names.add(name));
-    return names.isEmpty() ? null : names.get(random.nextInt(names.size()));
+  private Optional<String> randomAttribute(Element element) {
+    int count = element.attributeCount();
+    return count == 0
+        ? Optional.empty()
+        : Optional.of(element.attributeName(random.nextInt(count)));
+  }
+
+  private String extremeValue() {
+    return EXTREME_VALUES.get(random.nextInt(EXTREME_VALUES.size()));
   }
 }

@@ -12,12 +12,12 @@ import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.transition.GraphXml;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.function.Consumer;
 
 /**
  * Runs the scheduler on corrupted CIBs. Each input must quickly produce either a decision or a
@@ -27,7 +27,7 @@ public final class FuzzRun {
   private static final long SLOW_THRESHOLD_MS = 10_000;
 
   private final Path directory;
-  private final PrintWriter out;
+  private final Consumer<String> out;
   private final List<Element> recorded = new ArrayList<>();
   private final Scheduler scheduler = new Scheduler(PolicySet.builtIn());
 
@@ -35,19 +35,19 @@ public final class FuzzRun {
    * The result of a run.
    *
    * @param decided the number of inputs that produced a decision
-   * @param refused the number of inputs rejected with a one-line error
+   * @param rejected the number of inputs rejected with a one-line error
    * @param crashed the number of inputs that caused an unexpected exception
    * @param tooSlow the number of inputs that took more than ten seconds
    * @param slowestMs the longest time taken by one input
    */
-  public record Result(int decided, int refused, int crashed, int tooSlow, long slowestMs) {}
+  public record Result(int decided, int rejected, int crashed, int tooSlow, long slowestMs) {}
 
   /**
    * Creates a run that saves crashing and slow inputs in a directory.
    *
    * @param recorded CIB files to mutate in addition to random clusters
    */
-  public FuzzRun(Path directory, PrintWriter out, List<Path> recorded)
+  public FuzzRun(Path directory, Consumer<String> out, List<Path> recorded)
       throws IOException, CibException {
     this.directory = Files.createDirectories(directory);
     this.out = out;
@@ -59,7 +59,7 @@ public final class FuzzRun {
   /** Tests one input for each seed from {@code first} (inclusive) to {@code last} (exclusive). */
   public Result run(long first, long last) throws IOException {
     int decided = 0;
-    int refused = 0;
+    int rejected = 0;
     int crashed = 0;
     int tooSlow = 0;
     long slowest = 0;
@@ -75,24 +75,25 @@ public final class FuzzRun {
         decide(input);
         decided++;
       } catch (CibException e) {
-        refused++;
+        rejected++;
       } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
         crashed++;
-        Files.write(directory.resolve("fuzz-" + seed + ".xml"), input);
         StackTraceElement[] trace = e.getStackTrace();
-        out.println("seed " + seed + ": " + e + (trace.length > 0 ? " at " + trace[0] : ""));
-        out.flush();
+        report(seed, input, e + (trace.length > 0 ? " at " + trace[0] : ""));
       }
       long ms = (System.nanoTime() - start) / 1_000_000;
       if (ms > SLOW_THRESHOLD_MS) {
         tooSlow++;
-        Files.write(directory.resolve("fuzz-" + seed + ".xml"), input);
-        out.println("seed " + seed + ": took " + ms + " ms");
-        out.flush();
+        report(seed, input, "took " + ms + " ms");
       }
       slowest = Math.max(slowest, ms);
     }
-    return new Result(decided, refused, crashed, tooSlow, slowest);
+    return new Result(decided, rejected, crashed, tooSlow, slowest);
+  }
+
+  private void report(long seed, byte[] input, String problem) throws IOException {
+    Files.write(directory.resolve("fuzz-" + seed + ".xml"), input);
+    out.accept("seed " + seed + ": " + problem);
   }
 
   private void decide(byte[] input) throws CibException {

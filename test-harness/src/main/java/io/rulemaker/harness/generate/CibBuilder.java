@@ -1,12 +1,17 @@
 package io.rulemaker.harness.generate;
 
 import io.rulemaker.cib.Element;
+import java.util.Set;
+import java.util.stream.Stream;
 
-/** Small helpers to write a CIB as an element tree. */
+/** Builds a CIB as an element tree. */
 final class CibBuilder {
+  private static final Set<String> BLOCKS =
+      Set.of("meta_attributes", "instance_attributes", "utilization");
+
   final Element cib = new Element("cib");
-  private final Element configuration;
-  final Element properties;
+  final Element configuration;
+  private final Element properties;
   final Element nodes;
   final Element resources;
   final Element constraints;
@@ -22,42 +27,26 @@ final class CibBuilder {
     cib.set("have-quorum", quorum ? "1" : "0").set("dc-uuid", "1");
     cib.set("crm_feature_set", "3.16.0");
     configuration = add(cib, "configuration");
-    properties =
-        add(
-            add(configuration, "crm_config"),
-            "cluster_property_set",
-            "id",
-            "cib-bootstrap-options");
+    Element options = add(configuration, "crm_config");
+    properties = add(options, "cluster_property_set", "id", "cib-bootstrap-options");
     nodes = add(configuration, "nodes");
     resources = add(configuration, "resources");
     constraints = add(configuration, "constraints");
-    tags = new Element("tags");
     rscDefaults = add(configuration, "rsc_defaults");
     opDefaults = add(configuration, "op_defaults");
-    configuration.add(tags);
+    tags = add(configuration, "tags");
     status = add(cib, "status");
-  }
-
-  /** The configuration section. */
-  Element configuration() {
-    return configuration;
   }
 
   /** Removes the empty sections that the schema forbids and returns the CIB. */
   Element finish() {
-    if (tags.children().isEmpty()) {
-      tags.detach();
-    }
-    if (rscDefaults.children().isEmpty()) {
-      rscDefaults.detach();
-    }
-    if (opDefaults.children().isEmpty()) {
-      opDefaults.detach();
-    }
+    Stream.of(tags, rscDefaults, opDefaults)
+        .filter(section -> section.children().isEmpty())
+        .forEach(Element::detach);
     return cib;
   }
 
-  /** Returns a new id with a prefix. */
+  /** Returns an unused id with the given prefix. */
   String id(String prefix) {
     return prefix + "-" + ++nextId;
   }
@@ -89,10 +78,7 @@ final class CibBuilder {
       block = new Element(tag).set("id", id(tag));
       // The schema requires nvset blocks to precede operations and members.
       int at = 0;
-      while (at < owner.children().size()
-          && (owner.children().get(at).is("meta_attributes")
-              || owner.children().get(at).is("instance_attributes")
-              || owner.children().get(at).is("utilization"))) {
+      while (at < owner.children().size() && BLOCKS.contains(owner.children().get(at).name())) {
         at++;
       }
       owner.insert(at, block);
@@ -105,12 +91,25 @@ final class CibBuilder {
   }
 
   Element operation(Element primitive, String name, String interval) {
-    return add(primitive.getOrCreateChild("operations"), "op")
-        .set("id", id("op"))
-        .set("name", name)
-        .set("interval", interval);
+    Element operations = primitive.getOrCreateChild("operations");
+    return add(operations, "op", "id", id("op"), "name", name, "interval", interval);
   }
 
+  /** Appends a constraint with a new id. */
+  Element constraint(String tag, String idPrefix) {
+    return add(constraints, tag, "id", id(idPrefix));
+  }
+
+  /** Appends a primitive with an OCF agent. */
+  static Element primitive(Element parent, String id, String provider, String type) {
+    return add(parent, "primitive", "id", id, "class", "ocf", "provider", provider, "type", type);
+  }
+
+  Element fenceDevice(String id, String type) {
+    return add(resources, "primitive", "id", id, "class", "stonith", "type", type);
+  }
+
+  /** Appends an element with the given alternating attribute names and values. */
   static Element add(Element parent, String tag, String... attributes) {
     Element child = new Element(tag);
     for (int i = 0; i < attributes.length; i += 2) {

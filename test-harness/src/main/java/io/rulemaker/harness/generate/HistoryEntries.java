@@ -1,13 +1,18 @@
 package io.rulemaker.harness.generate;
 
 import io.rulemaker.cib.Element;
-import io.rulemaker.harness.generate.RandomCluster.Runnable;
+import io.rulemaker.harness.generate.RandomCluster.Primitive;
 
 /** Writes operation histories. */
 final class HistoryEntries {
-  private static final String EMPTY_PARAMETERS_DIGEST = "f2317cad3d54cec5d7d7aa7d0bf35cf8";
-  private static final String TIMEOUT_ONLY_DIGEST = "4811cef7f7f94e3a35a70be7916cb2fd";
-  private static final String UUID = ":00000000-0000-0000-0000-000000000000";
+  /** The digest of an operation without parameters. */
+  static final String EMPTY_PARAMETERS_DIGEST = "f2317cad3d54cec5d7d7aa7d0bf35cf8";
+
+  /** The digest of a recurring operation without parameters and with the default timeout. */
+  static final String TIMEOUT_ONLY_DIGEST = "4811cef7f7f94e3a35a70be7916cb2fd";
+
+  /** The end of every transition key: the UUID of the controller. */
+  static final String UUID = ":00000000-0000-0000-0000-000000000000";
 
   /** One operation of a history. */
   record Operation(String task, int interval, int rc, int expected) {
@@ -32,17 +37,12 @@ final class HistoryEntries {
   }
 
   /** Adds an empty operation history for a resource to a node's history. */
-  Element resource(Element history, String id, Runnable resource) {
+  Element resource(Element history, String id, Primitive resource) {
     call = 0;
-    Element entry =
-        CibBuilder.add(history, "lrm_resource")
-            .set("id", id)
-            .set("type", resource.type())
-            .set("class", resource.standard());
-    if (resource.provider() != null) {
-      entry.set("provider", resource.provider());
-    }
-    return entry;
+    Element entry = CibBuilder.add(history, "lrm_resource", "id", id, "type", resource.type());
+    return resource.isFenceDevice()
+        ? entry.set("class", "stonith")
+        : entry.set("class", "ocf").set("provider", RandomCluster.provider(resource.type()));
   }
 
   /** Adds an operation to a history, replacing any earlier entry of the same kind. */
@@ -51,15 +51,11 @@ final class HistoryEntries {
     String resource = entry.id();
     String id = id(resource, operation);
     String key = call + ":1:" + operation.expected() + UUID;
-    Element element = null;
-    for (Element known : entry.children()) {
-      if (id.equals(known.id())) {
-        element = known;
-      }
-    }
-    if (element == null) {
-      element = CibBuilder.add(entry, "lrm_rsc_op", "id", id);
-    }
+    Element element =
+        entry.children().stream()
+            .filter(known -> id.equals(known.id()))
+            .findFirst()
+            .orElseGet(() -> CibBuilder.add(entry, "lrm_rsc_op", "id", id));
     element
         .set("operation_key", resource + "_" + operation.task() + "_" + operation.interval())
         .set("operation", operation.task())
@@ -73,19 +69,14 @@ final class HistoryEntries {
         .set("interval", "" + operation.interval())
         .set("last-rc-change", "1600000000");
     if (hasKnownParameters(entry)) {
-      boolean timeouts = operation.interval() > 0 && cib.opDefaults.children().isEmpty();
-      element.set("op-digest", operation.interval() > 0 ? null : EMPTY_PARAMETERS_DIGEST);
-      if (timeouts) {
-        element.set("op-digest", TIMEOUT_ONLY_DIGEST);
-      }
+      String recurringDigest = cib.opDefaults.children().isEmpty() ? TIMEOUT_ONLY_DIGEST : null;
+      element.set(
+          "op-digest", operation.interval() > 0 ? recurringDigest : EMPTY_PARAMETERS_DIGEST);
     }
     return element;
   }
 
-  /**
-   * Returns whether the operation digest is known, which is the case only for agents without
-   * parameters.
-   */
+  /** Operation digests are known only for agents without parameters. */
   private static boolean hasKnownParameters(Element entry) {
     String type = entry.get("type");
     return type.equals("Dummy") || type.equals("Stateful") || type.equals("fence_xvm");

@@ -47,9 +47,9 @@ final class RandomBundles {
   void addBundle(int number) {
     CibBuilder cib = draft.cib;
     String id = "bun" + number;
-    boolean promotable = draft.withProbability(35);
-    boolean inner = promotable || draft.withProbability(80);
-    boolean addresses = draft.withProbability(70);
+    boolean promotable = draft.percent(35);
+    boolean inner = promotable || draft.percent(80);
+    boolean addresses = draft.percent(70);
     int replicas = 1 + draft.upTo(3);
     String technology = draft.pick("docker", "podman");
     Element bundle = add(cib.resources, "bundle", "id", id);
@@ -64,27 +64,21 @@ final class RandomBundles {
     } else {
       network.set("control-port", "3121");
     }
-    if (draft.withProbability(40)) {
+    if (draft.percent(40)) {
       Element storage = add(bundle, "storage");
-      add(storage, "storage-mapping")
-          .set("id", cib.id("map"))
-          .set("source-dir", "/srv")
+      add(storage, "storage-mapping", "id", cib.id("map"), "source-dir", "/srv")
           .set("target-dir", "/var/www");
     }
     String type = promotable ? "Stateful" : "Dummy";
     if (inner) {
       Element primitive =
-          add(bundle, "primitive")
-              .set("id", id + "p")
-              .set("class", "ocf")
-              .set("provider", RandomResources.provider(type))
-              .set("type", type);
+          CibBuilder.primitive(bundle, id + "p", RandomCluster.provider(type), type);
       cib.operation(primitive, "monitor", "10s");
     }
-    if (draft.withProbability(15)) {
+    if (draft.percent(15)) {
       cib.meta(bundle, "target-role", draft.pick("Stopped", "Started"));
     }
-    if (draft.withProbability(6)) {
+    if (draft.percent(6)) {
       cib.meta(bundle, "is-managed", "false");
     }
     draft.named.add(new ResourceReference(id, id, true, promotable));

@@ -8,7 +8,7 @@ import java.util.Random;
  * A random cluster under construction: the CIB, and the nodes and resources that later elements can
  * refer to.
  */
-final class RandomCluster {
+final class RandomCluster extends RandomPicker {
   /**
    * A resource that constraints can refer to.
    *
@@ -16,18 +16,22 @@ final class RandomCluster {
    */
   record ResourceReference(String id, String root, boolean cloned, boolean promotable) {}
 
-  /** A primitive that may have a history. */
-  record Runnable(
-      String id,
-      String standard,
-      String provider,
-      String type,
-      boolean cloned,
-      boolean promotable,
-      boolean unique,
-      boolean migratable) {
-    static Runnable plain(String id, String type, boolean migratable) {
-      return new Runnable(id, "ocf", "heartbeat", type, false, false, false, migratable);
+  /** A primitive for which an operation history may be generated. */
+  record Primitive(String id, String type, boolean cloned, boolean unique, boolean migratable) {
+    static Primitive plain(String id, String type) {
+      return new Primitive(id, type, false, false, false);
+    }
+
+    boolean promotable() {
+      return type.equals("Stateful");
+    }
+
+    boolean isFenceDevice() {
+      return type.startsWith("fence_");
+    }
+
+    boolean isConnection() {
+      return type.equals("remote");
     }
   }
 
@@ -39,44 +43,32 @@ final class RandomCluster {
    */
   record RemoteNode(String connection, String container) {}
 
-  final Random random;
   final CibBuilder cib;
   final List<String> nodes = new ArrayList<>();
   final List<RemoteNode> remoteNodes = new ArrayList<>();
   final List<ResourceReference> named = new ArrayList<>();
-  final List<Runnable> runnables = new ArrayList<>();
+  final List<Primitive> primitives = new ArrayList<>();
   final List<String> templates = new ArrayList<>();
   final List<String> tags = new ArrayList<>();
   boolean fencing;
 
   RandomCluster(long seed) {
-    random = new Random(seed);
-    cib = new CibBuilder(random.nextInt(8) != 0);
-  }
-
-  boolean withProbability(int percent) {
-    return random.nextInt(100) < percent;
-  }
-
-  int upTo(int bound) {
-    return random.nextInt(bound);
-  }
-
-  <T> T pick(List<T> list) {
-    return list.get(random.nextInt(list.size()));
-  }
-
-  String pick(String... texts) {
-    return texts[random.nextInt(texts.length)];
+    super(new Random(seed));
+    cib = new CibBuilder(upTo(8) != 0);
   }
 
   String score() {
     return pick("INFINITY", "-INFINITY", "100", "-100", "1", "5000", "0", "INFINITY");
   }
 
+  /** Returns the provider of an OCF agent. */
+  static String provider(String type) {
+    return type.equals("Stateful") || type.equals("remote") ? "pacemaker" : "heartbeat";
+  }
+
   /** Returns the name of a random cluster, remote or guest node. */
   String randomNodeName() {
-    if (!remoteNodes.isEmpty() && withProbability(25)) {
+    if (!remoteNodes.isEmpty() && percent(25)) {
       return pick(remoteNodes).connection();
     }
     return pick(nodes);

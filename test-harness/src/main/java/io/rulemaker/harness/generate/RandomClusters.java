@@ -20,21 +20,21 @@ public final class RandomClusters {
   public static Element of(long seed) {
     RandomCluster draft = new RandomCluster(seed);
     RandomOptions options = new RandomOptions(draft);
-    options.addNodes(1 + draft.upTo(draft.withProbability(20) ? 12 : 5));
+    options.addNodes(1 + draft.upTo(draft.percent(20) ? 12 : 5));
     options.addOptions();
     options.addDefaults();
     RandomResources resources = new RandomResources(draft);
     RandomBundles bundles = new RandomBundles(draft);
-    int count = 1 + draft.upTo(draft.withProbability(20) ? 14 : 6);
-    boolean remote = draft.withProbability(12);
-    boolean guests = draft.withProbability(10);
-    boolean containers = draft.withProbability(12);
+    int count = 1 + draft.upTo(draft.percent(20) ? 14 : 6);
+    boolean remote = draft.percent(12);
+    boolean guests = draft.percent(10);
+    boolean containers = draft.percent(12);
     for (int i = 0; i < count; i++) {
-      if (remote && draft.withProbability(25)) {
+      if (remote && draft.percent(25)) {
         resources.addRemoteNode(i);
-      } else if (guests && draft.withProbability(25)) {
+      } else if (guests && draft.percent(25)) {
         resources.addGuestNode(i);
-      } else if (containers && draft.withProbability(35)) {
+      } else if (containers && draft.percent(35)) {
         bundles.addBundle(i);
       } else {
         resources.add(i);

@@ -29,40 +29,34 @@ final class RandomConstraints {
     }
   }
 
-  private Element constraint(String tag, String prefix) {
-    return CibBuilder.add(cib.constraints, tag, "id", cib.id(prefix));
-  }
-
   private void addLocation() {
     ResourceReference resource = draft.pick(draft.named);
-    Element location = constraint("rsc_location", "loc").set("rsc", resource.id());
-    if (draft.withProbability(65)) {
+    Element location = cib.constraint("rsc_location", "loc").set("rsc", resource.id());
+    if (draft.percent(65)) {
       preferNode(location);
-      if (resource.promotable() && draft.withProbability(15)) {
+      if (resource.promotable() && draft.percent(15)) {
         location.set("role", "Master");
       }
       return;
     }
     Element rule = rules.addLocationRule(location, draft.score());
-    if (resource.promotable() && draft.withProbability(50)) {
+    if (resource.promotable() && draft.percent(50)) {
       rule.set("role", "Master");
     }
   }
 
   private void preferNode(Element location) {
     location.set("score", draft.score()).set("node", draft.randomNodeName());
-    if (draft.withProbability(10)) {
-      location.set("resource-discovery", draft.pick("always", "never", "exclusive"));
-    }
+    draft.maybeSetAny(10, location, "resource-discovery", "always", "never", "exclusive");
   }
 
   /** Adds a location constraint that selects resources by pattern, template, tag or set. */
   private void addMultiResourceLocation() {
-    Element location = constraint("rsc_location", "loc");
+    Element location = cib.constraint("rsc_location", "loc");
     switch (draft.upTo(3)) {
       case 0 -> {
         location.set("rsc-pattern", draft.pick("^rsc([0-9])", "grp", "!cln", "."));
-        if (draft.withProbability(50)) {
+        if (draft.percent(50)) {
           preferNode(location);
         } else {
           rules.addLocationRule(location, draft.score());
@@ -80,7 +74,7 @@ final class RandomConstraints {
       default -> {
         Element set = CibBuilder.add(location, "resource_set", "id", cib.id("rset"));
         for (ResourceReference resource : draft.named) {
-          if (draft.withProbability(40) || set.children().isEmpty()) {
+          if (draft.percent(40) || set.children().isEmpty()) {
             CibBuilder.add(set, "resource_ref", "id", resource.id());
           }
         }
@@ -104,13 +98,11 @@ final class RandomConstraints {
   private void addTicket() {
     ResourceReference resource = draft.pick(draft.named);
     Element ticket =
-        constraint("rsc_ticket", "tick")
+        cib.constraint("rsc_ticket", "tick")
             .set("rsc", resource.id())
             .set("ticket", draft.pick("ticketA", "ticketB"));
-    if (draft.withProbability(70)) {
-      ticket.set("loss-policy", draft.pick("stop", "demote", "fence", "freeze"));
-    }
-    if (resource.promotable() && draft.withProbability(50)) {
+    draft.maybeSetAny(70, ticket, "loss-policy", "stop", "demote", "fence", "freeze");
+    if (resource.promotable() && draft.percent(50)) {
       ticket.set("rsc-role", "Master");
     }
   }
@@ -128,22 +120,18 @@ final class RandomConstraints {
       return;
     }
     Element colocation =
-        constraint("rsc_colocation", "col")
+        cib.constraint("rsc_colocation", "col")
             .set("rsc", dependent.id())
             .set("with-rsc", primary.id())
             .set("score", draft.score());
-    if (primary.promotable() && draft.withProbability(50)) {
+    if (primary.promotable() && draft.percent(50)) {
       colocation.set("with-rsc-role", "Master");
     }
-    if (dependent.promotable() && draft.withProbability(20)) {
+    if (dependent.promotable() && draft.percent(20)) {
       colocation.set("rsc-role", "Master");
     }
-    if (draft.withProbability(8)) {
-      colocation.set("influence", draft.pick("true", "false"));
-    }
-    if (draft.withProbability(6)) {
-      colocation.set("node-attribute", "site");
-    }
+    draft.maybeSetAny(8, colocation, "influence", "true", "false");
+    draft.maybeSet(6, colocation, "node-attribute", "site");
   }
 
   private void addOrder() {
@@ -155,19 +143,17 @@ final class RandomConstraints {
       return;
     }
     Element order =
-        constraint("rsc_order", "ord")
+        cib.constraint("rsc_order", "ord")
             .set("first", firstResource.id())
             .set("then", draft.named.get(then).id())
             .set("kind", draft.pick("Mandatory", "Mandatory", "Optional", "Serialize"));
-    if (firstResource.promotable() && draft.withProbability(50)) {
+    if (firstResource.promotable() && draft.percent(50)) {
       order.set("first-action", draft.pick("promote", "demote")).set("then-action", "start");
-    } else if (draft.withProbability(8)) {
+    } else if (draft.percent(8)) {
       order.set("first-action", "stop").set("then-action", draft.pick("start", "stop"));
     }
-    if (draft.withProbability(15)) {
-      order.set("symmetrical", "false");
-    }
-    if (firstResource.cloned() && draft.withProbability(15)) {
+    draft.maybeSet(15, order, "symmetrical", "false");
+    if (firstResource.cloned() && draft.percent(15)) {
       order.set("require-all", "false");
     }
   }
@@ -176,19 +162,19 @@ final class RandomConstraints {
     List<ResourceReference> members = new ArrayList<>();
     for (ResourceReference resource : draft.named) {
       boolean related = members.stream().anyMatch(m -> m.root().equals(resource.root()));
-      if (!resource.promotable() && !related && draft.withProbability(70)) {
+      if (!resource.promotable() && !related && draft.percent(70)) {
         members.add(resource);
       }
     }
     if (members.size() < 2) {
       return;
     }
-    boolean order = draft.withProbability(50);
+    boolean order = draft.percent(50);
     Element constraint =
         order
-            ? constraint("rsc_order", "set").set("kind", draft.pick("Mandatory", "Optional"))
-            : constraint("rsc_colocation", "set").set("score", draft.score());
-    if (order && draft.withProbability(20)) {
+            ? cib.constraint("rsc_order", "set").set("kind", draft.pick("Mandatory", "Optional"))
+            : cib.constraint("rsc_colocation", "set").set("score", draft.score());
+    if (order && draft.percent(20)) {
       constraint.set("symmetrical", "false");
     }
     int split = draft.upTo(members.size());
@@ -200,10 +186,10 @@ final class RandomConstraints {
 
   private void addSetMembers(Element constraint, List<ResourceReference> members, boolean order) {
     Element set = CibBuilder.add(constraint, "resource_set", "id", cib.id("rset"));
-    if (draft.withProbability(50)) {
-      set.set("sequential", Boolean.toString(draft.withProbability(50)));
+    if (draft.percent(50)) {
+      set.set("sequential", Boolean.toString(draft.percent(50)));
     }
-    if (order && draft.withProbability(25)) {
+    if (order && draft.percent(25)) {
       set.set("require-all", "false").set("sequential", "false");
     }
     members.forEach(member -> CibBuilder.add(set, "resource_ref", "id", member.id()));

@@ -1,17 +1,15 @@
 package io.rulemaker.harness.generate;
 
 import io.rulemaker.cib.Element;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
-import java.util.function.Predicate;
 
 /**
  * Makes small, plausible random edits to a recorded cluster: changes scores, options or the state
  * of a node or operation, or removes an element.
  */
-public final class RandomEdits {
+public final class RandomEdits extends RandomPicker {
   private static final List<String> SCORES =
       List.of("INFINITY", "-INFINITY", "100", "-100", "1", "0", "5000");
   private static final Set<String> REMOVABLE_ELEMENTS =
@@ -28,12 +26,11 @@ public final class RandomEdits {
 
   private final Random random;
   private final Element cib;
-  private final List<Element> elements = new ArrayList<>();
 
   private RandomEdits(Random random, Element cib) {
+    super(random);
     this.random = random;
     this.cib = cib;
-    cib.walk(elements::add);
   }
 
   /** Returns a copy of a CIB with one to four edits; the same seed yields the same edits. */
@@ -48,35 +45,21 @@ public final class RandomEdits {
   }
 
   private void change() {
-    switch (random.nextInt(7)) {
-      case 0 -> {
-        Element constraint = any(element -> element.has("score") && !element.is("node"));
-        if (constraint != null) {
-          constraint.set("score", SCORES.get(random.nextInt(SCORES.size())));
-        }
-      }
-      case 1 -> {
-        Element part = any(element -> REMOVABLE_ELEMENTS.contains(element.name()));
-        if (part != null) {
-          part.detach();
-        }
-      }
-      case 2 -> changeNode();
-      case 3 -> fail();
-      case 4 -> flip();
-      case 5 -> addMeta();
+    switch (upTo(7)) {
+      case 0 ->
+          any(cib, e -> e.has("score") && !e.is("node"))
+              .ifPresent(e -> e.set("score", pick(SCORES)));
+      case 1 -> any(cib, e -> REMOVABLE_ELEMENTS.contains(e.name())).ifPresent(Element::detach);
+      case 2 -> any(cib, e -> e.is("node_state") && e.has("in_ccm")).ifPresent(this::changeNode);
+      case 3 -> any(cib, e -> e.is("lrm_rsc_op") && e.has("rc-code")).ifPresent(this::fail);
+      case 4 -> any(cib, RandomEdits::isBoolean).ifPresent(RandomEdits::negate);
+      case 5 -> any(cib, e -> e.name().matches("primitive|clone|group")).ifPresent(this::addMeta);
       default -> cib.set("have-quorum", cib.get("have-quorum", "1").equals("0") ? "1" : "0");
     }
   }
 
-  private Element any(Predicate<Element> condition) {
-    List<Element> found = elements.stream().filter(condition).toList();
-    return found.isEmpty() ? null : found.get(random.nextInt(found.size()));
-  }
-
-  private void changeNode() {
-    Element state = any(element -> element.is("node_state") && element.has("in_ccm"));
-    if (state == null || state.has("remote_node")) {
+  private void changeNode(Element state) {
+    if (state.has("remote_node")) {
       return;
     }
     boolean up = random.nextBoolean();
@@ -86,10 +69,9 @@ public final class RandomEdits {
     state.set("expected", up || random.nextBoolean() ? "member" : "down");
   }
 
-  /** Turns a random recorded operation into a failure. */
-  private void fail() {
-    Element operation = any(element -> element.is("lrm_rsc_op") && element.has("rc-code"));
-    if (operation == null || !operation.has("transition-key")) {
+  /** Turns a recorded operation into a failure. */
+  private void fail(Element operation) {
+    if (!operation.has("transition-key")) {
       return;
     }
     String rc = random.nextBoolean() ? "1" : "7";
@@ -98,27 +80,17 @@ public final class RandomEdits {
         .set("transition-magic", "0:" + rc + ";" + operation.get("transition-key"));
   }
 
-  private void flip() {
-    Element pair =
-        any(
-            element ->
-                element.is("nvpair")
-                    && ("true".equals(element.get("value"))
-                        || "false".equals(element.get("value"))));
-    if (pair != null && !pair.get("name", "").contains("fencing-enabled")) {
+  private static boolean isBoolean(Element element) {
+    return element.is("nvpair") && element.get("value", "").matches("true|false");
+  }
+
+  private static void negate(Element pair) {
+    if (!pair.get("name", "").contains("fencing-enabled")) {
       pair.set("value", pair.get("value").equals("true") ? "false" : "true");
     }
   }
 
-  private void addMeta() {
-    Element resource =
-        any(
-            element ->
-                (element.is("primitive") || element.is("clone") || element.is("group"))
-                    && element.parent() != null);
-    if (resource == null) {
-      return;
-    }
+  private void addMeta(Element resource) {
     String[][] choices = {
       {"target-role", "Stopped"},
       {"is-managed", "false"},
@@ -126,14 +98,11 @@ public final class RandomEdits {
       {"migration-threshold", "1"},
       {"priority", "15"},
     };
-    String[] choice = choices[random.nextInt(choices.length)];
+    String[] choice = pick(List.of(choices));
     String id = "edited-" + random.nextInt(1_000_000_000);
     Element block = new Element("meta_attributes").set("id", id).set("score", "1000");
     resource.insert(0, block);
-    block
-        .add(new Element("nvpair"))
-        .set("id", id + "-" + choice[0])
-        .set("name", choice[0])
-        .set("value", choice[1]);
+    CibBuilder.add(
+        block, "nvpair", "id", id + "-" + choice[0], "name", choice[0], "value", choice[1]);
   }
 }

@@ -3,11 +3,12 @@ package io.rulemaker.harness.generate;
 import io.rulemaker.cib.Element;
 import io.rulemaker.harness.generate.HistoryEntries.Operation;
 import io.rulemaker.harness.generate.RandomBundles.Bundle;
+import io.rulemaker.harness.generate.RandomCluster.Primitive;
 import io.rulemaker.harness.generate.RandomCluster.RemoteNode;
-import io.rulemaker.harness.generate.RandomCluster.Runnable;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** Generates a random but plausible status section: membership, resource locations and failures. */
 final class RandomHistory {
@@ -19,7 +20,7 @@ final class RandomHistory {
   private final HistoryEntries entries;
 
   /** The history section of each node that has one, by node name. */
-  private final Map<String, Element> histories = new HashMap<>();
+  private final Map<String, Element> histories = new TreeMap<>();
 
   private final Map<String, Element> states = new HashMap<>();
 
@@ -36,16 +37,16 @@ final class RandomHistory {
       addClusterNode(n, style == 0);
     }
     for (RemoteNode node : draft.remoteNodes) {
-      if (style != 0 && draft.withProbability(80)) {
+      if (style != 0 && draft.percent(80)) {
         addRemoteNodeState(node.connection());
       }
     }
-    for (Runnable resource : draft.runnables) {
+    for (Primitive resource : draft.primitives) {
       addResource(resource, style == 1 ? 40 : 6);
     }
     bundles.forEach(this::addBundle);
-    if (draft.withProbability(8) && !histories.isEmpty()) {
-      addResource(Runnable.plain("removed", "Dummy", false), 30);
+    if (draft.percent(8) && !histories.isEmpty()) {
+      addResource(Primitive.plain("removed", "Dummy"), 30);
     }
     addTickets();
   }
@@ -57,19 +58,19 @@ final class RandomHistory {
     int kind = draft.upTo(100);
     boolean up = kind < 84 || number == 0;
     boolean lost = kind >= 94;
-    boolean pending = up && number != 0 && draft.withProbability(3);
+    boolean pending = up && number != 0 && draft.percent(3);
     state.set("in_ccm", Boolean.toString(up));
     state.set("crmd", up ? "online" : "offline");
     state.set("join", up && !pending ? "member" : "down");
     state.set("expected", up || lost ? "member" : "down");
     states.put(name, state);
-    if (draft.withProbability(4)) {
+    if (draft.percent(4)) {
       transientAttribute(state, "shutdown", OLD_TIMESTAMP);
     }
-    if (draft.withProbability(3)) {
+    if (draft.percent(3)) {
       transientAttribute(state, draft.pick("standby", "maintenance"), "true");
     }
-    if (draft.withProbability(2)) {
+    if (draft.percent(2)) {
       transientAttribute(state, "terminate", "true");
     }
     if (!fresh) {
@@ -79,10 +80,7 @@ final class RandomHistory {
 
   private void addRemoteNodeState(String name) {
     Element state =
-        CibBuilder.add(cib.status, "node_state")
-            .set("remote_node", "true")
-            .set("id", name)
-            .set("uname", name)
+        CibBuilder.add(cib.status, "node_state", "remote_node", "true", "id", name, "uname", name)
             .set("in_ccm", "true")
             .set("node_fenced", "0");
     states.put(name, state);
@@ -98,25 +96,23 @@ final class RandomHistory {
     cib.parameter(attributes, name, value);
   }
 
-  private void addResource(Runnable resource, int unknown) {
-    boolean clusterOnly = resource.type().equals("remote") || resource.standard().equals("stonith");
-    String home = draft.withProbability(85) ? chooseHostNode(resource, clusterOnly) : null;
+  private void addResource(Primitive resource, int unprobedPercent) {
+    boolean clusterOnly = resource.isConnection() || resource.isFenceDevice();
+    String home = draft.percent(85) ? chooseHostNode(resource, clusterOnly) : null;
     int instance = 0;
-    for (String node : List.copyOf(histories.keySet().stream().sorted().toList())) {
+    for (String node : histories.keySet()) {
       boolean remote = !draft.nodes.contains(node);
-      if (remote && clusterOnly || draft.withProbability(unknown)) {
+      if (remote && clusterOnly || draft.percent(unprobedPercent)) {
         continue;
       }
       boolean active =
-          resource.cloned()
-              ? draft.withProbability(75)
-              : node.equals(home) || draft.withProbability(1);
+          resource.cloned() ? draft.percent(75) : node.equals(home) || draft.percent(1);
       String id = resource.unique() ? resource.id() + ":" + instance++ : resource.id();
       addEntry(resource, id, node, active);
     }
   }
 
-  private String chooseHostNode(Runnable resource, boolean clusterOnly) {
+  private String chooseHostNode(Primitive resource, boolean clusterOnly) {
     for (RemoteNode node : draft.remoteNodes) {
       if (node.connection().equals(resource.id()) && node.container() != null) {
         // A guest node's connection runs on the same host as its virtual machine.
@@ -144,71 +140,65 @@ final class RandomHistory {
     return null;
   }
 
-  private void addEntry(Runnable resource, String id, String node, boolean active) {
+  private void addEntry(Primitive resource, String id, String node, boolean active) {
     Element entry = entries.resource(histories.get(node), id, resource);
     if (!active) {
       Element probe = entries.add(entry, node, new Operation("monitor", 0, 7, 7));
-      if (draft.withProbability(1)) {
+      if (draft.percent(1)) {
         HistoryEntries.setPending(probe);
-      } else if (draft.withProbability(2)) {
-        entries.add(entry, node, new Operation("monitor", 0, draft.withProbability(50) ? 5 : 1, 7));
+      } else if (draft.percent(2)) {
+        entries.add(entry, node, new Operation("monitor", 0, draft.percent(50) ? 5 : 1, 7));
       }
       return;
     }
     Element start = entries.add(entry, node, Operation.ok("start"));
-    if (draft.withProbability(2)) {
+    if (draft.percent(2)) {
       HistoryEntries.setPending(start);
       return;
     }
-    if (draft.withProbability(2)) {
-      start.set("op-digest", "00000000000000000000000000000000");
-    }
+    draft.maybeSet(2, start, "op-digest", "00000000000000000000000000000000");
     if (resource.promotable()) {
       addRole(entry, node, resource);
-    } else if (draft.withProbability(80)) {
-      int interval = resource.standard().equals("stonith") ? 120_000 : 10_000;
-      entries.add(
-          entry,
-          node,
-          Operation.recurring(resource.type().equals("remote") ? 60_000 : interval, 0));
+    } else if (draft.percent(80)) {
+      int interval = resource.isFenceDevice() ? 120_000 : 10_000;
+      entries.add(entry, node, Operation.recurring(resource.isConnection() ? 60_000 : interval, 0));
     }
-    if (resource.migratable() && draft.withProbability(15)) {
+    if (resource.migratable() && draft.percent(15)) {
       addMigration(entry, node, resource);
-    } else if (draft.withProbability(7)) {
+    } else if (draft.percent(7)) {
       addFailure(entry, node, resource);
     }
   }
 
-  private void addRole(Element entry, String node, Runnable resource) {
-    boolean promoted = draft.withProbability(25);
+  private void addRole(Element entry, String node, Primitive resource) {
+    boolean promoted = draft.percent(25);
     if (promoted) {
       entries.add(entry, node, Operation.ok("promote"));
     }
     entries.add(entry, node, Operation.recurring(promoted ? 11_000 : 10_000, promoted ? 8 : 0));
-    if (draft.withProbability(80)) {
+    if (draft.percent(80)) {
       transientAttribute(
           states.get(node), "master-" + resource.id(), promoted ? "10" : draft.pick("5", "10"));
     }
   }
 
   /** Adds a live migration that is incomplete or has failed. */
-  private void addMigration(Element entry, String node, Runnable resource) {
+  private void addMigration(Element entry, String node, Primitive resource) {
     List<String> others =
         histories.keySet().stream()
             .filter(name -> !name.equals(node) && draft.nodes.contains(name))
             .filter(name -> entry(name, resource.id()) == null)
-            .sorted()
             .toList();
     if (others.isEmpty()) {
       return;
     }
     String target = draft.pick(others);
-    int failure = draft.withProbability(20) ? 1 : 0;
+    int failure = draft.percent(20) ? 1 : 0;
     setMigrationNodes(
         entries.add(entry, node, new Operation("migrate_to", 0, failure, 0)), node, target);
-    if (draft.withProbability(50)) {
+    if (draft.percent(50)) {
       Element arrived = entries.resource(histories.get(target), resource.id(), resource);
-      int rc = draft.withProbability(50) ? 0 : 1;
+      int rc = draft.percent(50) ? 0 : 1;
       setMigrationNodes(
           entries.add(arrived, target, new Operation("migrate_from", 0, rc, 0)), node, target);
     }
@@ -218,14 +208,14 @@ final class RandomHistory {
     operation.set("migrate_source", source).set("migrate_target", target);
   }
 
-  private void addFailure(Element entry, String node, Runnable resource) {
+  private void addFailure(Element entry, String node, Primitive resource) {
     String task = draft.pick("monitor", "monitor", "monitor", "stop", "start");
-    if (task.equals("stop") && draft.withProbability(50)) {
+    if (task.equals("stop") && draft.percent(50)) {
       task = resource.promotable() ? "demote" : "monitor";
     }
     int interval = task.equals("monitor") ? 10_000 : 0;
-    entries.add(entry, node, new Operation(task, interval, draft.withProbability(50) ? 1 : 7, 0));
-    if (draft.withProbability(70)) {
+    entries.add(entry, node, new Operation(task, interval, draft.percent(50) ? 1 : 7, 0));
+    if (draft.percent(70)) {
       String counter = resource.id() + "#" + task + "_" + interval;
       boolean fatal = !task.equals("monitor");
       transientAttribute(
@@ -237,7 +227,7 @@ final class RandomHistory {
   private void addBundle(Bundle bundle) {
     for (int replica = 0; replica < bundle.replicas(); replica++) {
       String host = draft.pick(draft.nodes);
-      if (!histories.containsKey(host) || draft.withProbability(20)) {
+      if (!histories.containsKey(host) || draft.percent(20)) {
         continue;
       }
       addImplicit(bundle.container(replica), bundle.technology(), host);
@@ -247,50 +237,31 @@ final class RandomHistory {
       if (bundle.inner() == null) {
         continue;
       }
+      String node = bundle.node(replica);
       Element connection =
-          entries.resource(
-              histories.get(host),
-              bundle.node(replica),
-              new Runnable(
-                  bundle.node(replica), "ocf", "pacemaker", "remote", false, false, false, false));
+          entries.resource(histories.get(host), node, Primitive.plain(node, "remote"));
       entries.add(connection, host, Operation.ok("start"));
-      addRemoteNodeState(bundle.node(replica));
+      addRemoteNodeState(node);
       String type = bundle.promotable() ? "Stateful" : "Dummy";
-      addEntry(
-          new Runnable(
-              bundle.inner(),
-              "ocf",
-              RandomResources.provider(type),
-              type,
-              true,
-              bundle.promotable(),
-              false,
-              false),
-          bundle.inner(),
-          bundle.node(replica),
-          draft.withProbability(85));
+      addEntry(Primitive.plain(bundle.inner(), type), bundle.inner(), node, draft.percent(85));
     }
   }
 
   private void addImplicit(String id, String type, String host) {
-    Element entry = entries.resource(histories.get(host), id, Runnable.plain(id, type, false));
+    Element entry = entries.resource(histories.get(host), id, Primitive.plain(id, type));
     entries.add(entry, host, Operation.ok("start"));
     entries.add(entry, host, Operation.recurring(60_000, 0));
   }
 
   private void addTickets() {
     for (String id : new String[] {"ticketA", "ticketB"}) {
-      if (draft.withProbability(70)) {
+      if (draft.percent(70)) {
         Element ticket =
             CibBuilder.add(cib.status.getOrCreateChild("tickets"), "ticket_state")
                 .set("id", id)
-                .set("granted", Boolean.toString(draft.withProbability(60)));
-        if (draft.withProbability(20)) {
-          ticket.set("standby", "true");
-        }
-        if (draft.withProbability(50)) {
-          ticket.set("last-granted", OLD_TIMESTAMP);
-        }
+                .set("granted", Boolean.toString(draft.percent(60)));
+        draft.maybeSet(20, ticket, "standby", "true");
+        draft.maybeSet(50, ticket, "last-granted", OLD_TIMESTAMP);
       }
     }
   }

@@ -21,32 +21,32 @@ final class RandomOptions {
       String name = "node" + i;
       draft.nodes.add(name);
       Element node = add(cib.nodes, "node", "id", "" + i, "uname", name);
-      if (draft.withProbability(25)) {
-        cib.parameter(node, "site", draft.pick("a", "b"));
-      }
-      if (draft.withProbability(20)) {
-        cib.parameter(node, "preference", draft.pick("10", "-10", "200", "INFINITY", "x"));
-      }
-      if (draft.withProbability(5)) {
+      attribute(node, 25, "site", "a", "b");
+      attribute(node, 20, "preference", "10", "-10", "200", "INFINITY", "x");
+      if (draft.percent(5)) {
         cib.parameter(node, draft.pick("standby", "maintenance"), "true");
       }
-      if (draft.withProbability(6)) {
-        cib.parameter(node, "#health-disk", draft.pick("red", "yellow", "green", "-10", "5"));
-      }
+      attribute(node, 6, "#health-disk", "red", "yellow", "green", "-10", "5");
       cib.utilization(node, "cpu", 1 + draft.upTo(6));
-      if (draft.withProbability(30)) {
+      if (draft.percent(30)) {
         cib.utilization(node, "memory", 1 + draft.upTo(8));
       }
     }
   }
 
+  private void attribute(Element node, int percent, String name, String... values) {
+    if (draft.percent(percent)) {
+      cib.parameter(node, name, draft.pick(values));
+    }
+  }
+
   void addOptions() {
-    draft.fencing = draft.withProbability(45);
+    draft.fencing = draft.percent(45);
     cib.property("stonith-enabled", Boolean.toString(draft.fencing));
     option(70, "no-quorum-policy", "ignore", "stop", "freeze", "demote", "suicide");
     option(12, "symmetric-cluster", "false");
     option(20, "placement-strategy", "utilization", "minimal", "balanced");
-    if (draft.withProbability(15)) {
+    if (draft.percent(15)) {
       cib.property(
           "node-health-strategy",
           draft.pick("migrate-on-red", "only-green", "progressive", "custom"));
@@ -65,44 +65,44 @@ final class RandomOptions {
     option(10, "start-failure-is-fatal", "false");
     option(10, "cluster-delay", "30s");
     option(10, "node-pending-timeout", "10min");
-    if (draft.withProbability(10)) {
+    if (draft.percent(10)) {
       cib.property("shutdown-lock", "true");
       option(50, "shutdown-lock-limit", "1h", "10000d");
     }
     // Always set explicitly, because the default differs between releases.
-    cib.property("concurrent-fencing", Boolean.toString(!draft.withProbability(15)));
+    cib.property("concurrent-fencing", Boolean.toString(!draft.percent(15)));
   }
 
   private void option(int percent, String name, String... values) {
-    if (draft.withProbability(percent)) {
+    if (draft.percent(percent)) {
       cib.property(name, draft.pick(values));
     }
   }
 
   void addDefaults() {
-    if (draft.withProbability(25)) {
+    if (draft.percent(25)) {
       Element block = add(cib.rscDefaults, "meta_attributes", "id", "rsc-defaults");
       cib.nvpair(block, "resource-stickiness", draft.pick("1", "50", "100", "INFINITY"));
-      if (draft.withProbability(20)) {
+      if (draft.percent(20)) {
         cib.nvpair(block, "migration-threshold", "" + (1 + draft.upTo(3)));
       }
-      if (draft.withProbability(15)) {
+      if (draft.percent(15)) {
         cib.nvpair(block, "failure-timeout", draft.pick("60s", "20000d"));
       }
     }
-    if (draft.withProbability(12)) {
+    if (draft.percent(12)) {
       Element block = add(cib.rscDefaults, "meta_attributes", "id", "rsc-defaults-ruled");
-      if (draft.withProbability(50)) {
+      if (draft.percent(50)) {
         rules.addDateRule(block);
       } else {
         rules.addResourceDefaultsRule(block);
       }
       cib.nvpair(block, "resource-stickiness", draft.pick("7", "70"));
     }
-    if (draft.withProbability(15)) {
+    if (draft.percent(15)) {
       Element block = add(cib.opDefaults, "meta_attributes", "id", "op-defaults");
       cib.nvpair(block, "timeout", "42s");
-      if (draft.withProbability(30)) {
+      if (draft.percent(30)) {
         rules.addOperationDefaultsRule(block);
       }
     }

@@ -1,9 +1,9 @@
 package io.rulemaker.harness.generate;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.harness.generate.RandomCluster.Primitive;
 import io.rulemaker.harness.generate.RandomCluster.RemoteNode;
 import io.rulemaker.harness.generate.RandomCluster.ResourceReference;
-import io.rulemaker.harness.generate.RandomCluster.Runnable;
 
 /** Adds random resources: primitives, groups, clones, templates, and remote and guest nodes. */
 final class RandomResources {
@@ -31,21 +31,18 @@ final class RandomResources {
 
   /** Adds one or two fence devices, optionally with a fencing topology or unfencing. */
   void addFenceDevices() {
-    int count = draft.withProbability(25) ? 2 : 1;
+    int count = draft.percent(25) ? 2 : 1;
     for (int i = 0; i < count; i++) {
       String id = i == 0 ? "Fencing" : "Fencing" + i;
-      Element device =
-          CibBuilder.add(
-              cib.resources, "primitive", "id", id, "class", "stonith", "type", "fence_xvm");
+      Element device = cib.fenceDevice(id, "fence_xvm");
       cib.operation(device, "monitor", "120s");
-      if (draft.withProbability(10)) {
+      if (draft.percent(10)) {
         cib.meta(device, "provides", "unfencing");
       }
-      draft.runnables.add(
-          new Runnable(id, "stonith", null, "fence_xvm", false, false, false, false));
+      draft.primitives.add(Primitive.plain(id, "fence_xvm"));
     }
-    if (draft.withProbability(20)) {
-      Element topology = CibBuilder.add(cib.configuration(), "fencing-topology");
+    if (draft.percent(20)) {
+      Element topology = CibBuilder.add(cib.configuration, "fencing-topology");
       CibBuilder.add(topology, "fencing-level")
           .set("id", cib.id("level"))
           .set("target", draft.pick(draft.nodes))
@@ -57,26 +54,17 @@ final class RandomResources {
   /** Adds the connection resource of a remote node. */
   void addRemoteNode(int number) {
     String id = "remote" + number;
-    Element connection =
-        CibBuilder.add(cib.resources, "primitive")
-            .set("id", id)
-            .set("class", "ocf")
-            .set("provider", "pacemaker")
-            .set("type", "remote");
+    Element connection = CibBuilder.primitive(cib.resources, id, "pacemaker", "remote");
     Element monitor = cib.operation(connection, "monitor", "60s");
-    if (draft.withProbability(20)) {
-      monitor.set("on-fail", "fence");
-    }
-    if (draft.withProbability(20)) {
+    draft.maybeSet(20, monitor, "on-fail", "fence");
+    if (draft.percent(20)) {
       cib.parameter(connection, "reconnect_interval", draft.pick("60s", "0"));
     }
-    if (draft.withProbability(10)) {
+    if (draft.percent(10)) {
       cib.meta(connection, "target-role", "Stopped");
     }
     draft.named.add(new ResourceReference(id, id, false, false));
-    draft.runnables.add(
-        new Runnable(
-            id, "ocf", "pacemaker", "remote", false, false, false, draft.withProbability(50)));
+    draft.primitives.add(new Primitive(id, "remote", false, false, draft.percent(50)));
     draft.remoteNodes.add(new RemoteNode(id, null));
   }
 
@@ -84,20 +72,19 @@ final class RandomResources {
   void addGuestNode(int number) {
     Element machine = addPrimitive(cib.resources, "vm" + number, "Dummy", true);
     cib.meta(machine, "remote-node", "guest" + number);
-    if (draft.withProbability(25)) {
+    if (draft.percent(25)) {
       cib.meta(machine, "remote-allow-migrate", "false");
     }
     draft.named.add(new ResourceReference("vm" + number, "vm" + number, false, false));
-    draft.runnables.add(
-        new Runnable("guest" + number, "ocf", "pacemaker", "remote", false, false, false, false));
+    draft.primitives.add(Primitive.plain("guest" + number, "remote"));
     draft.remoteNodes.add(new RemoteNode("guest" + number, "vm" + number));
   }
 
   private void addPlainResource(int number) {
     String id = "rsc" + number;
-    Element primitive = addPrimitive(cib.resources, id, "Dummy", draft.withProbability(15));
-    metaOf(primitive);
-    if (draft.withProbability(8)) {
+    Element primitive = addPrimitive(cib.resources, id, "Dummy", draft.percent(15));
+    addMetaAttributes(primitive);
+    if (draft.percent(8)) {
       useTemplate(primitive);
     }
     draft.named.add(new ResourceReference(id, id, false, false));
@@ -112,7 +99,7 @@ final class RandomResources {
     }
     cib.resources.insert(0, template);
     cib.meta(template, "resource-stickiness", "33");
-    if (draft.withProbability(50) && primitive.child("operations") == null) {
+    if (draft.percent(50) && primitive.child("operations") == null) {
       cib.operation(template, "monitor", "10s");
     }
     primitive.set("template", id);
@@ -120,16 +107,11 @@ final class RandomResources {
   }
 
   private Element addPrimitive(Element parent, String id, String type, boolean migratable) {
-    Element primitive =
-        CibBuilder.add(parent, "primitive")
-            .set("id", id)
-            .set("class", "ocf")
-            .set("provider", provider(type))
-            .set("type", type);
+    Element primitive = CibBuilder.primitive(parent, id, RandomCluster.provider(type), type);
     addOperations(primitive, type);
-    if (draft.withProbability(20)) {
+    if (draft.percent(20)) {
       cib.utilization(primitive, "cpu", 1 + draft.upTo(3));
-      if (draft.withProbability(30)) {
+      if (draft.percent(30)) {
         cib.utilization(primitive, "memory", 1 + draft.upTo(3));
       }
     }
@@ -137,48 +119,38 @@ final class RandomResources {
       cib.meta(primitive, "allow-migrate", "true");
     }
     if (parent == cib.resources) {
-      draft.runnables.add(Runnable.plain(id, type, migratable));
+      draft.primitives.add(new Primitive(id, type, false, false, migratable));
     }
     return primitive;
   }
 
-  static String provider(String type) {
-    return type.equals("Stateful") ? "pacemaker" : "heartbeat";
-  }
-
   private void addOperations(Element primitive, String type) {
-    if (draft.withProbability(70)) {
+    if (draft.percent(70)) {
       Element monitor = cib.operation(primitive, "monitor", "10s");
       if (type.equals("Stateful")) {
         monitor.set("role", "Slave");
         Element other = cib.operation(primitive, "monitor", "11s").set("role", "Master");
-        if (draft.withProbability(15)) {
-          other.set("on-fail", draft.pick("demote", "restart", "stop", "block"));
-        }
-      } else if (draft.withProbability(25)) {
-        monitor.set(
-            "on-fail",
-            draft.pick("ignore", "block", "stop", "restart", "standby", "fence", "demote"));
+        draft.maybeSetAny(15, other, "on-fail", "demote", "restart", "stop", "block");
+      } else {
+        draft.maybeSetAny(
+            25, monitor, "on-fail", "ignore", "block", "stop", "restart", "standby", "fence",
+            "demote");
       }
-      if (draft.withProbability(5)) {
-        monitor.set("enabled", "false");
-      }
+      draft.maybeSet(5, monitor, "enabled", "false");
     }
-    if (draft.withProbability(5)) {
+    if (draft.percent(5)) {
       cib.operation(primitive, "monitor", "20s").set("role", "Stopped");
     }
-    if (draft.withProbability(10)) {
+    if (draft.percent(10)) {
       Element start = cib.operation(primitive, "start", "0").set("timeout", "30s");
-      if (draft.withProbability(30)) {
-        start.set("on-fail", draft.pick("ignore", "block", "stop", "standby"));
-      }
+      draft.maybeSetAny(30, start, "on-fail", "ignore", "block", "stop", "standby");
     }
-    if (draft.withProbability(6)) {
+    if (draft.percent(6)) {
       cib.operation(primitive, "stop", "0").set("on-fail", draft.pick("ignore", "block"));
     }
   }
 
-  private void metaOf(Element resource) {
+  private void addMetaAttributes(Element resource) {
     meta(resource, 20, "priority", "" + draft.upTo(20));
     meta(resource, 25, "resource-stickiness", "1", "10", "200");
     meta(resource, 8, "target-role", "Stopped", "Started");
@@ -190,33 +162,30 @@ final class RandomResources {
     meta(resource, 8, "requires", "nothing", "quorum", "fencing");
     meta(resource, 8, "critical", "false");
     meta(resource, 5, "allow-unhealthy-nodes", "true");
-    if (draft.withProbability(6)) {
-      Element block = new Element("meta_attributes").set("id", cib.id("ruled"));
-      resource.insert(0, block);
+    if (draft.percent(6)) {
+      Element block = resource.insert(0, new Element("meta_attributes").set("id", cib.id("ruled")));
       rules.addDateRule(block);
       cib.nvpair(block, draft.pick("priority", "resource-stickiness"), "13");
     }
   }
 
   private void meta(Element resource, int percent, String name, String... values) {
-    if (draft.withProbability(percent)) {
+    if (draft.percent(percent)) {
       cib.meta(resource, name, draft.pick(values));
     }
   }
 
   private void addGroup(Element parent, String id, boolean cloned, boolean promotable) {
     Element group = CibBuilder.add(parent, "group", "id", id);
-    metaOf(group);
+    addMetaAttributes(group);
     int members = 1 + draft.upTo(4);
-    String root = cloned ? parent.id() : id;
     for (int i = 0; i < members; i++) {
       String member = id + "m" + i;
       String type = promotable ? "Stateful" : "Dummy";
       addPrimitive(group, member, type, false);
-      draft.runnables.add(
-          new Runnable(member, "ocf", provider(type), type, cloned, promotable, false, false));
-      if (!cloned && draft.withProbability(20)) {
-        draft.named.add(new ResourceReference(member, root, false, false));
+      draft.primitives.add(new Primitive(member, type, cloned, false, false));
+      if (!cloned && draft.percent(20)) {
+        draft.named.add(new ResourceReference(member, id, false, false));
       }
     }
   }
@@ -224,7 +193,7 @@ final class RandomResources {
   private void addClone(int number, boolean promotable) {
     String id = "cln" + number;
     Element clone = CibBuilder.add(cib.resources, "clone", "id", id);
-    metaOf(clone);
+    addMetaAttributes(clone);
     if (promotable) {
       cib.meta(clone, "promotable", "true");
       meta(clone, 25, "promoted-max", "" + draft.upTo(3));
@@ -235,18 +204,17 @@ final class RandomResources {
     meta(clone, 20, "notify", "true");
     meta(clone, 30, "clone-max", "" + draft.upTo(5));
     meta(clone, 8, "clone-min", "1", "2");
-    boolean unique = draft.withProbability(12);
+    boolean unique = draft.percent(12);
     if (unique) {
       cib.meta(clone, "globally-unique", "true");
       meta(clone, 50, "clone-node-max", "2");
     }
-    if (draft.withProbability(25)) {
+    if (draft.percent(25)) {
       addGroup(clone, id + "g", true, promotable);
     } else {
       String type = promotable ? "Stateful" : "Dummy";
       addPrimitive(clone, id + "p", type, false);
-      draft.runnables.add(
-          new Runnable(id + "p", "ocf", provider(type), type, true, promotable, unique, false));
+      draft.primitives.add(new Primitive(id + "p", type, true, unique, false));
     }
     draft.named.add(new ResourceReference(id, id, true, promotable));
   }

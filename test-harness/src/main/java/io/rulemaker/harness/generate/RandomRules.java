@@ -9,7 +9,7 @@ record RandomRules(RandomCluster draft) {
   /** Adds a rule with a {@code score} or {@code score-attribute} to a location constraint. */
   Element addLocationRule(Element location, String score) {
     Element rule = rule(location);
-    if (draft.withProbability(15)) {
+    if (draft.percent(15)) {
       rule.set("score-attribute", draft.pick("preference", "site"));
     } else {
       rule.set("score", score);
@@ -23,7 +23,7 @@ record RandomRules(RandomCluster draft) {
     Element rule = rule(block);
     rule.set("score", "0");
     date(rule);
-    if (draft.withProbability(30)) {
+    if (draft.percent(30)) {
       rule.set("boolean-op", "or");
       date(rule);
     }
@@ -34,9 +34,7 @@ record RandomRules(RandomCluster draft) {
     Element rule = rule(block);
     Element expression = add(rule, "rsc_expression", "id", draft.cib.id("rexpr"));
     expression.set("class", "ocf").set("provider", draft.pick("heartbeat", "pacemaker"));
-    if (draft.withProbability(50)) {
-      expression.set("type", draft.pick("Dummy", "Stateful", "remote"));
-    }
+    draft.maybeSetAny(50, expression, "type", "Dummy", "Stateful", "remote");
   }
 
   /** Adds a rule with an operation expression to a block of operation defaults. */
@@ -44,26 +42,22 @@ record RandomRules(RandomCluster draft) {
     Element rule = rule(block);
     Element expression = add(rule, "op_expression", "id", draft.cib.id("oexpr"));
     expression.set("name", draft.pick("monitor", "start", "stop"));
-    if (draft.withProbability(40)) {
-      expression.set("interval", draft.pick("10s", "0", "11s"));
-    }
+    draft.maybeSetAny(40, expression, "interval", "10s", "0", "11s");
   }
 
   private Element rule(Element owner) {
-    Element rule = new Element("rule").set("id", draft.cib.id("rule"));
-    owner.insert(0, rule);
-    return rule;
+    return owner.insert(0, new Element("rule").set("id", draft.cib.id("rule")));
   }
 
   private void conditions(Element rule, boolean nested) {
     int count = 1 + draft.upTo(2);
-    if (count > 1 && draft.withProbability(50)) {
+    if (count > 1 && draft.percent(50)) {
       rule.set("boolean-op", "or");
     }
     for (int i = 0; i < count; i++) {
-      if (draft.withProbability(20)) {
+      if (draft.percent(20)) {
         date(rule);
-      } else if (nested && draft.withProbability(10)) {
+      } else if (nested && draft.percent(10)) {
         conditions(
             add(rule, "rule", "id", draft.cib.id("rule"), "boolean-op", draft.pick("and", "or")),
             false);
@@ -75,19 +69,14 @@ record RandomRules(RandomCluster draft) {
 
   private void attribute(Element rule) {
     String operation = draft.pick("eq", "ne", "defined", "not_defined", "lt", "gte");
-    boolean order = operation.equals("lt") || operation.equals("gte");
-    Element expression =
-        add(rule, "expression")
-            .set("id", draft.cib.id("expr"))
-            .set(
-                "attribute",
-                order ? "preference" : draft.pick("site", "#uname", "#kind", "preference"))
-            .set("operation", operation);
-    if (order) {
+    boolean compares = operation.equals("lt") || operation.equals("gte");
+    Element expression = add(rule, "expression", "id", draft.cib.id("expr"));
+    String attribute =
+        compares ? "preference" : draft.pick("site", "#uname", "#kind", "preference");
+    expression.set("attribute", attribute).set("operation", operation);
+    if (compares) {
       expression.set("value", draft.pick("10", "20", "5.5"));
-      if (draft.withProbability(50)) {
-        expression.set("type", draft.pick("string", "integer", "number", "version"));
-      }
+      draft.maybeSetAny(50, expression, "type", "string", "integer", "number", "version");
     } else if (!operation.contains("defined")) {
       expression.set("value", draft.pick("a", "b", draft.randomNodeName(), "remote", "cluster"));
     }
@@ -100,7 +89,7 @@ record RandomRules(RandomCluster draft) {
       case 1 -> date.set("operation", "lt").set("end", draft.pick("2023-01-01", "2024-06-01"));
       case 2 -> {
         date.set("operation", "in_range").set("start", draft.pick("2023-11-01", "2023-12-01"));
-        if (draft.withProbability(50)) {
+        if (draft.percent(50)) {
           date.set("end", "2024-01-01");
         } else {
           add(date, "duration", "id", draft.cib.id("dur"), draft.pick("days", "months"), "2");
@@ -111,9 +100,7 @@ record RandomRules(RandomCluster draft) {
             add(date.set("operation", "date_spec"), "date_spec", "id", draft.cib.id("spec"));
         // Decisions are computed for a Tuesday in November 2023, 22:13 UTC.
         spec.set("hours", draft.pick("0-8", "9-23", "22"));
-        if (draft.withProbability(50)) {
-          spec.set("weekdays", draft.pick("1-5", "6-7", "2"));
-        }
+        draft.maybeSetAny(50, spec, "weekdays", "1-5", "6-7", "2");
       }
     }
   }

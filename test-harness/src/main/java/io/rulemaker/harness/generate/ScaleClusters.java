@@ -1,16 +1,18 @@
 package io.rulemaker.harness.generate;
 
 import static io.rulemaker.harness.generate.CibBuilder.add;
+import static io.rulemaker.harness.generate.HistoryEntries.EMPTY_PARAMETERS_DIGEST;
+import static io.rulemaker.harness.generate.HistoryEntries.TIMEOUT_ONLY_DIGEST;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.harness.generate.HistoryEntries.Operation;
 import java.util.List;
 
 /**
- * Large regular clusters for benchmarks: n nodes, m primitives with one location preference each,
- * every fourth colocated with and ordered after its predecessor.
+ * Generates large, regular clusters for benchmarks. Each primitive prefers one node, and every
+ * fourth is colocated with and ordered after its predecessor.
  */
 public final class ScaleClusters {
-  private static final String EMPTY_PARAMETERS_DIGEST = "f2317cad3d54cec5d7d7aa7d0bf35cf8";
 
   private ScaleClusters() {}
 
@@ -33,19 +35,19 @@ public final class ScaleClusters {
    * @param cib a CIB created by {@link #running}
    */
   public static void failMonitor(Element cib, int resource) {
-    report(cib, resource, 4, 7);
+    setMonitorResult(cib, resource, 4, 7);
   }
 
   /** Restores the successful monitor result that {@link #running} recorded for a resource. */
   public static void passMonitor(Element cib, int resource) {
-    report(cib, resource, 3, 0);
+    setMonitorResult(cib, resource, 3, 0);
   }
 
-  private static void report(Element cib, int resource, int call, int rc) {
+  private static void setMonitorResult(Element cib, int resource, int call, int rc) {
     List<Element> states = cib.child("status").children();
     Element state = states.get(home(resource, states.size()) - 1);
     Element history = state.child("lrm").child("lrm_resources").children().get(resource);
-    String key = call + ":1:0:00000000-0000-0000-0000-000000000000";
+    String key = call + ":1:0" + HistoryEntries.UUID;
     history
         .children()
         .get(1)
@@ -63,28 +65,17 @@ public final class ScaleClusters {
       add(cib.nodes, "node", "id", "" + n, "uname", "node" + n);
     }
     for (int r = 0; r < resources; r++) {
-      Element primitive =
-          add(cib.resources, "primitive")
-              .set("id", "rsc" + r)
-              .set("class", "ocf")
-              .set("provider", "heartbeat")
-              .set("type", "Dummy");
-      cib.operation(primitive, "monitor", "10s");
-      add(cib.constraints, "rsc_location")
-          .set("id", "loc" + r)
-          .set("rsc", "rsc" + r)
+      String id = "rsc" + r;
+      cib.operation(
+          CibBuilder.primitive(cib.resources, id, "heartbeat", "Dummy"), "monitor", "10s");
+      add(cib.constraints, "rsc_location", "id", "loc" + r, "rsc", id)
           .set("node", "node" + home(r, nodes))
           .set("score", "100");
       if (r % 4 == 3) {
-        add(cib.constraints, "rsc_colocation")
-            .set("id", "col" + r)
-            .set("rsc", "rsc" + r)
-            .set("with-rsc", "rsc" + (r - 1))
+        String primary = "rsc" + (r - 1);
+        add(cib.constraints, "rsc_colocation", "id", "col" + r, "rsc", id, "with-rsc", primary)
             .set("score", "INFINITY");
-        add(cib.constraints, "rsc_order")
-            .set("id", "ord" + r)
-            .set("first", "rsc" + (r - 1))
-            .set("then", "rsc" + r)
+        add(cib.constraints, "rsc_order", "id", "ord" + r, "first", primary, "then", id)
             .set("kind", "Mandatory");
       }
     }
@@ -106,9 +97,7 @@ public final class ScaleClusters {
   private static void addState(
       CibBuilder cib, int node, int nodes, int resources, boolean running) {
     Element state =
-        add(cib.status, "node_state")
-            .set("id", "" + node)
-            .set("uname", "node" + node)
+        add(cib.status, "node_state", "id", "" + node, "uname", "node" + node)
             .set("in_ccm", "true")
             .set("crmd", "online")
             .set("join", "member")
@@ -118,52 +107,34 @@ public final class ScaleClusters {
     }
     Element history = add(add(state, "lrm", "id", "" + node), "lrm_resources");
     for (int r = 0; r < resources; r++) {
-      Element entry =
-          add(history, "lrm_resource")
-              .set("id", shared("rsc" + r))
-              .set("type", "Dummy")
-              .set("class", "ocf")
-              .set("provider", "heartbeat");
+      Element entry = add(history, "lrm_resource", "id", ("rsc" + r).intern(), "type", "Dummy");
+      entry.set("class", "ocf").set("provider", "heartbeat");
       if (home(r, nodes) == node) {
-        operation(entry, r, node, "start", 0, 0, 2, EMPTY_PARAMETERS_DIGEST);
-        operation(entry, r, node, "monitor", 10_000, 0, 3, RECURRING_DIGEST);
+        addOperation(entry, node, 2, Operation.ok("start"));
+        addOperation(entry, node, 3, Operation.recurring(10_000, 0));
       } else {
-        operation(entry, r, node, "monitor", 0, 7, 1, EMPTY_PARAMETERS_DIGEST);
+        addOperation(entry, node, 1, new Operation("monitor", 0, 7, 7));
       }
     }
   }
 
-  /** Interns a string, because up to ten million history entries repeat the same few values. */
-  private static String shared(String text) {
-    return text.intern();
-  }
-
-  /** Digest of a recurring operation without parameters and with the default timeout of 20 s. */
-  private static final String RECURRING_DIGEST = "4811cef7f7f94e3a35a70be7916cb2fd";
-
-  private static void operation(
-      Element entry,
-      int resource,
-      int node,
-      String task,
-      int interval,
-      int rc,
-      int call,
-      String digest) {
-    String id = "rsc" + resource + (interval > 0 ? "_" + task + "_" + interval : "_last_0");
-    String key = call + ":1:" + rc + ":00000000-0000-0000-0000-000000000000";
+  /** Interns all values, because up to ten million history entries repeat the same few. */
+  private static void addOperation(Element entry, int node, int call, Operation operation) {
+    boolean recurring = operation.interval() > 0;
+    String name = entry.id() + "_" + operation.task() + "_" + operation.interval();
+    String key = call + ":1:" + operation.rc() + HistoryEntries.UUID;
     add(entry, "lrm_rsc_op")
-        .set("id", shared(id))
-        .set("operation_key", shared("rsc" + resource + "_" + task + "_" + interval))
-        .set("operation", task)
+        .set("id", (recurring ? name : entry.id() + "_last_0").intern())
+        .set("operation_key", name.intern())
+        .set("operation", operation.task())
         .set("crm_feature_set", "3.16.0")
-        .set("transition-key", shared(key))
-        .set("transition-magic", shared("0:" + rc + ";" + key))
-        .set("on_node", shared("node" + node))
-        .set("call-id", shared("" + call))
-        .set("rc-code", shared("" + rc))
+        .set("transition-key", key.intern())
+        .set("transition-magic", ("0:" + operation.rc() + ";" + key).intern())
+        .set("on_node", ("node" + node).intern())
+        .set("call-id", Integer.toString(call).intern())
+        .set("rc-code", Integer.toString(operation.rc()).intern())
         .set("op-status", "0")
-        .set("interval", shared("" + interval))
-        .set("op-digest", digest);
+        .set("interval", Integer.toString(operation.interval()).intern())
+        .set("op-digest", recurring ? TIMEOUT_ONLY_DIGEST : EMPTY_PARAMETERS_DIGEST);
   }
 }

@@ -10,51 +10,41 @@ import java.util.SplittableRandom;
  * Each has a few primitives and optionally a group, a clone and a promotable clone, with acyclic
  * dependencies between them.
  */
-public final class SmallClusters {
-  private final SplittableRandom random;
+public final class SmallClusters extends RandomPicker {
+
   private final CibBuilder cib = new CibBuilder(false);
   private final List<String> singles = new ArrayList<>();
   private String clone;
   private String promotable;
-  private boolean independent;
+  private final boolean independent;
 
-  private SmallClusters(long seed) {
-    this.random = new SplittableRandom(seed);
+  private SmallClusters(long seed, boolean independent) {
+    super(new SplittableRandom(seed));
+    this.independent = independent;
   }
 
   /** Returns the CIB of a cluster with the given nodes, with or without fencing. */
   public static Element cib(long seed, List<String> nodes, boolean fencing) {
-    return new SmallClusters(seed).build(nodes, fencing);
+    return new SmallClusters(seed, false).build(nodes, fencing);
   }
 
-  /**
-   * Returns a cluster whose resources neither depend on one another nor move without a failure.
-   *
-   * @see #cib
-   */
+  /** Returns a cluster whose resources neither depend on one another nor move without a failure. */
   public static Element independent(long seed, List<String> nodes, boolean fencing) {
-    SmallClusters generator = new SmallClusters(seed);
-    generator.independent = true;
-    return generator.build(nodes, fencing);
+    return new SmallClusters(seed, true).build(nodes, fencing);
   }
 
   /** Sets a cluster property in a generated CIB. */
   public static void set(Element cib, String property, String value) {
     Element properties =
         cib.child("configuration").child("crm_config").child("cluster_property_set");
-    properties.children("nvpair").stream()
-        .filter(pair -> property.equals(pair.get("name")))
-        .toList()
-        .forEach(Element::detach);
+    properties.removeChildren(pair -> property.equals(pair.get("name")));
     CibBuilder.add(properties, "nvpair", "id", property, "name", property, "value", value);
   }
 
   /** Removes the fence device from a generated CIB. */
   public static void removeFenceDevice(Element cib) {
-    cib.child("configuration").child("resources").children("primitive").stream()
-        .filter(resource -> "stonith".equals(resource.get("class")))
-        .toList()
-        .forEach(Element::detach);
+    Element resources = cib.child("configuration").child("resources");
+    resources.removeChildren(resource -> "stonith".equals(resource.get("class")));
   }
 
   private Element build(List<String> nodes, boolean fencing) {
@@ -79,11 +69,11 @@ public final class SmallClusters {
       cib.nvpair(block, "resource-stickiness", independent ? "INFINITY" : pick("100", "1"));
     }
     if (fencing) {
-      addFenceDevice();
+      cib.operation(cib.fenceDevice("fencing", "fence_sim"), "monitor", "60s");
     }
-    int primitives = 1 + random.nextInt(3);
+    int primitives = 1 + upTo(3);
     for (int i = 1; i <= primitives; i++) {
-      addPrimitive(cib.resources, "p" + i);
+      addPrimitive(cib.resources, "p" + i, "Dummy");
       singles.add("p" + i);
     }
     if (percent(50)) {
@@ -102,21 +92,8 @@ public final class SmallClusters {
     return cib.finish();
   }
 
-  private void addFenceDevice() {
-    Element device =
-        CibBuilder.add(
-            cib.resources, "primitive", "id", "fencing", "class", "stonith", "type", "fence_sim");
-    cib.operation(device, "monitor", "60s");
-  }
-
-  private void addPrimitive(Element parent, String id) {
-    addPrimitive(parent, id, "Dummy");
-  }
-
   private void addPrimitive(Element parent, String id, String type) {
-    Element primitive =
-        CibBuilder.add(
-            parent, "primitive", "id", id, "class", "ocf", "provider", "sim", "type", type);
+    Element primitive = CibBuilder.primitive(parent, id, "sim", type);
     Element monitor = cib.operation(primitive, "monitor", pick("5s", "10s", "20s"));
     if (type.equals("Stateful")) {
       cib.operation(primitive, "monitor", "11s").set("role", "Promoted");
@@ -136,9 +113,9 @@ public final class SmallClusters {
 
   private void addGroup(String id) {
     Element group = CibBuilder.add(cib.resources, "group", "id", id);
-    int members = 2 + random.nextInt(2);
+    int members = 2 + upTo(2);
     for (int i = 1; i <= members; i++) {
-      addPrimitive(group, id + i);
+      addPrimitive(group, id + i, "Dummy");
     }
     singles.add(id);
   }
@@ -163,10 +140,9 @@ public final class SmallClusters {
   private void addLocations(List<String> nodes) {
     for (String single : singles) {
       if (percent(40)) {
-        CibBuilder.add(cib.constraints, "rsc_location")
-            .set("id", cib.id("location"))
+        cib.constraint("rsc_location", "location")
             .set("rsc", single)
-            .set("node", nodes.get(random.nextInt(nodes.size())))
+            .set("node", pick(nodes))
             .set("score", pick("50", "200"));
       }
     }
@@ -174,55 +150,34 @@ public final class SmallClusters {
 
   private void addDependencies() {
     for (int i = 1; i < singles.size(); i++) {
-      String base = singles.get(random.nextInt(i));
+      String base = singles.get(upTo(i));
       if (percent(35)) {
-        colocate(singles.get(i), base, null, pick("INFINITY", "INFINITY", "20"));
+        colocate(singles.get(i), base, pick("INFINITY", "INFINITY", "20"));
       }
       if (percent(35)) {
-        order(base, singles.get(i), null);
+        order(base, singles.get(i));
       }
     }
     if (clone != null && percent(50)) {
-      order(clone, singles.get(random.nextInt(singles.size())), null);
+      order(clone, pick(singles));
     }
-    // Use the first resource: it depends on no other single resource, which could conflict with the
-    // following constraints.
+    // The first resource has no other colocation that could conflict with this one.
     String dependent = singles.get(0);
     if (promotable != null && percent(60)) {
-      colocate(dependent, promotable, "Promoted", "INFINITY");
-      order(promotable, dependent, "promote");
+      colocate(dependent, promotable, "INFINITY").set("with-rsc-role", "Promoted");
+      order(promotable, dependent).set("first-action", "promote").set("then-action", "start");
     }
   }
 
-  private void colocate(String dependent, String base, String role, String score) {
-    Element colocation =
-        CibBuilder.add(cib.constraints, "rsc_colocation")
-            .set("id", cib.id("colocation"))
-            .set("rsc", dependent)
-            .set("with-rsc", base)
-            .set("score", score);
-    if (role != null) {
-      colocation.set("with-rsc-role", role);
-    }
+  private Element colocate(String dependent, String primary, String score) {
+    return cib.constraint("rsc_colocation", "colocation")
+        .set("rsc", dependent)
+        .set("with-rsc", primary)
+        .set("score", score);
   }
 
-  private void order(String first, String then, String action) {
-    Element order =
-        CibBuilder.add(cib.constraints, "rsc_order")
-            .set("id", cib.id("order"))
-            .set("first", first)
-            .set("then", then)
-            .set("kind", "Mandatory");
-    if (action != null) {
-      order.set("first-action", action).set("then-action", "start");
-    }
-  }
-
-  private boolean percent(int of100) {
-    return random.nextInt(100) < of100;
-  }
-
-  private String pick(String... choices) {
-    return choices[random.nextInt(choices.length)];
+  private Element order(String first, String then) {
+    Element order = cib.constraint("rsc_order", "order");
+    return order.set("first", first).set("then", then).set("kind", "Mandatory");
   }
 }

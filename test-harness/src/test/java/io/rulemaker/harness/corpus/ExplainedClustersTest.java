@@ -87,7 +87,14 @@ class ExplainedClustersTest {
             runs.removeAll(fencedGuests);
             nodes.removeAll(fencedGuests);
             if (!nodes.equals(runs)) {
-              differences.add(each.name() + ": " + resource + " said " + nodes + ", runs " + runs);
+              differences.add(
+                  each.name()
+                      + ": "
+                      + resource
+                      + " is explained on "
+                      + nodes
+                      + ", but runs on "
+                      + runs);
             }
           });
     }

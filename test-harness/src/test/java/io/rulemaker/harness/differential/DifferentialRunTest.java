@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,12 +18,12 @@ class DifferentialRunTest {
 
   @Test
   void matchesPeerOnRandomClustersExceptForKnownDifferences() throws Exception {
-    assumeTrue(DifferentialRun.possible(), "crm_simulate is not installed");
-    StringWriter shown = new StringWriter();
-    DifferentialRun run = new DifferentialRun(directory, new PrintWriter(shown), false, NOW);
+    assumeTrue(DifferentialRun.isPeerInstalled(), "crm_simulate is not installed");
+    List<String> shown = new ArrayList<>();
+    DifferentialRun run = new DifferentialRun(directory, shown::add, false, NOW);
     DifferentialRun.Result result = run.run(1, 31);
     assertEquals(0, result.unexplained(), shown.toString());
-    assertTrue(result.equal() > result.decided() / 3, "most differ: " + result);
-    assertTrue(result.refused() <= 1, "refused: " + shown);
+    assertTrue(result.equal() > result.decided() / 3, "too few identical decisions: " + result);
+    assertTrue(result.rejected() <= 1, "too many rejected clusters: " + shown);
   }
 }

@@ -42,7 +42,7 @@ class GoldenDecisionsTest {
     }
 
     assertEquals(
-        Files.readString(expected), text(new LocalSchedulerRunner().decide(cib)), file.toString());
+        Files.readString(expected), text(LocalSchedulerRunner.decide(cib)), file.toString());
   }
 
   private static String text(ComparableDecision decision) {

@@ -3,9 +3,8 @@ package io.rulemaker.harness.fuzz;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,10 +14,11 @@ class FuzzRunTest {
 
   @Test
   void schedulesOrRejectsCorruptedCibsWithoutCrashing() throws Exception {
-    StringWriter shown = new StringWriter();
-    FuzzRun.Result result =
-        new FuzzRun(directory, new PrintWriter(shown), List.of()).run(20_000, 20_250);
+    List<String> shown = new ArrayList<>();
+    FuzzRun.Result result = new FuzzRun(directory, shown::add, List.of()).run(20_000, 20_250);
     assertEquals(0, result.crashed() + result.tooSlow(), shown.toString());
-    assertTrue(result.refused() > 0 && result.decided() > 0, "too one-sided: " + result);
+    assertTrue(
+        result.rejected() > 0 && result.decided() > 0,
+        "expected both rejected and scheduled inputs: " + result);
   }
 }

@@ -13,7 +13,7 @@ import java.util.List;
  * spare capacity (PL-49.3), or the comparison of their capacities is cyclic (PL-39, PL-48). The
  * regression corpus does not distinguish these cases. Three clusters from differential testing
  * against {@code crm_simulate} do: {@code cyclic-spare-capacity}, {@code no-node-has-room} and
- * {@code no-node-has-room-for-a-group} in {@code DecisionRunnerTest}.
+ * {@code no-node-has-room-for-a-group} in {@code RegressionDecisionsTest}.
  *
  * <p>The order was checked against the GLib 2.74.6 shared library, called through its public API,
  * on 1,000 random sets of up to 600 keys. GLib does not guarantee an iteration order, so Pacemaker

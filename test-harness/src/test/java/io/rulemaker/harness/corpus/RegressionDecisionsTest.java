@@ -22,7 +22,7 @@ import org.junit.jupiter.api.TestFactory;
  * in {@code src/test/resources/decisions} is a test; {@code NAME.expected} is the expected output
  * of {@code simulate -S}.
  */
-class DecisionRunnerTest {
+class RegressionDecisionsTest {
   private static final Path DIRECTORY = Path.of("src/test/resources/decisions");
   private static final Scheduler SCHEDULER = new Scheduler(PolicySet.builtIn());
 
