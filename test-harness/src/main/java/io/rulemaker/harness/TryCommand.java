@@ -243,8 +243,8 @@ final class TryCommand {
                 Locale.ROOT,
                 "%s: %d orderings, %d distinct, %d failed, %.1f s",
                 explorationCase,
-                result.orders(),
-                result.different(),
+                result.orderings(),
+                result.distinct(),
                 result.failed(),
                 (System.nanoTime() - beginNs) / 1e9));
         console.flush();

@@ -64,7 +64,7 @@ record BackupRestoreDrill(
     cluster.all().forEach(machine -> machine.powerOff("its disk is replaced"));
     cluster.machines().forEach(member -> member.disk().replace(document));
     operator.acknowledged().retainAll(CibQueries.markers(document.cib()));
-    safety.forgetEpochs();
+    safety.forgetTerms();
     cluster.pass(10_000);
     cluster.all().forEach(cluster::boot);
   }
@@ -97,7 +97,7 @@ record BackupRestoreDrill(
     cluster.pass(15_000); // Give the survivor time to detect the failure.
     await(
         () -> isQuorate(survivor),
-        survivor.name() + " gets no quorum after the restore; its status reported " + reported);
+        survivor.name() + " has no quorum after the restore; its status reported " + reported);
     if (reported != WitnessVerdict.WOULD_GRANT) {
       throw new InvariantViolation(
           "the witness voted for " + survivor.name() + ", whose status reported " + reported);
@@ -111,11 +111,11 @@ record BackupRestoreDrill(
     return member.serves() && member.state().quorate();
   }
 
-  private void await(BooleanSupplier condition, String otherwise) {
+  private void await(BooleanSupplier condition, String violation) {
     long deadlineMs = cluster.time().nowMs() + TIMEOUT_MS;
     while (!condition.getAsBoolean()) {
       if (cluster.time().nowMs() > deadlineMs) {
-        throw new InvariantViolation(otherwise);
+        throw new InvariantViolation(violation);
       }
       cluster.pass(1_000);
     }

@@ -6,6 +6,7 @@ import io.rulemaker.analysis.simulate.SimulationRequest;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.NameValueBlocks;
+import io.rulemaker.harness.generate.Elements;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.scenarios.virtual.ActualState;
@@ -69,15 +70,15 @@ final class ConvergenceChecker {
 
   private void await(String when, Runnable intervene) {
     long beginMs = cluster.time().nowMs();
-    long careMs = beginMs + INTERVENTION_INTERVAL_MS;
+    long nextInterventionMs = beginMs + INTERVENTION_INTERVAL_MS;
     while (obstacle() != null) {
       if (cluster.time().nowMs() > beginMs + CONVERGENCE_TIMEOUT_MS) {
         throw new InvariantViolation(
             "the cluster did not converge within %s s %s: %s"
                 .formatted(CONVERGENCE_TIMEOUT_MS / 1000, when, obstacle));
       }
-      if (cluster.time().nowMs() > careMs) {
-        careMs += INTERVENTION_INTERVAL_MS;
+      if (cluster.time().nowMs() > nextInterventionMs) {
+        nextInterventionMs += INTERVENTION_INTERVAL_MS;
         intervene.run();
       }
       cluster.pass(POLL_INTERVAL_MS);
@@ -92,15 +93,15 @@ final class ConvergenceChecker {
         obstacle = "the service on " + machine.name() + " is not running";
         return obstacle;
       }
-      machine.service().ask(new Command.Query(), this::take);
+      machine.service().ask(new Command.Query(), this::addState);
     }
     obstacle =
         Stream.<Supplier<String>>of(
-                this::agreement,
-                this::executors,
-                this::copies,
+                this::findDisagreement,
+                this::findLaggingExecutor,
+                this::findDivergentReplica,
                 this::findFailedStop,
-                this::resources,
+                this::findMisplacedResource,
                 this::findRunningOrphan)
             .map(Supplier::get)
             .filter(Objects::nonNull)
@@ -109,13 +110,13 @@ final class ConvergenceChecker {
     return obstacle;
   }
 
-  private void take(Reply reply) {
+  private void addState(Reply reply) {
     if (reply instanceof Reply.State state) {
       states.add(state);
     }
   }
 
-  private String agreement() {
+  private String findDisagreement() {
     int size = cluster.machines().size();
     if (states.size() < size) {
       return "only " + states.size() + " of " + size + " members respond";
@@ -128,7 +129,7 @@ final class ConvergenceChecker {
       if (state.leader() == null
           || !state.leader().equals(first.leader())
           || state.epoch() != first.epoch()) {
-        return "%s follows %s of epoch %s, %s follows %s of epoch %s"
+        return "%s follows %s in term %s, %s follows %s in term %s"
             .formatted(
                 state.node(),
                 state.leader(),
@@ -145,7 +146,7 @@ final class ConvergenceChecker {
   }
 
   /** Checks the executors, whose state comes from the leader and may lag slightly. */
-  private String executors() {
+  private String findLaggingExecutor() {
     for (SimulatedMachine executor : cluster.executors()) {
       if (!executor.serves()) {
         return "the service on " + executor.name() + " is not running";
@@ -172,24 +173,22 @@ final class ConvergenceChecker {
    * Compares the CIB replicas of all members, which may differ while messages and disk writes are
    * in flight.
    */
-  private String copies() {
+  private String findDivergentReplica() {
     Reply.State leading = leading();
     String configuration = CibQueries.text(leading.cib());
     String status = CibQueries.status(leading.cib());
     for (Reply.State state : states) {
       if (!configuration.equals(CibQueries.text(state.cib()))) {
-        return leading.node()
-            + " and "
-            + state.node()
-            + " have different configurations"
-            + difference(configuration, CibQueries.text(state.cib()));
+        return "%s and %s have different configurations: %s"
+            .formatted(
+                leading.node(),
+                state.node(),
+                difference(configuration, CibQueries.text(state.cib())));
       }
       if (!status.equals(CibQueries.status(state.cib()))) {
-        return leading.node()
-            + " and "
-            + state.node()
-            + " have different node states"
-            + difference(status, CibQueries.status(state.cib()));
+        return "%s and %s have different node states: %s"
+            .formatted(
+                leading.node(), state.node(), difference(status, CibQueries.status(state.cib())));
       }
     }
     for (SimulatedMachine machine : cluster.machines()) {
@@ -209,11 +208,10 @@ final class ConvergenceChecker {
     while (line < left.size() && line < right.size() && left.get(line).equals(right.get(line))) {
       line++;
     }
-    return ": ["
-        + (line < left.size() ? left.get(line).strip() : "")
-        + "] and ["
-        + (line < right.size() ? right.get(line).strip() : "")
-        + "]";
+    return "'%s' and '%s'"
+        .formatted(
+            line < left.size() ? left.get(line).strip() : "",
+            line < right.size() ? right.get(line).strip() : "");
   }
 
   private Reply.State leading() {
@@ -225,40 +223,30 @@ final class ConvergenceChecker {
     throw new IllegalStateException("no leader " + states);
   }
 
+  private Element section(String name) {
+    return states.get(0).cib().getOrCreateChild("configuration").getOrCreateChild(name);
+  }
+
   /**
    * Describes any failed stop that was not resolved by fencing and so remains until an operator
    * cleans it up; null if there is none.
    */
   private String findFailedStop() {
-    List<String> failed = new ArrayList<>();
-    states
-        .get(0)
-        .cib()
-        .getOrCreateChild("status")
-        .walk(
-            element -> {
-              boolean stop = element.is("lrm_rsc_op") && "stop".equals(element.get("operation"));
-              if (stop && !"0".equals(element.get("rc-code"))) {
-                failed.add(
-                    "%s on %s returned %s"
-                        .formatted(element.id(), element.get("on_node"), element.get("rc-code")));
-              }
-            });
+    List<String> failed =
+        Elements.find(states.get(0).cib(), "lrm_rsc_op").stream()
+            .filter(op -> "stop".equals(op.get("operation")) && !"0".equals(op.get("rc-code")))
+            .map(
+                op ->
+                    "%s on %s returned %s".formatted(op.id(), op.get("on_node"), op.get("rc-code")))
+            .toList();
     return failed.isEmpty() ? null : "a failed stop has not been cleaned up: " + failed;
   }
 
-  private String resources() {
-    Element cib = states.get(0).cib();
+  private String findMisplacedResource() {
     ActualState actualState = cluster.actualState();
-    for (Element top :
-        cib.getOrCreateChild("configuration").getOrCreateChild("resources").children()) {
-      List<Element> primitives = new ArrayList<>();
-      top.walk(
-          element -> {
-            if (element.is("primitive") && !CibQueries.isConnection(element)) {
-              primitives.add(element);
-            }
-          });
+    for (Element top : section("resources").children()) {
+      List<Element> primitives =
+          Elements.find(top, each -> each.is("primitive") && !CibQueries.isConnection(each));
       for (Element primitive : primitives) {
         Set<String> nodes = actualState.nodesOf(primitive.id());
         int wanted = top.is("clone") ? cluster.all().size() : 1;
@@ -279,12 +267,7 @@ final class ConvergenceChecker {
   /** Describes a deleted resource that is still running; null if there is none. */
   private String findRunningOrphan() {
     Set<String> configured = new TreeSet<>();
-    states
-        .get(0)
-        .cib()
-        .getOrCreateChild("configuration")
-        .getOrCreateChild("resources")
-        .walk(element -> configured.add(element.get("id", "")));
+    section("resources").walk(element -> configured.add(element.get("id", "")));
     for (SimulatedMachine machine : cluster.all()) {
       for (String service : cluster.actualState().servicesOn(machine.name())) {
         if (!configured.contains(service.replaceFirst(":\\d+$", ""))) {
@@ -306,15 +289,15 @@ final class ConvergenceChecker {
     if (!lost.isEmpty()) {
       throw new InvariantViolation("acknowledged changes were lost: " + lost);
     }
-    constraints(cib);
+    checkConstraints();
     String pending = findUnexplainedActions();
     if (pending != null) {
       throw new InvariantViolation(pending);
     }
   }
 
-  private void constraints(Element cib) {
-    Element resources = cib.getOrCreateChild("configuration").getOrCreateChild("resources");
+  private void checkConstraints() {
+    Element resources = section("resources");
     for (Element group : resources.children("group")) {
       Set<String> nodes = new TreeSet<>();
       group.children("primitive").forEach(p -> nodes.addAll(cluster.actualState().nodesOf(p.id())));
@@ -322,15 +305,14 @@ final class ConvergenceChecker {
         throw new InvariantViolation("group " + group.id() + " runs on " + nodes);
       }
     }
-    Element constraints = cib.getOrCreateChild("configuration").getOrCreateChild("constraints");
-    for (Element colocation : constraints.children("rsc_colocation")) {
+    for (Element colocation : section("constraints").children("rsc_colocation")) {
       if ("INFINITY".equals(colocation.get("score"))) {
-        colocated(resources, colocation);
+        checkColocation(resources, colocation);
       }
     }
   }
 
-  private void colocated(Element resources, Element colocation) {
+  private void checkColocation(Element resources, Element colocation) {
     Set<String> dependent = nodesOf(resources, colocation.get("rsc"), false);
     boolean promoted = "Promoted".equals(colocation.get("with-rsc-role"));
     Set<String> base = nodesOf(resources, colocation.get("with-rsc"), promoted);
@@ -343,25 +325,14 @@ final class ConvergenceChecker {
 
   private Set<String> nodesOf(Element resources, String id, boolean promoted) {
     Set<String> nodes = new TreeSet<>();
-    resources.walk(
-        element -> {
-          if (element.is("primitive") && isWithin(element, id)) {
-            nodes.addAll(
-                promoted
-                    ? cluster.actualState().promotedNodesOf(element.id())
-                    : cluster.actualState().nodesOf(element.id()));
-          }
-        });
-    return nodes;
-  }
-
-  private static boolean isWithin(Element element, String id) {
-    for (Element e = element; e != null; e = e.parent()) {
-      if (id.equals(e.id())) {
-        return true;
+    ActualState actual = cluster.actualState();
+    for (Element resource : Elements.find(resources, element -> id.equals(element.id()))) {
+      for (Element primitive : Elements.find(resource, "primitive")) {
+        nodes.addAll(
+            promoted ? actual.promotedNodesOf(primitive.id()) : actual.nodesOf(primitive.id()));
       }
     }
-    return false;
+    return nodes;
   }
 
   /**
@@ -374,14 +345,16 @@ final class ConvergenceChecker {
    */
   private String findUnexplainedActions() {
     Reply.State state = leading();
-    List<String> left = summary(state.cib().copy(), cluster.machine(state.node()).wallMs() / 1000);
-    if (!left.isEmpty()) {
-      List<String> onPaper = findPendingActions(cluster.machine(state.node()).service());
-      List<String> more = new ArrayList<>(onPaper);
-      more.removeAll(left);
-      if (!onPaper.containsAll(left) || !more.stream().allMatch(one -> one.startsWith("Restart"))) {
+    List<String> required =
+        summary(state.cib().copy(), cluster.machine(state.node()).wallMs() / 1000);
+    if (!required.isEmpty()) {
+      List<String> expected = findPendingActions(cluster.machine(state.node()).service());
+      List<String> more = new ArrayList<>(expected);
+      more.removeAll(required);
+      if (!expected.containsAll(required)
+          || !more.stream().allMatch(one -> one.startsWith("Restart"))) {
         return "Leader %s is idle, but its CIB requires %s; expected %s"
-            .formatted(state.node(), left, onPaper);
+            .formatted(state.node(), required, expected);
       }
     }
     return null;

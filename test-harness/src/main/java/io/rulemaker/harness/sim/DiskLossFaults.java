@@ -23,8 +23,7 @@ final class DiskLossFaults {
   private SimulatedMachine victim;
   private MemberDocument backup;
 
-  /** When the victim last lost its disk; negative if it never has. */
-  private long diskLostAtMs = -1;
+  private boolean diskWasLost;
 
   private long untilMs;
 
@@ -59,21 +58,17 @@ final class DiskLossFaults {
     List<SimulatedMachine> others = others();
     SimulatedMachine outdated = random.pick(others);
     outdated.powerOff("power loss");
-    later(
-        random.between(0, 4_000),
-        () ->
-            operator.submitMarkerChange(
-                () ->
-                    later(
-                        1_000,
-                        () -> {
-                          others.forEach(member -> member.powerOff("power loss"));
-                          wipeDisk();
-                          cluster.boot(outdated);
-                          for (SimulatedMachine member : others) {
-                            later(random.between(15_000, 45_000), () -> cluster.boot(member));
-                          }
-                        })));
+    Runnable restart = () -> later(1_000, () -> restartWithWipedDisk(others, outdated));
+    later(random.between(0, 4_000), () -> operator.submitMarkerChange(restart));
+  }
+
+  private void restartWithWipedDisk(List<SimulatedMachine> others, SimulatedMachine outdated) {
+    others.forEach(member -> member.powerOff("power loss"));
+    wipeDisk();
+    cluster.boot(outdated);
+    for (SimulatedMachine member : others) {
+      later(random.between(15_000, 45_000), () -> cluster.boot(member));
+    }
   }
 
   private void wipeDisk() {
@@ -83,7 +78,7 @@ final class DiskLossFaults {
       boolean wipe = random.percent(50);
       cluster.trace().log(victim.name(), () -> wipe ? "is wiped" : "is restored from a backup");
       victim.disk().replace(wipe ? null : backup.restored());
-      diskLostAtMs = cluster.time().nowMs();
+      diskWasLost = true;
       safety.handleDiskLoss(victim.name(), highestPromiseOfOthers());
     }
     later(random.skewedLow(500, 20_000), () -> cluster.boot(victim));
@@ -113,7 +108,7 @@ final class DiskLossFaults {
         cluster.machines().size() >= 3
             && cluster.quorum().lastManStandingMs() == 0
             && !cluster.quorum().allowDownscale();
-    if (diskLostAtMs >= 0
+    if (diskWasLost
         && !fixedMajority
         && cluster.time().nowMs() > untilMs + RECOVER_AFTER_MS
         && cluster.machines().stream().allMatch(SimulatedMachine::serves)) {

@@ -12,7 +12,6 @@ import java.util.List;
  * reboot of the host; process faults do not.
  */
 final class HostFault {
-  /** The type of fault. */
   enum Kind {
     POWER_LOSS,
     SERVICE_KILLED,
@@ -32,7 +31,6 @@ final class HostFault {
     /** The host cannot reach one other host. */
     BROKEN_PATH;
 
-    /** Returns whether the fault is in the network. */
     boolean affectsNetwork() {
       return compareTo(ISOLATED) >= 0;
     }
@@ -53,7 +51,6 @@ final class HostFault {
     this.random = random;
   }
 
-  /** Injects a fault. */
   static HostFault inject(Kind kind, SimulatedMachine machine, RandomChoices random) {
     machine.cluster().trace().log(machine.name(), () -> "fault: " + kind);
     HostFault fault = new HostFault(kind, machine, random);
@@ -164,14 +161,12 @@ final class HostFault {
   }
 
   private void scheduleUnlessRepaired(long delayMs, Runnable task) {
-    cluster
-        .time()
-        .after(
-            delayMs,
-            () -> {
-              if (!repaired) {
-                task.run();
-              }
-            });
+    Runnable guarded =
+        () -> {
+          if (!repaired) {
+            task.run();
+          }
+        };
+    cluster.time().after(delayMs, guarded);
   }
 }

@@ -35,100 +35,83 @@ import java.util.function.Consumer;
  * afterwards. A run is fully determined by its seed.
  */
 public final class InputFuzzer {
-  private static final long START_MS = 1_767_225_600_000L;
 
-  /** The number of inputs between checks that the cluster still works. */
   private static final int INPUTS_PER_CHECK = 25;
 
-  /** The maximum time until a change is acknowledged, in ms. */
   private static final long ACKNOWLEDGE_TIMEOUT_MS = 120_000;
 
-  /** The number of corrupted recordings to replay. */
   private static final int RECORDING_COUNT = 3;
 
   private static final List<String> NODES = List.of("n1", "n2", "n3");
 
-  private final long seed;
   private final int inputs;
   private final RandomChoices rng;
   private final VirtualCluster cluster;
   private final SimulatedOperator operator;
-  private final MessageFuzzer odd;
+  private final MessageFuzzer messages;
   private final PolicyFuzzer policies;
   private final Random random;
-  private final Element before;
-  private int taken;
-  private int refused;
-  private int questions;
+  private final Element initialCib;
+  private int accepted;
+  private int rejected;
+  private int commands;
   private int answered;
 
   private InputFuzzer(long seed, int inputs, Consumer<String> trace) {
-    this.seed = seed;
     this.inputs = inputs;
     this.rng = new RandomChoices(seed);
     this.random = new Random(seed);
-    this.before = SmallClusters.cib(seed, NODES, true);
-    RandomChoices executorRandom = rng.split();
+    this.initialCib = SmallClusters.cib(seed, NODES, true);
+    RandomChoices clusterRandom = rng.split();
     this.cluster =
         new VirtualCluster(
-            RandomQuorumSettings.some(NODES, executorRandom.split()),
+            RandomSettings.quorum(NODES, clusterRandom.split()),
             PolicySet.builtIn(),
-            before,
-            START_MS,
-            executorRandom,
+            initialCib,
+            SimulationRun.START_MS,
+            clusterRandom,
             trace);
     cluster.addExecutors(List.of("x1"), 30_000, rng.split());
     SafetyChecker.watch(cluster).restrictToLeaderChecks();
     this.operator = new SimulatedOperator(cluster, rng.split());
-    this.odd = new MessageFuzzer(rng.split());
+    this.messages = new MessageFuzzer(rng.split());
     this.policies = new PolicyFuzzer(rng.split());
   }
 
-  /**
-   * Runs the simulation for one seed.
-   *
-   * @param inputs the number of fuzzed inputs
-   * @param trace receives the trace, line by line; null for none
-   */
+  /** Sends a number of inputs for one seed. {@code trace} receives each event, or is null. */
   public static SimulationVerdict run(long seed, int inputs, Consumer<String> trace) {
     InputFuzzer fuzzer = new InputFuzzer(seed, inputs, trace);
-    try {
-      fuzzer.live();
-      return fuzzer.verdict(null, null);
-    } catch (InvariantViolation e) {
-      return fuzzer.verdict(e.getMessage(), e.getCause());
-    } catch (RuntimeException | StackOverflowError e) {
-      return fuzzer.verdict("unexpected exception: " + e, e);
-    }
+    return SimulationVerdict.of(
+        seed, "inputs --length " + inputs, fuzzer.cluster, fuzzer::simulate, fuzzer::summary);
   }
 
-  private void live() {
+  private void simulate() {
     cluster.all().forEach(cluster::boot);
-    settle("at the start");
-    new RecordingFuzzer(cluster, operator, odd, rng.split()).replay(RECORDING_COUNT);
-    taken += RECORDING_COUNT;
-    Element configuration = leading().cib().child("configuration").copy();
+    awaitConvergence("at the start");
+    new RecordingFuzzer(cluster, operator, messages, rng.split()).replay(RECORDING_COUNT);
+    accepted += RECORDING_COUNT;
+    Element configuration = cluster.leader().state().cib().child("configuration").copy();
     for (int i = 1; i <= inputs; i++) {
-      input();
+      sendInput();
       cluster.pass(rng.skewedLow(0, 400));
       if (i % INPUTS_PER_CHECK == 0) {
-        works();
+        checkAcceptsChanges();
       }
     }
     cluster.simulatedPolicies().remove();
     cluster.notifyPoliciesChanged();
     replace(configuration);
-    settle("after the fuzzed inputs ended");
+    awaitConvergence("after the fuzzed inputs ended");
   }
 
-  private void input() {
+  private void sendInput() {
     SimulatedMachine machine = rng.pick(cluster.all());
     if (!machine.serves()) {
       return;
     }
     SimulatedService service = machine.service();
     if (rng.permille(30)) {
-      policy();
+      installPolicy();
       return;
     }
     if (rng.permille(10)) {
@@ -136,57 +119,55 @@ public final class InputFuzzer {
       return;
     }
     switch (rng.between(0, 9)) {
-      case 0, 1, 2, 3 -> command(machine, odd.corruptMessage(randomCommand()));
-      case 4, 5 -> command(machine, Optional.of(corruptedConfiguration()));
+      case 0, 1, 2, 3 -> sendCommand(machine, messages.corruptMessage(randomCommand()));
+      case 4, 5 -> sendCommand(machine, Optional.of(corruptedConfiguration()));
       case 6 -> reportFuzzedAgentResult(service);
-      default -> message(machine);
+      default -> sendMessage(machine);
     }
   }
 
   /** Installs a random user policy. If it is rejected, each error must be a single line. */
-  private void policy() {
+  private void installPolicy() {
     String text = policies.text();
     try {
       UserPolicies rules = UserPolicies.compile(List.of(new PolicySource("odd.drl", text)));
-      taken++;
-      cluster.trace().log("operator", () -> "ODD policy " + text);
+      accepted++;
+      cluster.trace().log("operator", () -> "fuzzing: policy " + text);
       cluster.simulatedPolicies().install(PolicySet.builtIn().with(rules));
       cluster.notifyPoliciesChanged();
     } catch (PolicyException e) {
-      refused++;
+      rejected++;
       for (String problem : e.problems()) {
         if (!problem.matches("odd\\.drl:\\d+: [^\\n]+")) {
           throw new InvariantViolation(
-              "the error message spans several lines: [" + problem + "] for " + text);
+              "the error message spans several lines: '" + problem + "' for " + text);
         }
       }
     }
   }
 
-  /**
-   * Restarts a member with a persisted CIB that is readable but that no leader would have written.
-   */
+  /** Restarts a member with a stored CIB that is readable, but that no leader would write. */
   private void startWithFuzzedDisk(SimulatedMachine machine) {
     if (!machine.votes()) {
       return;
     }
-    taken++;
+    accepted++;
     machine.kill();
     MemberDocument stored = machine.disk().durable();
     Element cib = stored.cib().copy();
     new CibMutator(random).change(cib);
     machine.disk().replace(new MemberDocument(stored.promised(), stored.writtenIn(), cib));
-    traceInput(machine, "document on disk");
+    traceInput(machine, "CIB on disk");
     machine.start();
   }
 
-  private void command(SimulatedMachine machine, Optional<Message> message) {
+  private void sendCommand(SimulatedMachine machine, Optional<Message> message) {
     if (message.isEmpty() || !(message.get() instanceof Command command)) {
-      refused++;
+      rejected++;
       return;
     }
-    taken++;
-    questions++;
+    accepted++;
+    commands++;
     traceInput(machine, "command " + command);
     machine
         .service()
@@ -199,7 +180,7 @@ public final class InputFuzzer {
   }
 
   private Command randomCommand() {
-    String node = rng.percent(80) ? rng.pick(cluster.all()).name() : odd.text().strip() + "z";
+    String node = rng.percent(80) ? rng.pick(cluster.all()).name() : messages.text().strip() + "z";
     String name = rng.percent(50) ? "pingd" : "#health-disk";
     String resource = rng.percent(50) ? null : "r1";
     return switch (rng.between(0, 10)) {
@@ -224,26 +205,22 @@ public final class InputFuzzer {
   }
 
   private Event.AttributeChanged change(String node, String name) {
-    String value = odd.text();
+    String value = messages.text();
     return new Event.AttributeChanged(node, name, value.length() > 10_000 ? "" : value);
   }
 
   private Command corruptedConfiguration() {
     Element cib = new Element("cib");
     SimulatedMachine leader = cluster.leader();
-    Element now = rng.percent(50) || leader == null ? before : leader.disk().durable().cib();
+    Element now = rng.percent(50) || leader == null ? initialCib : leader.disk().durable().cib();
     cib.add(now.child("configuration").copy());
     CibMutator mutator = new CibMutator(random);
     for (int i = rng.between(1, 4); i > 0; i--) {
       mutator.change(cib);
     }
-    Element damaged = cib.child("configuration");
-    if (damaged == null) {
-      damaged = new Element("configuration");
-    } else {
-      damaged.detach();
-    }
-    return new Command.ChangeConfiguration(null, damaged, "damage", "somebody");
+    Element corrupted = cib.getOrCreateChild("configuration");
+    corrupted.detach();
+    return new Command.ChangeConfiguration(null, corrupted, "fuzzed", "operator");
   }
 
   /** Reports a fuzzed agent result for the most recently dispatched operation. */
@@ -254,36 +231,38 @@ public final class InputFuzzer {
           new OperationResult(
               rng.between(-3, 300),
               rng.pick(List.of(ExecutionStatus.values())),
-              odd.text(),
-              odd.text(),
+              messages.text(),
+              messages.text(),
               rng.between(-1, 10));
       Event event =
           new Event.OperationFinished(action.key(), action.node(), action.request(), result);
-      odd.corruptMessage(event).ifPresent(message -> happened(service, message));
+      messages.corruptMessage(event).ifPresent(message -> report(service, message));
     }
   }
 
-  private void happened(SimulatedService service, Message message) {
+  private void report(SimulatedService service, Message message) {
     if (message instanceof Event.OperationFinished event) {
-      taken++;
+      accepted++;
       service.happened(event);
     }
   }
 
-  private void message(SimulatedMachine machine) {
+  private void sendMessage(SimulatedMachine machine) {
     Optional<Message> last = cluster.network().randomRetainedMessage(rng);
     if (last.isEmpty() || removesMember(last.get())) {
       return;
     }
-    Optional<Message> damaged = odd.corruptMessage(last.get());
-    if (damaged.isEmpty() || removesMember(damaged.get()) || isForged(last.get(), damaged.get())) {
-      refused++;
+    Optional<Message> corrupted = messages.corruptMessage(last.get());
+    if (corrupted.isEmpty()
+        || removesMember(corrupted.get())
+        || isForged(last.get(), corrupted.get())) {
+      rejected++;
       return;
     }
-    taken++;
+    accepted++;
     String sender = rng.pick(cluster.all()).name();
-    traceInput(machine, "message of " + sender + ": " + TraceFormatter.of(damaged.get()));
-    machine.service().received(sender, damaged.get());
+    traceInput(machine, "message from " + sender + ": " + TraceFormatter.of(corrupted.get()));
+    machine.service().received(sender, corrupted.get());
   }
 
   /**
@@ -301,20 +280,17 @@ public final class InputFuzzer {
    * Returns whether a mutated action names a different leader or operation. A member would have to
    * execute it, and the checker would then see two leaders.
    */
-  private static boolean isForged(Message action, Message damaged) {
+  private static boolean isForged(Message action, Message corrupted) {
     return action instanceof Effect.PerformOperation one
-        && damaged instanceof Effect.PerformOperation other
+        && corrupted instanceof Effect.PerformOperation other
         && !(one.key().controller().equals(other.key().controller())
             && one.term() == other.term()
             && one.request().key().equals(other.request().key())
             && one.request().agent().equals(other.request().agent()));
   }
 
-  /**
-   * Boots all nodes that were fenced or have left, then checks that a change is acknowledged in
-   * time.
-   */
-  private void works() {
+  /** Boots all stopped nodes, and checks that a change is acknowledged in time. */
+  private void checkAcceptsChanges() {
     for (SimulatedMachine machine : cluster.all()) {
       if (!machine.serves()) {
         cluster.boot(machine);
@@ -328,11 +304,10 @@ public final class InputFuzzer {
       }
       SimulatedMachine leader = cluster.leader();
       if (leader != null) {
-        // If the fuzzed configuration is rejected as invalid, restore the original one, as an
-        // operator would.
-        boolean useless =
+        // If the fuzzed configuration is invalid, restore the original, as an operator would.
+        boolean invalid =
             last[0] instanceof Reply.Refused refused && refused.kind() == Reply.Kind.INVALID;
-        Element now = useless ? before : leader.disk().durable().cib();
+        Element now = invalid ? initialCib : leader.disk().durable().cib();
         ask(leader, now.child("configuration"), reply -> last[0] = reply);
       }
       cluster.pass(1_000);
@@ -345,7 +320,7 @@ public final class InputFuzzer {
       if (attempt > 100) {
         throw new InvariantViolation("the configuration can no longer be replaced");
       }
-      works();
+      checkAcceptsChanges();
       SimulatedMachine leader = cluster.leader();
       if (leader != null) {
         ask(leader, configuration, reply -> done[0] |= reply instanceof Reply.Done);
@@ -361,41 +336,22 @@ public final class InputFuzzer {
         .ask(new Command.ChangeConfiguration(null, configuration, "a change", "operator"), then);
   }
 
-  private Reply.State leading() {
-    Reply.State[] state = new Reply.State[1];
-    cluster
-        .leader()
-        .service()
-        .ask(
-            new Command.Query(),
-            reply -> state[0] = reply instanceof Reply.State known ? known : null);
-    return state[0];
-  }
-
-  private void settle(String when) {
+  private void awaitConvergence(String when) {
     ConvergenceChecker.await(cluster, operator, when, operator::restart);
   }
 
   private void traceInput(SimulatedMachine machine, String what) {
-    cluster.trace().log(machine.name(), () -> "ODD " + what);
+    cluster.trace().log(machine.name(), () -> "fuzzing: " + what);
   }
 
-  private SimulationVerdict verdict(String problem, Throwable defect) {
-    String summary =
-        String.format(
-            Locale.ROOT,
-            "%d inputs: %d rejected by the parser, %d accepted, %d of %d commands answered",
-            inputs,
-            refused,
-            taken,
-            answered,
-            questions);
-    return new SimulationVerdict(
-        seed,
-        problem,
-        cluster.trace().sinceStartMs(),
-        defect,
-        summary,
-        "inputs --length " + inputs);
+  private String summary() {
+    return String.format(
+        Locale.ROOT,
+        "%d inputs: %d rejected by the parser, %d accepted, %d of %d commands answered",
+        inputs,
+        rejected,
+        accepted,
+        answered,
+        commands);
   }
 }

@@ -17,8 +17,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Simulates one fault in a small cluster repeatedly, once for each message interleaving up to a
@@ -28,7 +28,6 @@ import java.util.stream.IntStream;
  * interleaving, the two are equivalent and the new one is not explored further.
  */
 public final class InterleavingExplorer {
-  private static final long START_MS = 1_767_225_600_000L;
 
   /**
    * The possible message delays in ms: long enough to be overtaken by other in-flight messages, or
@@ -39,7 +38,6 @@ public final class InterleavingExplorer {
   /** The period after the fault in which messages may be delayed, in ms. */
   private static final long WINDOW_MS = 5_000;
 
-  /** How long a network partition lasts, in ms. */
   private static final long PARTITION_DURATION_MS = 2_500;
 
   private static final Timing TIMING = new Timing(100, 20, 500, 1_000, 2_000);
@@ -58,15 +56,14 @@ public final class InterleavingExplorer {
 
   /** A case to explore: a cluster size, a fault, and the affected member, numbered from 1. */
   public record ExplorationCase(int members, Fault fault, int victim) {
-
     /** Returns all combinations of fault and affected member for the given cluster size. */
     public static List<ExplorationCase> of(int members) {
-      List<ExplorationCase> explorationCases = new ArrayList<>();
-      for (Fault fault : Fault.values()) {
-        IntStream.rangeClosed(1, members)
-            .forEach(i -> explorationCases.add(new ExplorationCase(members, fault, i)));
-      }
-      return explorationCases;
+      return Stream.of(Fault.values())
+          .flatMap(
+              fault ->
+                  IntStream.rangeClosed(1, members)
+                      .mapToObj(i -> new ExplorationCase(members, fault, i)))
+          .toList();
     }
 
     @Override
@@ -79,13 +76,14 @@ public final class InterleavingExplorer {
   /**
    * The results of exploring one case.
    *
-   * @param orders the number of interleavings tried
-   * @param different the number of those that were not equivalent to an earlier one
+   * @param orderings the number of interleavings tried
+   * @param distinct the number of those that were not equivalent to an earlier one
    * @param failed the number of those with a violation
    */
-  public record Result(long orders, long different, long failed) {
+  public record Result(long orderings, long distinct, long failed) {
     Result plus(Result other) {
-      return new Result(orders + other.orders, different + other.different, failed + other.failed);
+      return new Result(
+          orderings + other.orderings, distinct + other.distinct, failed + other.failed);
     }
   }
 
@@ -109,53 +107,53 @@ public final class InterleavingExplorer {
     return new InterleavingExplorer(explorationCase, bound, problems).explore(List.of());
   }
 
-  private Result explore(List<DelayedMessage> late) {
-    ExplorationRun simulation = new ExplorationRun(late);
+  private Result explore(List<DelayedMessage> delayed) {
+    ExplorationRun simulation = new ExplorationRun(delayed);
     String problem = simulation.problem();
     if (problem != null) {
-      problems.accept(explorationCase + ", " + late + ": " + problem);
+      problems.accept(explorationCase + ", " + delayed + ": " + problem);
     }
-    boolean different = seen.add(simulation.inputs);
-    Result result = new Result(1, different ? 1 : 0, problem == null ? 0 : 1);
-    if (!different || late.size() == bound) {
+    boolean distinct = seen.add(simulation.inputs);
+    Result result = new Result(1, distinct ? 1 : 0, problem == null ? 0 : 1);
+    if (!distinct || delayed.size() == bound) {
       return result;
     }
-    int next = late.isEmpty() ? 1 : late.get(late.size() - 1).message() + 1;
+    int next = delayed.isEmpty() ? 1 : delayed.get(delayed.size() - 1).message() + 1;
     return IntStream.rangeClosed(next, simulation.messages)
         .boxed()
         .parallel()
-        .flatMap(message -> MESSAGE_DELAYS_MS.stream().map(ms -> explore(with(late, message, ms))))
+        .flatMap(
+            message -> MESSAGE_DELAYS_MS.stream().map(ms -> explore(with(delayed, message, ms))))
         .reduce(result, Result::plus, Result::plus);
   }
 
-  private static List<DelayedMessage> with(List<DelayedMessage> late, int message, long ms) {
-    List<DelayedMessage> more = new ArrayList<>(late);
+  private static List<DelayedMessage> with(List<DelayedMessage> delayed, int message, long ms) {
+    List<DelayedMessage> more = new ArrayList<>(delayed);
     more.add(new DelayedMessage(message, ms));
     return more;
   }
 
   /** One simulation run with a fixed set of delayed messages. */
   private final class ExplorationRun extends RandomChoices.None {
-    private final List<DelayedMessage> late;
+    private final List<DelayedMessage> delayed;
     private final Map<String, Integer> inputs = new TreeMap<>();
     private final VirtualCluster cluster;
     private final SimulatedOperator operator;
-    private boolean open;
+    private boolean delaying;
     private int messages;
 
-    ExplorationRun(List<DelayedMessage> late) {
+    ExplorationRun(List<DelayedMessage> delayed) {
       super(TIMING);
-      this.late = late;
+      this.delayed = delayed;
       List<String> names =
           IntStream.rangeClosed(1, explorationCase.members()).mapToObj(i -> "n" + i).toList();
       boolean two = names.size() == 2;
       this.cluster =
           new VirtualCluster(
-              new QuorumCounter.Settings(
-                  names.stream().collect(Collectors.toSet()), two, two, false, null),
+              new QuorumCounter.Settings(Set.copyOf(names), two, two, false, null),
               PolicySet.builtIn(),
               SmallClusters.cib(explorationCase.members(), names, true),
-              START_MS,
+              SimulationRun.START_MS,
               this,
               null);
       this.operator = new SimulatedOperator(cluster, this);
@@ -164,7 +162,7 @@ public final class InterleavingExplorer {
             @Override
             public void stepped(String node, MemberInput input) {
               super.stepped(node, input);
-              if (open) {
+              if (delaying) {
                 inputs.merge(node, kind(input), (before, now) -> 31 * before + now);
               }
             }
@@ -179,11 +177,11 @@ public final class InterleavingExplorer {
 
     @Override
     public long messageLatencyMs(long slowestMs) {
-      if (open) {
+      if (delaying) {
         messages++;
       }
-      return late.stream()
-          .filter(one -> open && one.message() == messages)
+      return delayed.stream()
+          .filter(one -> delaying && one.message() == messages)
           .mapToLong(DelayedMessage::ms)
           .sum();
     }
@@ -192,13 +190,13 @@ public final class InterleavingExplorer {
     String problem() {
       try {
         cluster.all().forEach(cluster::boot);
-        settle("at the start");
-        open = true;
+        awaitConvergence("at the start");
+        delaying = true;
         operator.submitMarkerChange(() -> {});
         injectFault(cluster.machine("n" + explorationCase.victim()));
         cluster.pass(WINDOW_MS);
-        open = false;
-        settle("after the fault");
+        delaying = false;
+        awaitConvergence("after the fault");
         return null;
       } catch (InvariantViolation e) {
         return e.getMessage();
@@ -224,7 +222,7 @@ public final class InterleavingExplorer {
       }
     }
 
-    private void settle(String when) {
+    private void awaitConvergence(String when) {
       ConvergenceChecker.await(cluster, operator, when, operator::restart).inspect();
     }
   }

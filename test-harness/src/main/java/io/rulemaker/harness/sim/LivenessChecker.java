@@ -118,7 +118,8 @@ final class LivenessChecker implements Watcher {
         && request.task().equals("start")
         && cluster.actualState().nodesOf(request.resource()).stream()
             .anyMatch(other -> !other.equals(node))) {
-      forbidsDisruption = false; // without fencing, recovery from multiple active stops both copies
+      // Without fencing, recovery from multiple active instances stops all of them.
+      forbidsDisruption = false;
     }
     if (request.task().equals("stop") && !request.agent().standard().equals("stonith")) {
       handleDisruption(node, "stopped " + request.resource());

@@ -6,7 +6,6 @@ import io.rulemaker.harness.generate.SmallClusters;
 import io.rulemaker.harness.sim.HostFault.Kind;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scenarios.virtual.CibQueries;
-import io.rulemaker.scenarios.virtual.InvariantViolation;
 import io.rulemaker.scenarios.virtual.RandomChoices;
 import io.rulemaker.scenarios.virtual.SimulatedMachine;
 import io.rulemaker.scenarios.virtual.VirtualCluster;
@@ -28,7 +27,6 @@ import java.util.stream.Stream;
  * still provide service, but may be disturbed. The safety checkers are always active.
  */
 public final class LivenessRun {
-  private static final long START_MS = 1_767_225_600_000L;
 
   private enum Fencing {
     DEVICE,
@@ -58,13 +56,14 @@ public final class LivenessRun {
             : random.percent(50) ? Fencing.DEVICE : Fencing.WATCHDOG;
     // One of two members cannot recover alone: it may have missed configuration changes.
     this.recovery = size > 2 && random.percent(40);
-    this.timeout = RandomTimeouts.initial(random);
+    this.timeout = RandomSettings.initialTimeout(random);
     Element cib = configuration(nodes);
     this.resources = CibQueries.services(cib);
     QuorumCounter.Settings votes =
         new QuorumCounter.Settings(Set.copyOf(nodes), size == 2, size == 2, false, null);
     this.cluster =
-        new VirtualCluster(votes, PolicySet.builtIn(), cib, START_MS, random.split(), trace);
+        new VirtualCluster(
+            votes, PolicySet.builtIn(), cib, SimulationRun.START_MS, random.split(), trace);
     if (random.percent(20)) {
       cluster.network().useBrokers();
     }
@@ -90,21 +89,11 @@ public final class LivenessRun {
     return cib;
   }
 
-  /**
-   * Runs a seed.
-   *
-   * @param trace receives the trace, line by line; null for none
-   */
+  /** Runs the simulation for one seed. {@code trace} receives each event, or is null. */
   public static SimulationVerdict run(long seed, Consumer<String> trace) {
     LivenessRun run = new LivenessRun(seed, trace);
-    try {
-      run.simulate();
-      return run.verdict(null, null);
-    } catch (InvariantViolation e) {
-      return run.verdict(e.getMessage(), null);
-    } catch (RuntimeException e) {
-      return run.verdict("unexpected exception: " + e, e);
-    }
+    return SimulationVerdict.of(
+        seed, "faults --liveness", run.cluster, run::simulate, run::summary);
   }
 
   private void simulate() {
@@ -112,7 +101,7 @@ public final class LivenessRun {
     cluster.all().forEach(cluster::boot);
     ConvergenceChecker.await(
         cluster, new SimulatedOperator(cluster, random), "at the start", () -> {});
-    cluster.pass(5 * timeout.ms()); // watchdog promises and the witness's vote are established
+    cluster.pass(5 * timeout.ms()); // Let the members arm watchdogs and register with the witness.
     if (recovery) {
       injectTransientFaults();
     }
@@ -131,11 +120,8 @@ public final class LivenessRun {
     for (SimulatedMachine machine : faulty) {
       Kind kind = random.pick(permanentFaults(slowCore));
       history.add(machine.name() + " " + kind);
-      cluster
-          .time()
-          .after(
-              random.between(0, withinMs),
-              () -> liveness.recordInjectedFault(HostFault.inject(kind, machine, random)));
+      Runnable inject = () -> liveness.recordInjectedFault(HostFault.inject(kind, machine, random));
+      cluster.time().after(random.between(0, withinMs), inject);
     }
     liveness.observe(withinMs + maxOutageMs() + maxOutageMs() / 2);
   }
@@ -143,25 +129,23 @@ public final class LivenessRun {
   /** Injects faults into all members, and then repairs those of the core. */
   private void injectTransientFaults() {
     int periodMs = random.between(10, 40) * (int) timeout.ms();
-    List<HostFault> ofCore = new ArrayList<>();
+    List<HostFault> coreFaults = new ArrayList<>();
     for (int i = random.between(2, 8); i > 0; i--) {
       SimulatedMachine machine = random.pick(cluster.machines());
       Kind kind = random.pick(List.of(Kind.values()));
       long forMs = random.skewedLow(200, periodMs);
-      cluster
-          .time()
-          .after(
-              random.between(0, periodMs),
-              () -> {
-                HostFault fault = HostFault.inject(kind, machine, random);
-                if (core.contains(machine)) {
-                  ofCore.add(fault);
-                  cluster.time().after(forMs, fault::repair);
-                }
-              });
+      Runnable inject =
+          () -> {
+            HostFault fault = HostFault.inject(kind, machine, random);
+            if (core.contains(machine)) {
+              coreFaults.add(fault);
+              cluster.time().after(forMs, fault::repair);
+            }
+          };
+      cluster.time().after(random.between(0, periodMs), inject);
     }
     cluster.pass(periodMs);
-    ofCore.forEach(HostFault::repair);
+    coreFaults.forEach(HostFault::repair);
     core.forEach(cluster::boot);
   }
 
@@ -195,19 +179,16 @@ public final class LivenessRun {
     return 60_000 + 20 * timeout.ms() + 2 * watchdogMs;
   }
 
-  private SimulationVerdict verdict(String problem, Throwable defect) {
-    String summary =
-        "%s run, %d members%s%s, fencing %s, failure timeout %s, core %s, %s"
-            .formatted(
-                recovery ? "recovery" : "stability",
-                cluster.machines().size(),
-                cluster.witness() == null ? "" : " and a witness",
-                cluster.network().usesBrokers() ? " on Kafka" : "",
-                fencing,
-                timeout,
-                core.stream().map(SimulatedMachine::name).toList(),
-                String.join(", ", history));
-    return new SimulationVerdict(
-        seed, problem, cluster.trace().sinceStartMs(), defect, summary, "faults --liveness");
+  private String summary() {
+    return "%s run, %d members%s%s, fencing %s, failure timeout %s, core %s, %s"
+        .formatted(
+            recovery ? "recovery" : "stability",
+            cluster.machines().size(),
+            cluster.witness() == null ? "" : " and a witness",
+            cluster.network().usesBrokers() ? " on Kafka" : "",
+            fencing,
+            timeout,
+            core.stream().map(SimulatedMachine::name).toList(),
+            String.join(", ", history));
   }
 }

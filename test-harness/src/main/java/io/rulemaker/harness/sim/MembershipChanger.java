@@ -28,19 +28,19 @@ final class MembershipChanger {
 
   private final VirtualCluster cluster;
   private final RandomChoices random;
-  private final List<String> underWay = new ArrayList<>();
+  private final List<String> pending = new ArrayList<>();
 
   /** The machine being replaced, until its replacement exists. */
   private SimulatedMachine broken;
 
-  private int names;
+  private int lastNodeNumber;
   private int startedCount;
   private int changes;
 
   MembershipChanger(VirtualCluster cluster, RandomChoices random) {
     this.cluster = cluster;
     this.random = random;
-    this.names = cluster.machines().size();
+    this.lastNodeNumber = cluster.machines().size();
   }
 
   /** Returns the number of completed changes. */
@@ -51,7 +51,7 @@ final class MembershipChanger {
   /** Schedules {@code number} membership changes at random times within {@code withinMs}. */
   void plan(int number, long withinMs) {
     for (int i = 0; i < number; i++) {
-      cluster.time().after(random.between(0, (int) withinMs), this::something);
+      cluster.time().after(random.between(0, (int) withinMs), this::changeAny);
     }
   }
 
@@ -61,10 +61,10 @@ final class MembershipChanger {
    */
   void finish(Runnable intervene) {
     long untilMs = cluster.time().nowMs() + TIMEOUT_MS;
-    while (!underWay.isEmpty()) {
+    while (!pending.isEmpty()) {
       if (cluster.time().nowMs() > untilMs) {
         throw new InvariantViolation(
-            "a membership change did not complete: " + underWay + ", " + configured());
+            "a membership change did not complete: " + pending + ", " + configured());
       }
       if (broken != null && cluster.time().nowMs() > untilMs - TIMEOUT_MS / 2) {
         broken.setBroken(false);
@@ -81,30 +81,30 @@ final class MembershipChanger {
         .map(machine -> machine.disk().durable())
         .filter(document -> document != null && document.cib() != null)
         .max(Comparator.comparing(ConfigurationVersion::of))
-        .map(
-            document -> {
-              Element cib = document.cib();
-              Optional<Members> members = Members.of(cib);
-              return members.map(Members::text).orElse("no members")
-                  + ", "
-                  + Voters.of(cib, members.map(Members::names).orElse(Set.of()))
-                  + ", "
-                  + PossiblyActiveNodes.of(cib);
-            })
+        .map(document -> describeMembers(document.cib()))
         .orElse("no configuration");
   }
 
-  private void something() {
+  private static String describeMembers(Element cib) {
+    Optional<Members> members = Members.of(cib);
+    return "%s, %s, %s"
+        .formatted(
+            members.map(Members::text).orElse("no members"),
+            Voters.of(cib, members.map(Members::names).orElse(Set.of())),
+            PossiblyActiveNodes.of(cib));
+  }
+
+  private void changeAny() {
     SimulatedMachine machine = random.pick(cluster.machines());
     boolean indispensable = cluster.machines().size() == 1 || isOnlyContact(machine);
-    boolean many = cluster.machines().size() >= MAX_MEMBERS;
-    if (!underWay.isEmpty()) {
+    boolean full = cluster.machines().size() >= MAX_MEMBERS;
+    if (!pending.isEmpty()) {
       return; // Make one change at a time, as an operator would.
     }
     switch (random.between(0, 3)) {
       case 0, 1 -> {
-        if (!many) {
-          add("n" + ++names);
+        if (!full) {
+          add("n" + ++lastNodeNumber);
         }
       }
       case 2 -> {
@@ -190,16 +190,14 @@ final class MembershipChanger {
 
   /** Retries a command on random members until it succeeds. */
   private void retryUntilSuccess(String what, Command command, Runnable then) {
-    String numbered =
-        ++startedCount
-            + ": "
-            + what; // Number the request, because the same command may be issued again later.
-    underWay.add(numbered);
+    // Number the request, because the same command may be issued again later.
+    String numbered = ++startedCount + ": " + what;
+    pending.add(numbered);
     ask(numbered, command, then);
   }
 
   private void ask(String what, Command command, Runnable then) {
-    if (!underWay.contains(what)) {
+    if (!pending.contains(what)) {
       return;
     }
     List<SimulatedMachine> serving =
@@ -217,7 +215,7 @@ final class MembershipChanger {
               command,
               reply -> {
                 cluster.trace().log("operator", () -> what + ": " + TraceFormatter.of(reply));
-                if (isDone(command, reply) && underWay.remove(what)) {
+                if (isDone(command, reply) && pending.remove(what)) {
                   changes++;
                   then.run();
                 }

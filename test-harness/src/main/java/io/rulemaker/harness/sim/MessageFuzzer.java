@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -56,7 +57,7 @@ final class MessageFuzzer {
   private final WireFormat wire = new WireFormat();
 
   /** A field or element of a message. */
-  private record Place(JsonNode parent, String field, int index) {
+  private record Slot(JsonNode parent, String field, int index) {
     void put(JsonNode value) {
       if (parent instanceof ObjectNode object) {
         object.set(field, value);
@@ -78,11 +79,7 @@ final class MessageFuzzer {
     this.random = random;
   }
 
-  /**
-   * Returns a corrupted version of a message.
-   *
-   * @return empty if the decoder rejects it, which is a valid outcome
-   */
+  /** Returns a corrupted message; empty if the decoder rejects it, which is a valid outcome. */
   Optional<Message> corruptMessage(Message message) {
     try {
       ObjectNode envelope = (ObjectNode) json.readTree(wire.write(new Envelope("x", 1, message)));
@@ -94,7 +91,7 @@ final class MessageFuzzer {
     } catch (WireFormat.WireException e) {
       if (e.getMessage().isBlank() || e.getMessage().contains("\n")) {
         throw new InvariantViolation(
-            "the error message spans several lines: [" + e.getMessage() + "]");
+            "the error message spans several lines: '" + e.getMessage() + "'");
       }
       return Optional.empty();
     } catch (IOException e) {
@@ -108,36 +105,33 @@ final class MessageFuzzer {
   }
 
   private void change(ObjectNode envelope) {
-    List<Place> places = new ArrayList<>();
-    collect(envelope.get("body"), places);
-    if (places.isEmpty()) {
+    List<Slot> slots = new ArrayList<>();
+    collect(envelope.get("body"), slots);
+    if (slots.isEmpty()) {
       return;
     }
-    Place place = random.pick(places);
-    JsonNodeFactory make = JsonNodeFactory.instance;
+    Slot slot = random.pick(slots);
+    JsonNodeFactory nodes = JsonNodeFactory.instance;
     switch (random.between(0, 7)) {
-      case 0, 1 -> place.clear();
-      case 2 -> place.put(make.nullNode());
-      case 3, 4 -> place.put(make.textNode(text()));
-      case 5 -> place.put(make.numberNode(random.pick(NUMBERS)));
-      case 6 -> place.put(random.percent(50) ? make.arrayNode() : make.objectNode());
-      default -> place.put(make.booleanNode(random.percent(50)));
+      case 0, 1 -> slot.clear();
+      case 2 -> slot.put(nodes.nullNode());
+      case 3, 4 -> slot.put(nodes.textNode(text()));
+      case 5 -> slot.put(nodes.numberNode(random.pick(NUMBERS)));
+      case 6 -> slot.put(random.percent(50) ? nodes.arrayNode() : nodes.objectNode());
+      default -> slot.put(nodes.booleanNode(random.percent(50)));
     }
   }
 
-  private static void collect(JsonNode node, List<Place> places) {
+  private static void collect(JsonNode node, List<Slot> slots) {
     if (node instanceof ObjectNode object) {
-      object
-          .fieldNames()
-          .forEachRemaining(
-              name -> {
-                places.add(new Place(object, name, 0));
-                collect(object.get(name), places);
-              });
+      for (Map.Entry<String, JsonNode> field : object.properties()) {
+        slots.add(new Slot(object, field.getKey(), 0));
+        collect(field.getValue(), slots);
+      }
     } else if (node instanceof ArrayNode array) {
       for (int i = 0; i < array.size(); i++) {
-        places.add(new Place(array, null, i));
-        collect(array.get(i), places);
+        slots.add(new Slot(array, null, i));
+        collect(array.get(i), slots);
       }
     }
   }

@@ -61,7 +61,7 @@ record PolicyFuzzer(RandomChoices random) {
           "String.format( \"%d\", $v )",
           "$v.replace( \"a\", $v + $v )");
 
-  private static final String DAMAGE = "(){}[]\";:$,.=<>!&|\\\n\u0000é0 ";
+  private static final String SPECIAL_CHARACTERS = "(){}[]\";:$,.=<>!&|\\\n\u0000é0 ";
 
   /** Returns the text of a random policy file. */
   String text() {
@@ -71,21 +71,21 @@ record PolicyFuzzer(RandomChoices random) {
                 + "import io.rulemaker.rules.demand.*;\n");
     for (int i = random.between(1, 3); i > 0; i--) {
       text.append("rule \"r").append(i).append("\" when ").append(random.pick(CONDITIONS));
-      text.append("\nthen insertLogical( new ").append(demand()).append(" ); end\n");
+      text.append("\nthen insertLogical( new ").append(conclusion()).append(" ); end\n");
     }
     if (random.percent(20)) {
       int at = random.between(0, text.length() - 1);
-      char odd = DAMAGE.charAt(random.between(0, DAMAGE.length() - 1));
-      text.setCharAt(at, odd);
+      text.setCharAt(
+          at, SPECIAL_CHARACTERS.charAt(random.between(0, SPECIAL_CHARACTERS.length() - 1)));
     }
     return text.toString();
   }
 
-  private String demand() {
-    StringBuilder demand = new StringBuilder();
+  private String conclusion() {
+    StringBuilder conclusion = new StringBuilder();
     for (String word : random.pick(CONCLUSION_TYPES).split(" ")) {
       String bare = word.replace(",", "");
-      demand.append(
+      conclusion.append(
           switch (bare) {
             case "R" -> random.percent(80) ? "$r" : random.pick(TEXTS);
             case "N" -> random.percent(80) ? "$n" : random.pick(TEXTS);
@@ -93,8 +93,8 @@ record PolicyFuzzer(RandomChoices random) {
             case "T" -> random.pick(TEXTS);
             default -> bare;
           });
-      demand.append(word.endsWith(",") ? ", " : " ");
+      conclusion.append(word.endsWith(",") ? ", " : " ");
     }
-    return demand.toString();
+    return conclusion.toString();
   }
 }

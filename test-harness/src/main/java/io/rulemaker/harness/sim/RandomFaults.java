@@ -4,36 +4,31 @@ import io.rulemaker.scenarios.virtual.RandomChoices;
 import io.rulemaker.scenarios.virtual.SimulatedMachine;
 import io.rulemaker.scenarios.virtual.SimulatedPolicies.DecisionOutcome;
 import io.rulemaker.scenarios.virtual.SimulatedService;
-import io.rulemaker.scenarios.virtual.SimulatedWitness;
 import io.rulemaker.scenarios.virtual.VirtualCluster;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Injects random faults for a period of time. */
 final class RandomFaults {
-  /** The normal maximum latency of a message to or from the witness, in ms. */
-  private static final long NORMAL_WITNESS_LATENCY_MS = 20;
 
   private final VirtualCluster cluster;
   private final SimulatedOperator operator;
   private final RandomChoices random;
-  private final long normalLatencyMs;
+  private final NetworkFaults network;
+  private final long normalDecisionMs;
   private final List<HostFault> hostFaults = new ArrayList<>();
   private int faults;
-  private boolean ended;
 
   RandomFaults(VirtualCluster cluster, SimulatedOperator operator, RandomChoices random) {
     this.cluster = cluster;
     this.operator = operator;
     this.random = random;
-    this.normalLatencyMs =
-        random.percent(5)
-            ? random.between(100, 3_000)
-            : 0; // Slow decisions simulate a very large cluster.
-    cluster.setDecisionDuration(normalLatencyMs);
+    this.network = new NetworkFaults(cluster, random);
+    // Slow decisions simulate a very large cluster.
+    this.normalDecisionMs = random.percent(5) ? random.between(100, 3_000) : 0;
+    cluster.setDecisionDuration(normalDecisionMs);
   }
 
-  /** Returns the number of faults. */
   int faults() {
     return faults;
   }
@@ -45,19 +40,19 @@ final class RandomFaults {
       cluster.faultRates().hangs = (int) random.skewedLow(0, 10);
     }
     for (int i = 0; i < number; i++) {
-      cluster.time().after(random.between(0, (int) withinMs), this::something);
+      later(random.between(0, (int) withinMs), this::injectAny);
     }
     for (int i = random.between(0, 8); i > 0; i--) {
-      cluster.time().after(random.between(0, (int) withinMs), operator::issueRandomCommand);
+      later(random.between(0, (int) withinMs), operator::issueRandomCommand);
     }
     if (random.percent(15)) {
-      cluster.time().after(random.between(0, (int) withinMs), this::crashInLoop);
+      later(random.between(0, (int) withinMs), this::crashInLoop);
     }
     if (!cluster.executors().isEmpty() && random.percent(40)) {
-      cluster.time().after(random.between(0, (int) withinMs), this::restartMembers);
+      later(random.between(0, (int) withinMs), this::restartMembers);
     }
     if (!cluster.executors().isEmpty() && random.percent(40)) {
-      cluster.time().after(random.between(0, (int) withinMs), this::failResourceAndPartitionLeader);
+      later(random.between(0, (int) withinMs), this::failResourceAndPartitionLeader);
     }
   }
 
@@ -74,16 +69,16 @@ final class RandomFaults {
       later(start.skewedLow(0, 15_000), () -> cluster.boot(machine));
       for (SimulatedMachine other : cluster.all()) {
         if (other != machine && start.percent(30)) {
-          cut(machine.name(), other.name(), start.skewedLow(500, 30_000));
+          network.cut(machine.name(), other.name(), start.skewedLow(500, 30_000));
         }
       }
     }
   }
 
-  private void something() {
+  private void injectAny() {
     faults++;
     if (cluster.witness() != null && random.percent(30)) {
-      injectWitnessFault();
+      network.injectWitnessFault();
       return;
     }
     SimulatedMachine machine = random.pick(cluster.all());
@@ -91,10 +86,10 @@ final class RandomFaults {
       case 0, 1, 2 -> losePower(machine);
       case 3, 4, 5 -> kill(machine);
       case 6, 7 -> pause(machine);
-      case 8, 9 -> split();
-      case 10 -> isolate(machine);
-      case 11 -> cutOneWay(machine);
-      case 12 -> fillDisk(machine);
+      case 8, 9 -> network.partition();
+      case 10 -> network.cutPath(machine);
+      case 11 -> network.cutOneWay(machine);
+      case 12 -> breakDisk(machine);
       case 13 -> breakFencing(machine);
       case 14 -> breakService(machine);
       case 15 -> slowDownDecisions();
@@ -108,40 +103,9 @@ final class RandomFaults {
           inject(HostFault.Kind.FLAPPING_LINK, machine, random.between(5_000, 90_000));
       case 28 -> inject(HostFault.Kind.HOST_FROZEN, machine, random.skewedLow(50, 40_000));
       case 29 -> confirmFencingLate();
-      case 30 -> injectNetworkOutage();
+      case 30 -> network.disconnectAll();
       case 31 -> stepClock(machine);
-      default -> slowDown();
-    }
-  }
-
-  /**
-   * Kills and restarts the witness, possibly wiping its disk; or delays its messages; or
-   * disconnects a member from it.
-   */
-  private void injectWitnessFault() {
-    SimulatedWitness witness = cluster.witness();
-    SimulatedMachine machine = random.pick(cluster.machines());
-    switch (random.between(0, 4)) {
-      case 0, 1 -> {
-        witness.stop();
-        if (random.percent(20)) {
-          witness.wipeDisk();
-        }
-        later(random.skewedLow(50, 40_000), witness::start);
-      }
-      case 2 -> {
-        witness.slowestMs(random.between(50, 3_000));
-        later(random.skewedLow(500, 40_000), () -> witness.slowestMs(NORMAL_WITNESS_LATENCY_MS));
-      }
-      case 3 -> {
-        witness.cut(machine.name(), random.percent(50), random.percent(50));
-        later(random.skewedLow(200, 40_000), () -> witness.heal(machine.name()));
-      }
-      default -> {
-        witness.cut(machine.name(), false, false);
-        isolateMachine(machine, random.skewedLow(200, 40_000));
-        later(random.skewedLow(200, 40_000), () -> witness.heal(machine.name()));
-      }
+      default -> network.slowDown();
     }
   }
 
@@ -153,21 +117,15 @@ final class RandomFaults {
 
   private void stepClock(SimulatedMachine machine) {
     long byMs = random.between(-3_600_000, 3_600_000);
-    cluster.trace().log(machine.name(), () -> "clock set by " + byMs + " ms");
+    log(machine.name(), "clock is stepped by " + byMs + " ms");
     machine.stepClock(byMs);
   }
 
   /** Makes fence agents exit long after they have switched the power. */
   private void confirmFencingLate() {
-    cluster.trace().log("fencing", () -> "confirms late");
+    log("fencing", "confirms late");
     cluster.fencer().setConfirmDelay(random.between(1_000, 30_000));
     later(random.between(1_000, 40_000), () -> cluster.fencer().setConfirmDelay(0));
-  }
-
-  /** Simulates an outage of the switch, or of the brokers. */
-  private void injectNetworkOutage() {
-    long forMs = random.skewedLow(200, 40_000);
-    cluster.all().forEach(machine -> isolateMachine(machine, forMs));
   }
 
   private void losePower(SimulatedMachine machine) {
@@ -190,7 +148,7 @@ final class RandomFaults {
     SimulatedMachine machine = random.pick(cluster.all());
     long forMs = random.between(5_000, 60_000);
     if (random.percent(70)) {
-      isolateMachine(machine, forMs);
+      network.isolate(machine, forMs);
     }
     inject(HostFault.Kind.CRASH_LOOP, machine, forMs);
   }
@@ -203,68 +161,13 @@ final class RandomFaults {
     }
   }
 
-  /** Divides the network into two partitions. */
-  private void split() {
-    List<String> some = new ArrayList<>();
-    List<String> rest = new ArrayList<>();
-    cluster.all().forEach(m -> (random.percent(50) ? some : rest).add(m.name()));
-    cluster.trace().log("network", () -> "is partitioned into " + some + " and " + rest);
-    long forMs = random.skewedLow(200, 40_000);
-    if (cluster.network().usesBrokers()) {
-      some.forEach(
-          name ->
-              isolateMachine(
-                  cluster.machine(name), forMs)); // Only the other partition can reach the brokers.
-    }
-    for (String one : some) {
-      for (String other : rest) {
-        cutBothWays(one, other, forMs);
-      }
-    }
-  }
-
-  private void isolate(SimulatedMachine machine) {
-    SimulatedMachine other = random.pick(cluster.all());
-    if (other != machine) {
-      cluster.trace().log("network", () -> machine.name() + " -x- " + other.name());
-      long forMs = random.skewedLow(200, 30_000);
-      cutBothWays(machine.name(), other.name(), forMs);
-    }
-  }
-
-  private void cutOneWay(SimulatedMachine machine) {
-    boolean canSend = random.percent(50);
-    cluster
-        .trace()
-        .log("network", () -> machine.name() + (canSend ? " cannot send" : " cannot receive"));
-    long forMs = random.skewedLow(200, 30_000);
-    for (SimulatedMachine other : cluster.all()) {
-      if (other != machine) {
-        cut(
-            canSend ? machine.name() : other.name(),
-            canSend ? other.name() : machine.name(),
-            forMs);
-      }
-    }
-  }
-
-  private void cutBothWays(String one, String other, long forMs) {
-    cut(one, other, forMs);
-    cut(other, one, forMs);
-  }
-
-  private void cut(String from, String to, long forMs) {
-    cluster.network().cut(from, to);
-    later(forMs, () -> cluster.network().heal(from, to));
-  }
-
-  private void fillDisk(SimulatedMachine machine) {
+  private void breakDisk(SimulatedMachine machine) {
     if (random.percent(50)) {
-      cluster.trace().log(machine.name(), () -> "the disk is full");
+      log(machine.name(), "the disk is full");
       machine.disk().setFull(true);
       later(random.skewedLow(100, 20_000), () -> machine.disk().setFull(false));
     } else {
-      cluster.trace().log(machine.name(), () -> "the disk is slow");
+      log(machine.name(), "the disk is slow");
       machine.disk().setExtraLatency(random.skewedLow(100, 3_000));
       later(random.skewedLow(100, 20_000), () -> machine.disk().setExtraLatency(0));
     }
@@ -272,11 +175,11 @@ final class RandomFaults {
 
   private void breakFencing(SimulatedMachine machine) {
     if (random.percent(50)) {
-      cluster.trace().log(machine.name(), () -> "its fence device is broken");
+      log(machine.name(), "its fence device is broken");
       cluster.fencer().setBroken(machine.name(), true);
       later(random.between(1_000, 40_000), () -> cluster.fencer().setBroken(machine.name(), false));
     } else {
-      cluster.trace().log("fencing", () -> "is slow");
+      log("fencing", "is slow");
       cluster.fencer().setExtraLatency(random.between(1_000, 20_000));
       later(random.between(1_000, 30_000), () -> cluster.fencer().setExtraLatency(0));
     }
@@ -287,23 +190,17 @@ final class RandomFaults {
     if (!running.isEmpty()) {
       String service = random.pick(running);
       int exitCode = random.percent(70) ? 7 : 1;
-      cluster.trace().log(machine.name(), () -> service + " fails with " + exitCode);
+      log(machine.name(), service + " fails with " + exitCode);
       cluster.actualState().injectServiceFailure(service, machine.name(), exitCode);
     }
-  }
-
-  private void slowDown() {
-    cluster.trace().log("network", () -> "is slow");
-    cluster.network().slowestMs(random.between(50, 1_500));
-    later(random.skewedLow(500, 20_000), () -> cluster.network().slowestMs(3));
   }
 
   /** Temporarily slows decisions down, to as much as three times the failure timeout. */
   private void slowDownDecisions() {
     long ms = random.between(500, 3 * (int) cluster.failureTimeoutMs());
-    cluster.trace().log("world", () -> "decisions take " + ms + " ms");
+    log("world", "decisions take " + ms + " ms");
     cluster.setDecisionDuration(ms);
-    later(random.skewedLow(1_000, 20_000), () -> cluster.setDecisionDuration(normalLatencyMs));
+    later(random.skewedLow(1_000, 20_000), () -> cluster.setDecisionDuration(normalDecisionMs));
   }
 
   /** Temporarily makes decisions fail or hang, even with only the built-in policies. */
@@ -347,19 +244,20 @@ final class RandomFaults {
     long joinsAfterMs = random.skewedLow(100, 15_000);
     long killedAfterMs = joinsAfterMs + random.skewedLow(500, 6_000);
     long cutAtMs = joinsAfterMs - random.skewedLow(-1_000, 3_000);
-    later(Math.max(0, cutAtMs), () -> isolateMachine(misses, killedAfterMs - Math.max(0, cutAtMs)));
+    later(
+        Math.max(0, cutAtMs), () -> network.isolate(misses, killedAfterMs - Math.max(0, cutAtMs)));
     later(joinsAfterMs, () -> cluster.boot(joins));
     later(killedAfterMs, () -> restartLeader(misses));
     later(
         killedAfterMs + random.between(-200, 200),
-        () -> isolateMachine(joins, random.skewedLow(1_000, 40_000)));
+        () -> network.isolate(joins, random.skewedLow(1_000, 40_000)));
   }
 
   /** Kills and restarts the leader, and isolates another node shortly afterwards. */
   private void restartLeaderAndIsolateNode() {
     SimulatedMachine other = random.pick(cluster.all());
     restartLeader(other);
-    later(random.skewedLow(0, 3_000), () -> isolateMachine(other, random.skewedLow(200, 40_000)));
+    later(random.skewedLow(0, 3_000), () -> network.isolate(other, random.skewedLow(200, 40_000)));
   }
 
   /**
@@ -370,7 +268,7 @@ final class RandomFaults {
     faults++;
     for (SimulatedMachine executor : cluster.executors()) {
       if (random.percent(60)) {
-        isolateMachine(executor, random.skewedLow(500, 60_000));
+        network.isolate(executor, random.skewedLow(500, 60_000));
       }
     }
     boolean power = random.percent(30);
@@ -394,35 +292,12 @@ final class RandomFaults {
     faults++;
     breakService(random.pick(cluster.all()));
     breakService(random.pick(cluster.all()));
-    later(random.skewedLow(0, 10_000), this::partitionLeader);
+    later(random.skewedLow(0, 10_000), network::partitionLeader);
   }
 
-  private void partitionLeader() {
+  private void restartLeader(SimulatedMachine spared) {
     SimulatedMachine leader = cluster.leader();
-    if (leader == null) {
-      return;
-    }
-    cluster.trace().log("network", () -> leader.name() + " is isolated from the other members");
-    long forMs = random.skewedLow(200, 40_000);
-    for (SimulatedMachine member : cluster.machines()) {
-      if (member != leader) {
-        cutBothWays(leader.name(), member.name(), forMs);
-      }
-    }
-    for (SimulatedMachine executor : cluster.executors()) {
-      if (random.percent(40)) {
-        later(
-            random.skewedLow(0, 2 * (int) cluster.failureTimeoutMs()),
-            () -> {
-              cutBothWays(leader.name(), executor.name(), forMs);
-            });
-      }
-    }
-  }
-
-  private void restartLeader(SimulatedMachine butNot) {
-    SimulatedMachine leader = cluster.leader();
-    if (leader != null && leader != butNot) {
+    if (leader != null && leader != spared) {
       if (random.percent(70)) {
         leader.kill();
         later(random.skewedLow(20, 3_000), leader::start);
@@ -440,38 +315,28 @@ final class RandomFaults {
   private void shutDownAndIsolate() {
     SimulatedMachine machine = random.pick(cluster.all());
     operator.shutDown(machine);
-    later(random.skewedLow(0, 3_000), () -> isolateMachine(machine, random.skewedLow(200, 20_000)));
-  }
-
-  private void isolateMachine(SimulatedMachine machine, long forMs) {
-    if (!ended) {
-      MachineIsolation.isolate(cluster, machine, forMs);
-    }
+    later(
+        random.skewedLow(0, 3_000), () -> network.isolate(machine, random.skewedLow(200, 20_000)));
   }
 
   private void later(long delayMs, Runnable task) {
     cluster.time().after(delayMs, task);
   }
 
+  private void log(String source, String text) {
+    cluster.trace().log(source, () -> text);
+  }
+
   /** Clears all faults and starts all machines. */
   void end() {
-    ended = true;
-    cluster.trace().log("world", () -> "all faults end");
+    log("world", "all faults end");
     cluster.faultRates().failures = 0;
     cluster.faultRates().hangs = 0;
-    cluster.network().slowestMs(3);
-    cluster.network().loses(0);
-    cluster.network().setDuplicateRate(0);
     hostFaults.forEach(HostFault::repair);
-    cluster.network().heal();
-    if (cluster.witness() != null) {
-      cluster.witness().slowestMs(NORMAL_WITNESS_LATENCY_MS);
-      cluster.machines().forEach(machine -> cluster.witness().heal(machine.name()));
-      cluster.witness().start();
-    }
+    network.end();
     cluster.fencer().setExtraLatency(0);
     cluster.fencer().setConfirmDelay(0);
-    cluster.setDecisionDuration(normalLatencyMs);
+    cluster.setDecisionDuration(normalDecisionMs);
     cluster.simulatedPolicies().recover();
     cluster.actualState().repair(null, null);
     for (SimulatedMachine machine : cluster.all()) {
@@ -488,10 +353,10 @@ final class RandomFaults {
   /** Starts all stopped machines and services, as an operator would. */
   void restartStoppedNodes() {
     for (SimulatedMachine machine : cluster.all()) {
-      if (!machine.isOn()) {
-        cluster.boot(machine);
-      } else {
+      if (machine.isOn()) {
         machine.start();
+      } else {
+        cluster.boot(machine);
       }
     }
   }

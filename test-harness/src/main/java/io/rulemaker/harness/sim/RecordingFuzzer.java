@@ -1,6 +1,7 @@
 package io.rulemaker.harness.sim;
 
 import io.rulemaker.analysis.survive.DecisionDifference;
+import io.rulemaker.common.TemporaryDirectory;
 import io.rulemaker.controller.Recording;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
@@ -15,7 +16,6 @@ import io.rulemaker.scenarios.virtual.RandomChoices;
 import io.rulemaker.scenarios.virtual.VirtualCluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,16 +25,18 @@ import java.util.List;
  * with a one-line error about the file.
  */
 record RecordingFuzzer(
-    VirtualCluster cluster, SimulatedOperator operator, MessageFuzzer odd, RandomChoices random)
+    VirtualCluster cluster,
+    SimulatedOperator operator,
+    MessageFuzzer messages,
+    RandomChoices random)
     implements RecordingReplay.Listener {
   /**
    * Records the cluster while it re-probes all resources, then replays {@code copies} corrupted
    * copies of the recording.
    */
   void replay(int copies) {
-    List<Recording> lines = new ArrayList<>();
     Reply.Recorded firstPage = page(0, 0);
-    lines.addAll(firstPage.lines());
+    List<Recording> lines = new ArrayList<>(firstPage.lines());
     operator.cleanUp(false);
     cluster.pass(10_000);
     lines.addAll(page(firstPage.epoch(), firstPage.last()).lines());
@@ -53,36 +55,32 @@ record RecordingFuzzer(
     if (answer[0] instanceof Reply.Recorded page) {
       return page;
     }
-    throw new InvariantViolation("no recording: " + answer[0]);
+    throw new InvariantViolation("expected a recording, but got " + answer[0]);
   }
 
   private void replay(List<Recording> lines) {
-    List<Recording> damaged = new ArrayList<>();
+    List<Recording> corrupted = new ArrayList<>();
     for (Recording line : lines) {
       if (random.percent(70)) {
-        damaged.add(line);
+        corrupted.add(line);
       } else {
-        odd.corruptMessage(line).ifPresent(other -> damaged.add((Recording) other));
+        messages.corruptMessage(line).ifPresent(other -> corrupted.add((Recording) other));
       }
     }
-    try {
-      Path directory = Files.createTempDirectory("recording");
-      Path file = directory.resolve("odd.jsonl");
+    try (TemporaryDirectory directory = new TemporaryDirectory()) {
+      Path file = directory.file("fuzzed.jsonl");
       try (RecordingWriter writer =
           RecordingWriter.create(
               file, new RecordingHeader(RecordingHeader.FORMAT, 1, "odd", "", ""))) {
-        writer.write("n1", damaged);
+        writer.write("n1", corrupted);
       }
       try (RecordingReader reader = new RecordingReader(file, notice -> {})) {
         new RecordingReplay(PolicySet.builtIn(), this).run(reader);
       } catch (RecordingException e) {
         if (e.getMessage().lines().count() != 1) {
           throw new InvariantViolation(
-              "the error message spans several lines: [" + e.getMessage() + "]");
+              "the error message spans several lines: '" + e.getMessage() + "'");
         }
-      } finally {
-        Files.delete(file);
-        Files.delete(directory);
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);

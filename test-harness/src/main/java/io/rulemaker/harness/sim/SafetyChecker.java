@@ -28,27 +28,25 @@ import java.util.function.BooleanSupplier;
 /**
  * Checks the safety invariants at every step. Violations include two active instances of a
  * singleton resource, a start before the failed node is fenced, actions dispatched by a leader
- * without quorum, two leaders in one epoch, and actions executed for a superseded leader.
+ * without quorum, two leaders in one term, and actions executed for a superseded leader.
  */
 class SafetyChecker implements Watcher {
   private static final Set<String> NEEDS_QUORUM =
       Set.of("start", "promote", "migrate_to", "migrate_from");
   private static final List<String> SELF_INITIATED_TASKS = List.of("stop", "demote");
 
-  /**
-   * An action number that no transition uses; it marks actions that an executor initiates itself.
-   */
+  /** The action number of actions that an executor initiates itself; no transition uses it. */
   private static final int LOCAL_ACTION_ID = 0;
 
   private final ActualState actualState;
   private final boolean fencing;
   private final BooleanSupplier isFullyConnected;
   private final Map<Long, String> controllers = new HashMap<>();
-  private final Map<OperationRequest, Long> epochs = new IdentityHashMap<>();
-  private final Map<String, Long> newestEpoch = new HashMap<>();
+  private final Map<OperationRequest, Long> terms = new IdentityHashMap<>();
+  private final Map<String, Long> newestTerm = new HashMap<>();
   private final Map<String, Set<String>> mayRun = new TreeMap<>();
 
-  /** By primitive: the nodes where a leader may consider it active; all past ones for a clone. */
+  /** For each primitive, the nodes where a leader may consider it active. Grows for a clone. */
   private final Map<String, Set<String>> lastStartedOn = new HashMap<>();
 
   private final Set<String> unconfirmed = new TreeSet<>();
@@ -86,28 +84,28 @@ class SafetyChecker implements Watcher {
   }
 
   /**
-   * Restricts the checks to leaders, epochs and quorum. If the configuration is corrupted while
+   * Restricts the checks to leaders, terms and quorum. If the configuration is corrupted while
    * resources run, the permitted number of instances is unknown.
    */
   void restrictToLeaderChecks() {
     leadersOnly = true;
   }
 
-  /** Forgets the epochs used so far, because all members were restored from a backup. */
-  void forgetEpochs() {
+  /** Forgets the terms used so far, because all members were restored from a backup. */
+  void forgetTerms() {
     controllers.clear();
-    newestEpoch.clear();
+    newestTerm.clear();
   }
 
   /**
-   * Forgets the state that existed only on a lost disk: its promises, and epochs that no other
+   * Forgets the state that existed only on a lost disk: its promises, and terms that no other
    * member promised.
    *
-   * @param remembered the highest epoch on the disks of the other members
+   * @param remembered the highest term on the disks of the other members
    */
   void handleDiskLoss(String node, long remembered) {
-    newestEpoch.remove(node);
-    controllers.keySet().removeIf(epoch -> epoch > remembered);
+    newestTerm.remove(node);
+    controllers.keySet().removeIf(term -> term > remembered);
   }
 
   Counts counts() {
@@ -178,7 +176,7 @@ class SafetyChecker implements Watcher {
       checkSingleLeader(action.term(), action.key());
     }
     OperationRequest request = action.request();
-    epochs.put(request, action.term());
+    terms.put(request, action.term());
     if (request.is(Task.START) || request.is(Task.MIGRATE_FROM)) {
       Set<String> nodes =
           lastStartedOn.computeIfAbsent(primitive(request), name -> new TreeSet<>());
@@ -202,27 +200,23 @@ class SafetyChecker implements Watcher {
         && SELF_INITIATED_TASKS.contains(action.request().task());
   }
 
-  /** Checks that a fencing action received by a member comes from the only leader of its epoch. */
+  /** Checks that a fencing action received by a member comes from the only leader of its term. */
   @Override
   public void fencing(SimulatedService service, Effect.FenceNode action) {
     checkSingleLeader(action.term(), action.key());
   }
 
-  private void checkSingleLeader(long epoch, TransitionKey key) {
+  private void checkSingleLeader(long term, TransitionKey key) {
     if (key == null) {
       return; // Requested by an operator; the leader only forwarded it.
     }
-    String before = controllers.putIfAbsent(epoch, key.controller());
+    String before = controllers.putIfAbsent(term, key.controller());
     if (before == null) {
       counts.leaders++;
     } else if (!before.equals(key.controller())) {
       throw new InvariantViolation(
-          "two leaders dispatched actions in epoch "
-              + epoch
-              + ": "
-              + before
-              + " and "
-              + key.controller());
+          "two leaders dispatched actions in term %s: %s and %s"
+              .formatted(term, before, key.controller()));
     }
   }
 
@@ -233,13 +227,13 @@ class SafetyChecker implements Watcher {
   @Override
   public void called(String node, OperationRequest request) {
     counts.operations++;
-    Long epoch = epochs.get(request);
-    if (epoch != null && !request.recurring()) {
-      long newest = newestEpoch.merge(node, epoch, Math::max);
-      if (epoch < newest) {
+    Long term = terms.get(request);
+    if (term != null && !request.recurring()) {
+      long newest = newestTerm.merge(node, term, Math::max);
+      if (term < newest) {
         throw new InvariantViolation(
-            "%s was performed on %s for epoch %s after an operation for epoch %s"
-                .formatted(request.key(), node, epoch, newest));
+            "%s was performed on %s for term %s after an operation for term %s"
+                .formatted(request.key(), node, term, newest));
       }
     }
     if (request.is(Task.START) && isSingleton(request) && !leadersOnly) {
@@ -266,7 +260,8 @@ class SafetyChecker implements Watcher {
     if (stopped || notThere) {
       mayRun.computeIfAbsent(request.resource(), r -> new TreeSet<>()).remove(node);
     }
-    if (request.probes() && !notThere) { // a failed probe, too, makes a resource count as active
+    // A failed probe also makes a resource count as active.
+    if (request.probes() && !notThere) {
       lastStartedOn.computeIfAbsent(primitive(request), name -> new TreeSet<>()).add(node);
     }
     if (request.is(Task.PROMOTE)) {
@@ -288,12 +283,10 @@ class SafetyChecker implements Watcher {
         && !request.meta().containsKey("clone_max");
   }
 
-  /**
-   * Forgets the newest epoch of a removed node, because its replacement has made no promises yet.
-   */
+  /** Forgets the newest term of a removed node, because its replacement has not voted yet. */
   @Override
   public void retired(String node) {
-    newestEpoch.remove(node);
+    newestTerm.remove(node);
   }
 
   /**

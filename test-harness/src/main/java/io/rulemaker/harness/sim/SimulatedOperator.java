@@ -53,8 +53,7 @@ final class SimulatedOperator {
   }
 
   /** Changes a configuration. */
-  @FunctionalInterface
-  interface Change {
+  private interface Change {
     void make(ConfigurationEdit edit) throws EditException;
   }
 
@@ -63,16 +62,16 @@ final class SimulatedOperator {
     this.random = random;
   }
 
-  /** The markers of all changes that were acknowledged. */
+  /** Returns the markers of all changes that were acknowledged. */
   Set<String> acknowledged() {
     return acknowledged;
   }
 
   /**
-   * Returns acknowledged changes that are wrongly missing in a configuration. Two members without
-   * fencing are both quorate while they do not see each other, and each changes its own copy; when
-   * they meet again one copy wins (docs/reference/node.md). So one of two such changes may be
-   * missing, and no other.
+   * Returns the acknowledged changes that a configuration lacks but must contain. Two members
+   * without fencing are both quorate during a partition, and each changes its own copy. When they
+   * reconnect, one copy wins (docs/reference/node.md), so one of two concurrent changes may be
+   * lost.
    *
    * @param markers all changes that the configuration contains
    */
@@ -99,7 +98,7 @@ final class SimulatedOperator {
   /** Issues a random operator command. */
   void issueRandomCommand() {
     switch (random.between(0, 14)) {
-      case 0, 1, 2 -> submitMarkerChange();
+      case 0, 1, 2 -> submitMarkerChange(() -> {});
       case 10, 11, 12 -> changeResource();
       case 13 -> deleteResource();
       case 14 -> changeFailureTimeout();
@@ -107,7 +106,7 @@ final class SimulatedOperator {
       case 5 -> standby();
       case 6 -> reenableAllResources();
       case 7 -> cleanUp(random.percent(70));
-      case 8 -> shutDown();
+      case 8 -> shutDown(random.pick(cluster.all()));
       default -> fence();
     }
   }
@@ -126,10 +125,6 @@ final class SimulatedOperator {
         });
   }
 
-  private void submitMarkerChange() {
-    submitMarkerChange(() -> {});
-  }
-
   /** Makes a configuration change that only adds a marker and does not affect resources. */
   void submitMarkerChange(Runnable whenAsked) {
     queryState(
@@ -140,7 +135,7 @@ final class SimulatedOperator {
   }
 
   private void changeFailureTimeout() {
-    String value = RandomTimeouts.any(random).toString();
+    String value = RandomSettings.anyTimeout(random).toString();
     queryState(
         state ->
             change(
@@ -213,7 +208,7 @@ final class SimulatedOperator {
 
   /** Reverts all settings that keep resources from running. */
   void reenableAllResources() {
-    queryState(state -> change(state, "bring back all", edit -> undo(state.cib(), edit)));
+    queryState(state -> change(state, "re-enable all resources", edit -> undo(state.cib(), edit)));
   }
 
   private void undo(Element cib, ConfigurationEdit edit) throws EditException {
@@ -236,10 +231,6 @@ final class SimulatedOperator {
   /** Clears failures, or all operation history. */
   void cleanUp(boolean failuresOnly) {
     injectEvent(new Event.HistoryCleared(null, null, failuresOnly));
-  }
-
-  private void shutDown() {
-    shutDown(random.pick(cluster.all()));
   }
 
   /** Requests a graceful shutdown of a node. */
@@ -280,7 +271,7 @@ final class SimulatedOperator {
           ask(
               what + " as " + marker,
               Command.ChangeConfiguration.of(state.cib(), edit.result(), what, "operator", 0),
-              (service, reply) -> answered(marker, service, reply));
+              (machine, reply) -> answered(marker, machine, reply));
       // The change may be stored and win later even if the member crashes before it responds.
       if (asked != null
           && asked.votes()

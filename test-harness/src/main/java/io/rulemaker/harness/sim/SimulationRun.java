@@ -4,7 +4,6 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.harness.generate.SmallClusters;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scenarios.virtual.CibQueries;
-import io.rulemaker.scenarios.virtual.InvariantViolation;
 import io.rulemaker.scenarios.virtual.RandomChoices;
 import io.rulemaker.scenarios.virtual.VirtualCluster;
 import io.rulemaker.scheduler.config.FailureTimeout;
@@ -18,31 +17,18 @@ import java.util.stream.IntStream;
  * A run is fully determined by its seed.
  */
 public final class SimulationRun {
-  private static final long START_MS = 1_767_225_600_000L;
+  /** The virtual time at which simulations start: 2026-01-01, in ms since the epoch. */
+  static final long START_MS = 1_767_225_600_000L;
 
-  /** Seed mask that makes the choice of watchdog fencing independent of other random choices. */
-  private static final long WATCHDOG_SEED_MASK = 0x5eed;
-
-  /** Seed mask that makes the choice of a witness independent of other random choices. */
-  private static final long WITNESS = 0x317e55;
-
-  /** Seed mask that makes scheduler failures independent of other random choices. */
-  private static final long DECISION_SEED_MASK = 0xdec1de;
-
-  /** Seed mask that makes the startup order independent of other random choices. */
-  private static final long START = 0x57a27;
-
-  /** Seed mask that makes membership changes independent of other random choices. */
-  private static final long MEMBERS = 0x3e3be5;
-
-  /** Seed mask that makes ticket changes independent of other random choices. */
-  private static final long TICKETS = 0x71c4e7;
-
-  /** Seed mask that makes the failure timeout independent of other random choices. */
-  private static final long TIMEOUT = 0x1ea5e;
-
-  /** Seed mask that makes disk losses independent of other random choices. */
-  private static final long DISK_SEED_MASK = 0xd15c;
+  // Each aspect of a run has its own random sequence, so that changing one leaves the others alone.
+  private static final long WATCHDOG_SALT = 0x5eed;
+  private static final long WITNESS_SALT = 0x317e55;
+  private static final long DECISION_SALT = 0xdec1de;
+  private static final long STARTUP_SALT = 0x57a27;
+  private static final long MEMBERSHIP_SALT = 0x3e3be5;
+  private static final long TICKET_SALT = 0x71c4e7;
+  private static final long TIMEOUT_SALT = 0x1ea5e;
+  private static final long DISK_SALT = 0xd15c;
 
   private final long seed;
   private final List<String> nodes;
@@ -57,31 +43,32 @@ public final class SimulationRun {
   private final MembershipChanger membership;
   private final DiskLossFaults diskLosses;
 
-  private SimulationRun(long seed, boolean two, Consumer<String> trace) {
+  private SimulationRun(long seed, boolean forceWitness, Consumer<String> trace) {
     this.seed = seed;
     RandomChoices random = new RandomChoices(seed);
     int size = random.percent(60) ? 3 : random.between(1, 5);
-    size = two ? 2 : size;
+    size = forceWitness ? 2 : size;
     this.nodes = IntStream.rangeClosed(1, size).mapToObj(i -> "n" + i).toList();
-    this.fencing = random.percent(85) || two;
+    this.fencing = random.percent(85) || forceWitness;
     this.faults = random.between(1, 14);
     this.faultPhaseMs = random.between(10_000, 90_000);
     this.cib = SmallClusters.cib(seed, nodes, fencing);
     boolean witness =
-        two || (fencing && size == 2 && new RandomChoices(seed ^ WITNESS).percent(60));
+        forceWitness
+            || (fencing && size == 2 && new RandomChoices(seed ^ WITNESS_SALT).percent(60));
     boolean watchdogs =
-        fencing && new RandomChoices(seed ^ WATCHDOG_SEED_MASK).percent(witness ? 70 : 25);
+        fencing && new RandomChoices(seed ^ WATCHDOG_SALT).percent(witness ? 70 : 25);
     if (watchdogs) {
       SmallClusters.set(cib, "stonith-watchdog-timeout", "10s");
       boolean watchdogsFence = size > 2 || witness;
-      if (watchdogsFence && new RandomChoices(~seed ^ WATCHDOG_SEED_MASK).percent(75)) {
+      if (watchdogsFence && new RandomChoices(~seed ^ WATCHDOG_SALT).percent(75)) {
         SmallClusters.removeFenceDevice(cib);
       }
     }
     if (witness) {
       SmallClusters.set(cib, "witness", "w");
     }
-    FailureTimeout timeout = RandomTimeouts.initial(new RandomChoices(seed ^ TIMEOUT));
+    FailureTimeout timeout = RandomSettings.initialTimeout(new RandomChoices(seed ^ TIMEOUT_SALT));
     if (!timeout.equals(FailureTimeout.DEFAULT)) {
       SmallClusters.set(cib, FailureTimeout.PROPERTY, timeout.toString());
     }
@@ -90,14 +77,14 @@ public final class SimulationRun {
       SmallClusters.set(
           cib, "no-quorum-policy", options.pick(List.of("freeze", "demote", "suicide", "ignore")));
     }
-    RandomChoices rng = random.split();
+    RandomChoices clusterRandom = random.split();
     this.cluster =
         new VirtualCluster(
-            RandomQuorumSettings.some(nodes, rng.split()),
+            RandomSettings.quorum(nodes, clusterRandom.split()),
             PolicySet.builtIn(),
             cib,
             START_MS,
-            rng,
+            clusterRandom,
             trace);
     if (options.percent(20)) {
       cluster.network().useBrokers();
@@ -108,9 +95,9 @@ public final class SimulationRun {
     }
     this.operator = new SimulatedOperator(cluster, random.split());
     this.randomFaults = new RandomFaults(cluster, operator, random.split());
-    this.membership = new MembershipChanger(cluster, new RandomChoices(seed ^ MEMBERS));
+    this.membership = new MembershipChanger(cluster, new RandomChoices(seed ^ MEMBERSHIP_SALT));
     this.diskLosses =
-        new DiskLossFaults(cluster, operator, safety, new RandomChoices(seed ^ DISK_SEED_MASK));
+        new DiskLossFaults(cluster, operator, safety, new RandomChoices(seed ^ DISK_SALT));
   }
 
   /** Adds executors to about a third of the clusters, leaving the other runs unchanged. */
@@ -122,38 +109,23 @@ public final class SimulationRun {
     }
   }
 
-  /**
-   * Runs the simulation for one seed.
-   *
-   * @param trace receives the trace, line by line; null for none
-   */
+  /** Runs the simulation for one seed. {@code trace} receives each event, or is null. */
   public static SimulationVerdict run(long seed, Consumer<String> trace) {
     return run(seed, false, trace);
   }
 
-  /**
-   * Runs the simulation for one seed, with two members and a witness.
-   *
-   * @param trace receives the trace, line by line; null for none
-   */
+  /** Like {@link #run(long, Consumer)}, but always with two members and a witness. */
   public static SimulationVerdict runWithWitness(long seed, Consumer<String> trace) {
     return run(seed, true, trace);
   }
 
-  private static SimulationVerdict run(long seed, boolean two, Consumer<String> trace) {
-    SimulationRun simulation = new SimulationRun(seed, two, trace);
-    try {
-      simulation.live();
-      return simulation.verdict(null, null);
-    } catch (InvariantViolation e) {
-      return simulation.verdict(e.getMessage(), null);
-    } catch (RuntimeException e) {
-      return simulation.verdict("unexpected exception: " + e, e);
-    }
+  private static SimulationVerdict run(long seed, boolean forceWitness, Consumer<String> trace) {
+    SimulationRun run = new SimulationRun(seed, forceWitness, trace);
+    return SimulationVerdict.of(seed, "faults", run.cluster, run::simulate, run::summary);
   }
 
-  private void live() {
-    RandomChoices start = new RandomChoices(seed ^ START);
+  private void simulate() {
+    RandomChoices start = new RandomChoices(seed ^ STARTUP_SALT);
     boolean isNew = start.percent(15);
     if (isNew) {
       cluster.machines().forEach(machine -> machine.disk().replace(null));
@@ -163,46 +135,44 @@ public final class SimulationRun {
     } else {
       randomFaults.startStaggered(start);
     }
-    settle("at the start");
+    awaitConvergence("at the start");
     if (isNew) {
       operator.configure(cib.child("configuration"));
       cluster.pass(5_000);
-      settle("after it was configured");
+      awaitConvergence("after it was configured");
     }
     if (start.percent(10)) {
-      cluster
-          .network()
-          .loses(start.between(1, 50)); // Message loss continues until all faults are cleared.
+      cluster.network().loses(start.between(1, 50)); // until all faults end
     }
     if (start.percent(15)) {
       cluster.network().setDuplicateRate(start.between(1, 100));
     }
-    enableDecisionFaults(new RandomChoices(seed ^ DECISION_SEED_MASK));
+    enableDecisionFaults(new RandomChoices(seed ^ DECISION_SALT));
     randomFaults.plan(faults, faultPhaseMs);
-    TicketFaults tickets = new TicketFaults(cluster, new RandomChoices(seed ^ TICKETS));
+    TicketFaults tickets = new TicketFaults(cluster, new RandomChoices(seed ^ TICKET_SALT));
     tickets.plan(faultPhaseMs);
-    changeMembers(new RandomChoices(~seed ^ MEMBERS));
+    changeMembers(new RandomChoices(~seed ^ MEMBERSHIP_SALT));
     cluster.pass(faultPhaseMs);
     randomFaults.end();
     membership.finish(this::intervene);
     cluster.pass(5_000);
     operator.reenableAllResources();
-    settle("after the faults ended");
+    awaitConvergence("after the faults ended");
     tickets.check();
     new BackupRestoreDrill(
-            cluster, operator, safety, new RandomChoices(~seed ^ DISK_SEED_MASK), this::settle)
+            cluster, operator, safety, new RandomChoices(~seed ^ DISK_SALT), this::awaitConvergence)
         .maybeRun();
   }
 
   /**
-   * Changes members in every other cluster, unless both of two may write their own copies, or an
-   * isolated member would act without knowing a new one. In the other clusters a member may lose
-   * its disk.
+   * Changes members in half of the runs, unless both of two members accept changes during a
+   * partition, or an isolated member would act without knowing about a new one. In the other runs,
+   * a member may lose its disk.
    */
   private void changeMembers(RandomChoices random) {
-    boolean each = cluster.quorum().twoNode() && !fencing;
+    boolean bothAcceptChanges = cluster.quorum().twoNode() && !fencing;
     boolean ignoresQuorum = "ignore".equals(CibQueries.property(cib, "no-quorum-policy"));
-    if (!each && !ignoresQuorum && random.percent(50)) {
+    if (!bothAcceptChanges && !ignoresQuorum && random.percent(50)) {
       membership.plan(random.between(1, 4), faultPhaseMs);
     } else {
       diskLosses.plan(faultPhaseMs);
@@ -216,7 +186,7 @@ public final class SimulationRun {
     }
   }
 
-  private void settle(String when) {
+  private void awaitConvergence(String when) {
     ConvergenceChecker.await(cluster, operator, when, this::intervene).inspect();
   }
 
@@ -228,30 +198,27 @@ public final class SimulationRun {
     operator.cleanUp(true);
   }
 
-  private SimulationVerdict verdict(String problem, Throwable defect) {
+  private String summary() {
     SafetyChecker.Counts counts = safety.counts();
-    String summary =
-        String.format(
-            Locale.ROOT,
-            "%d nodes%s, %d executors, %s, %d faults, %d leaders, %d operations, %d"
-                + " fencings, %d changes acknowledged, %d membership changes, %d decisions"
-                + " and %d injected decision failures, %d steps, %d s",
-            nodes.size(),
-            (cluster.witness() == null ? "" : " and a witness")
-                + (cluster.network().usesBrokers() ? " on Kafka" : ""),
-            cluster.executors().size(),
-            fencing ? (cluster.hasWatchdogs() ? "watchdogs" : "fencing") : "no fencing",
-            randomFaults.faults(),
-            counts.leaders,
-            counts.operations,
-            counts.fencings,
-            operator.acknowledged().size(),
-            membership.changes(),
-            counts.decisions,
-            cluster.simulatedPolicies().failedDecisionCount(),
-            counts.steps,
-            cluster.trace().sinceStartMs() / 1000);
-    return new SimulationVerdict(
-        seed, problem, cluster.trace().sinceStartMs(), defect, summary, "faults");
+    return String.format(
+        Locale.ROOT,
+        "%d nodes%s, %d executors, %s, %d faults, %d leaders, %d operations, %d"
+            + " fencings, %d changes acknowledged, %d membership changes, %d decisions"
+            + " and %d injected decision failures, %d steps, %d s",
+        nodes.size(),
+        (cluster.witness() == null ? "" : " and a witness")
+            + (cluster.network().usesBrokers() ? " on Kafka" : ""),
+        cluster.executors().size(),
+        fencing ? (cluster.hasWatchdogs() ? "watchdogs" : "fencing") : "no fencing",
+        randomFaults.faults(),
+        counts.leaders,
+        counts.operations,
+        counts.fencings,
+        operator.acknowledged().size(),
+        membership.changes(),
+        counts.decisions,
+        cluster.simulatedPolicies().failedDecisionCount(),
+        counts.steps,
+        cluster.trace().sinceStartMs() / 1000);
   }
 }

@@ -1,21 +1,43 @@
 package io.rulemaker.harness.sim;
 
+import io.rulemaker.scenarios.virtual.InvariantViolation;
+import io.rulemaker.scenarios.virtual.VirtualCluster;
 import java.util.Locale;
+import java.util.function.Supplier;
 
 /**
  * The result of simulating one seed.
  *
- * @param seed the seed
  * @param problem the violation, in one line; null if there is none
  * @param atMs when it was found, in ms of virtual time since the start
  * @param defect the exception that caused the problem; null if there was none
  * @param summary a description of the run and its faults
- * @param again the arguments of {@code try} that reproduce the run
+ * @param arguments the arguments of {@code try} that reproduce the run
  */
 public record SimulationVerdict(
-    long seed, String problem, long atMs, Throwable defect, String summary, String again) {
+    long seed, String problem, long atMs, Throwable defect, String summary, String arguments) {
+  /** Runs a simulation of a cluster, and reports any violation or exception as the problem. */
+  static SimulationVerdict of(
+      long seed,
+      String arguments,
+      VirtualCluster cluster,
+      Runnable simulation,
+      Supplier<String> summary) {
+    String problem = null;
+    Throwable defect = null;
+    try {
+      simulation.run();
+    } catch (InvariantViolation e) {
+      problem = e.getMessage();
+      defect = e.getCause();
+    } catch (RuntimeException | StackOverflowError e) {
+      problem = "unexpected exception: " + e;
+      defect = e;
+    }
+    long atMs = cluster.trace().sinceStartMs();
+    return new SimulationVerdict(seed, problem, atMs, defect, summary.get(), arguments);
+  }
 
-  /** Returns whether there is no problem. */
   public boolean clean() {
     return problem == null;
   }
@@ -32,7 +54,7 @@ public record SimulationVerdict(
         atMs / 1000.0,
         problem,
         summary,
-        again,
+        arguments,
         seed);
   }
 }

@@ -60,12 +60,11 @@ final class TicketFaults {
         first,
         () -> {
           if (random.percent(50)) {
-            MachineIsolation.isolate(
-                cluster, random.pick(cluster.machines()), random.between(3_000, 15_000));
+            SimulatedMachine member = random.pick(cluster.machines());
+            new NetworkFaults(cluster, random).isolate(member, random.between(3_000, 15_000));
           }
-          cluster
-              .time()
-              .after(random.between(0, 8_000), () -> change(ticket, attribute, !first, () -> {}));
+          Runnable revert = () -> change(ticket, attribute, !first, () -> {});
+          cluster.time().after(random.between(0, 8_000), revert);
         });
   }
 
@@ -109,22 +108,20 @@ final class TicketFaults {
    * @throws InvariantViolation if an acknowledged change was undone
    */
   void check() {
-    acknowledged.forEach(
-        (ticket, change) -> {
-          boolean mayExpire =
-              change.attribute().equals("granted")
-                  && change.value()
-                  && !instances().containsAll(change.instances());
-          for (SimulatedMachine member : running()) {
-            boolean actual = read(member.state().cib(), ticket, change.attribute());
-            if (actual != change.value() && !mayExpire) {
-              throw new InvariantViolation(
-                  "%s=%s was acknowledged for %s, but %s reports %s"
-                      .formatted(
-                          change.attribute(), change.value(), ticket, member.name(), actual));
-            }
-          }
-        });
+    acknowledged.forEach(this::check);
+  }
+
+  private void check(String ticket, Acknowledged change) {
+    boolean grant = change.attribute().equals("granted") && change.value();
+    boolean mayExpire = grant && !instances().containsAll(change.instances());
+    for (SimulatedMachine member : running()) {
+      boolean actual = read(member.state().cib(), ticket, change.attribute());
+      if (actual != change.value() && !mayExpire) {
+        throw new InvariantViolation(
+            "%s=%s was acknowledged for %s, but %s reports %s"
+                .formatted(change.attribute(), change.value(), ticket, member.name(), actual));
+      }
+    }
   }
 
   private static boolean read(Element cib, String ticket, String attribute) {

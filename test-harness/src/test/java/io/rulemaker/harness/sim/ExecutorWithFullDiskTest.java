@@ -42,7 +42,7 @@ class ExecutorWithFullDiskTest {
     cluster.all().forEach(cluster::boot);
     cluster.pass(60_000);
     cluster.machine("x1").disk().setFull(true);
-    cluster.machines().forEach(member -> member.powerOff("the lights went out"));
+    cluster.machines().forEach(member -> member.powerOff("power loss"));
     cluster.pass(5_000);
     cluster.watch(
         new Watcher() {

@@ -19,6 +19,6 @@ class InterleavingExplorerTest {
     InterleavingExplorer.Result result =
         InterleavingExplorer.run(new ExplorationCase(2, fault, 1), 1, problems::add);
     assertEquals(List.of(), problems);
-    assertTrue(result.different() > 10, result::toString);
+    assertTrue(result.distinct() > 10, result::toString);
   }
 }

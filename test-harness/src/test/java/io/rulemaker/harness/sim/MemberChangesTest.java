@@ -232,7 +232,7 @@ class MemberChangesTest {
     assertEquals("n1 n2", voters(cluster, "n2"));
     cluster.machine("n2").setBroken(true);
     cluster.pass(20_000);
-    assertTrue(state(cluster, "n1").quorate(), "one vote of two is enough as before");
+    assertTrue(state(cluster, "n1").quorate(), "two_node must still apply");
   }
 
   @Test
@@ -242,7 +242,7 @@ class MemberChangesTest {
     cluster.pass(20_000);
     join(cluster, "n3");
     join(cluster, "n4");
-    assertEquals("n1 n2", voters(cluster, "n1"), "the lost one could be quorate alone");
+    assertEquals("n1 n2", voters(cluster, "n1"), "the failed member could have quorum alone");
 
     remove(cluster, "n1", "n2");
     assertEquals("n1 n3 n4", voters(cluster, "n4"));
@@ -253,7 +253,7 @@ class MemberChangesTest {
     VirtualCluster cluster = start(List.of("n1", "n2"), true);
     for (String[] change : new String[][] {{"n3", "n1"}, {"n4", "n2"}}) {
       join(cluster, change[0]);
-      assertEquals(List.of(), moves, "nothing has to move for a new member");
+      assertEquals(List.of(), moves, "adding a member must not move resources");
       remove(cluster, change[0], change[1]);
       cluster.retire(cluster.machine(change[1]));
       moves.clear();
@@ -262,18 +262,18 @@ class MemberChangesTest {
     assertEquals("n3 n4", voters(cluster, "n4"));
     cluster.machine("n4").setBroken(true);
     cluster.pass(20_000);
-    assertTrue(state(cluster, "n3").quorate(), "one vote of two is enough as before");
+    assertTrue(state(cluster, "n3").quorate(), "two_node must still apply");
   }
 
   @Test
   void loneMemberRegainsQuorumAfterOperatorConfirmsPeerIsDown() {
     VirtualCluster cluster = start(List.of("n1", "n2"), true);
     cluster.machine("n2").setBroken(true);
-    cluster.machine("n1").powerOff("so is the other one");
+    cluster.machine("n1").powerOff("power loss");
     cluster.pass(3_000);
     cluster.boot(cluster.machine("n1"));
     cluster.pass(60_000);
-    assertFalse(state(cluster, "n1").quorate(), "the other one may run everything");
+    assertFalse(state(cluster, "n1").quorate(), "the peer may be running the resources");
 
     done(cluster, "n1", new Command.ConfirmDown("n2"));
     cluster.pass(10_000);

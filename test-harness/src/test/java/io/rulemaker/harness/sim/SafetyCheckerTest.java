@@ -78,7 +78,7 @@ class SafetyCheckerTest {
   }
 
   @Test
-  void detectsActionsFromTwoLeadersInOneEpoch() {
+  void detectsActionsFromTwoLeadersInOneTerm() {
     safety.ordered(null, action("n1", 64, "one"));
     assertTwoLeaders(null, action("n2", 64, "other"));
   }
@@ -122,7 +122,7 @@ class SafetyCheckerTest {
 
   private void assertTwoLeaders(String instance, PerformOperation action) {
     assertCaught(
-        "two leaders dispatched actions in epoch 64", () -> safety.ordered(instance, action));
+        "two leaders dispatched actions in term 64", () -> safety.ordered(instance, action));
   }
 
   private static PerformOperation own(String task, String controller) {
@@ -138,7 +138,7 @@ class SafetyCheckerTest {
     safety.ordered(null, young);
     safety.called("n1", young.request());
     assertCaught(
-        "for epoch 64 after an operation for epoch 129", () -> safety.called("n1", old.request()));
+        "for term 64 after an operation for term 129", () -> safety.called("n1", old.request()));
   }
 
   @Test
@@ -172,9 +172,9 @@ class SafetyCheckerTest {
     safety.ended(node, request, actualState.perform(request));
   }
 
-  private static PerformOperation action(String node, long epoch, String controller) {
+  private static PerformOperation action(String node, long term, String controller) {
     return new PerformOperation(
-        new TransitionKey(1, 1, 0, controller), epoch, node, request(node, "start"));
+        new TransitionKey(1, 1, 0, controller), term, node, request(node, "start"));
   }
 
   private static OperationRequest request(String node, String task) {

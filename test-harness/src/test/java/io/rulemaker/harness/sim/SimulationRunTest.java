@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongFunction;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Simulates whole clusters with random faults. {@code rulemaker try faults} runs more of them. */
@@ -23,16 +24,13 @@ class SimulationRunTest {
   }
 
   private static void assertClean(long count, LongFunction<SimulationVerdict> simulation) {
-    List<String> failed = new ArrayList<>();
-    ParallelSimulationRunner.run(
-        FIRST,
-        count,
-        simulation,
-        verdict -> {
-          if (!verdict.clean()) {
-            failed.add(verdict.line());
-          }
-        });
+    List<String> failed =
+        LongStream.range(FIRST, FIRST + count)
+            .parallel()
+            .mapToObj(simulation)
+            .filter(verdict -> !verdict.clean())
+            .map(SimulationVerdict::line)
+            .toList();
     assertEquals(List.of(), failed);
   }
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Records whole clusters under faults, through arbitrary members, and verifies that a replay makes
  * the same decisions.
  */
-class RecordedLifeTest {
+class RecordedSimulationTest {
   private static final long START_MS = 1_767_225_600_000L;
   private static final long PAUSE_MS = 250;
   private static final int SEEDS = 25;
@@ -46,16 +46,16 @@ class RecordedLifeTest {
       try (RecordingWriter writer =
           RecordingWriter.create(
               file, new RecordingHeader(RecordingHeader.FORMAT, 1, "simulated", "", "a test"))) {
-        new RecordedCluster(seed, writer).live();
+        new RecordedCluster(seed, writer).simulate();
       }
-      decideAgain(seed, file);
+      assertReplayMatches(seed, file);
     }
     assertTrue(decisions > 10 * SEEDS, "only " + decisions + " decisions");
     assertTrue(events > decisions, "only " + events + " steps");
     assertTrue(segments > 2 * SEEDS, "only " + segments + " segments: no leader changed");
   }
 
-  private void decideAgain(int seed, Path file) throws Exception {
+  private void assertReplayMatches(int seed, Path file) throws Exception {
     List<String> differences = new ArrayList<>();
     try (RecordingReader reader = new RecordingReader(file, differences::add)) {
       RecordingReplay.Result result =
@@ -103,7 +103,7 @@ class RecordedLifeTest {
       List<String> nodes = List.of("n1", "n2", "n3");
       this.cluster =
           new VirtualCluster(
-              RandomQuorumSettings.some(nodes, random.split()),
+              RandomSettings.quorum(nodes, random.split()),
               PolicySet.builtIn(),
               SmallClusters.cib(seed, nodes, seed % 3 != 0),
               START_MS,
@@ -113,7 +113,7 @@ class RecordedLifeTest {
           new RandomFaults(cluster, new SimulatedOperator(cluster, random.split()), random.split());
     }
 
-    void live() {
+    void simulate() {
       cluster.machines().forEach(cluster::boot);
       cluster.time().after(random.between(0, 30_000), this::ask);
       cluster.pass(25_000);

@@ -25,15 +25,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Verifies that every client command, however malformed, gets a response and crashes no member. */
-class OddCommandsTest {
+class MalformedCommandsTest {
   private static final List<String> NODES = List.of("n1", "n2", "n3");
   private static VirtualCluster cluster;
 
   @BeforeAll
-  static void startsACluster() {
+  static void startCluster() {
     cluster =
         new VirtualCluster(
-            RandomQuorumSettings.some(NODES, new RandomChoices(3)),
+            RandomSettings.quorum(NODES, new RandomChoices(3)),
             PolicySet.builtIn(),
             SmallClusters.cib(3, NODES, true),
             0,
@@ -44,7 +44,8 @@ class OddCommandsTest {
   }
 
   static Stream<String> commands() throws IOException {
-    try (InputStream in = OddCommandsTest.class.getResourceAsStream("odd-commands.txt")) {
+    try (InputStream in =
+        MalformedCommandsTest.class.getResourceAsStream("malformed-commands.txt")) {
       return new String(in.readAllBytes(), StandardCharsets.UTF_8)
           .lines().filter(line -> !line.startsWith("#")).toList().stream();
     }

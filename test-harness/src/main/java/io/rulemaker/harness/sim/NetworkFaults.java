@@ -1,0 +1,166 @@
+package io.rulemaker.harness.sim;
+
+import io.rulemaker.scenarios.virtual.RandomChoices;
+import io.rulemaker.scenarios.virtual.SimulatedMachine;
+import io.rulemaker.scenarios.virtual.SimulatedWitness;
+import io.rulemaker.scenarios.virtual.VirtualCluster;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Injects temporary faults into the network and the witness. */
+final class NetworkFaults {
+  /** The normal maximum latency of a message to or from the witness, in ms. */
+  private static final long NORMAL_WITNESS_LATENCY_MS = 20;
+
+  private final VirtualCluster cluster;
+  private final RandomChoices random;
+  private boolean ended;
+
+  NetworkFaults(VirtualCluster cluster, RandomChoices random) {
+    this.cluster = cluster;
+    this.random = random;
+  }
+
+  /** Drops all messages from and to a machine for a period, unless the faults have ended. */
+  void isolate(SimulatedMachine machine, long forMs) {
+    if (!ended) {
+      log(machine.name() + " is isolated for " + forMs + " ms");
+      cluster.network().isolate(machine.name());
+      later(forMs, () -> cluster.network().reconnect(machine.name()));
+    }
+  }
+
+  /** Restarts the witness, possibly wiping its disk, slows it down, or disconnects a member. */
+  void injectWitnessFault() {
+    SimulatedWitness witness = cluster.witness();
+    SimulatedMachine machine = random.pick(cluster.machines());
+    switch (random.between(0, 4)) {
+      case 0, 1 -> {
+        witness.stop();
+        if (random.percent(20)) {
+          witness.wipeDisk();
+        }
+        later(random.skewedLow(50, 40_000), witness::start);
+      }
+      case 2 -> {
+        witness.slowestMs(random.between(50, 3_000));
+        later(random.skewedLow(500, 40_000), () -> witness.slowestMs(NORMAL_WITNESS_LATENCY_MS));
+      }
+      case 3 -> {
+        witness.cut(machine.name(), random.percent(50), random.percent(50));
+        later(random.skewedLow(200, 40_000), () -> witness.heal(machine.name()));
+      }
+      default -> {
+        witness.cut(machine.name(), false, false);
+        isolate(machine, random.skewedLow(200, 40_000));
+        later(random.skewedLow(200, 40_000), () -> witness.heal(machine.name()));
+      }
+    }
+  }
+
+  /** Simulates an outage of the switch, or of the brokers. */
+  void disconnectAll() {
+    long forMs = random.skewedLow(200, 40_000);
+    cluster.all().forEach(machine -> isolate(machine, forMs));
+  }
+
+  /** Divides the network into two partitions. */
+  void partition() {
+    List<String> side = new ArrayList<>();
+    List<String> rest = new ArrayList<>();
+    cluster.all().forEach(m -> (random.percent(50) ? side : rest).add(m.name()));
+    log("is partitioned into " + side + " and " + rest);
+    long forMs = random.skewedLow(200, 40_000);
+    if (cluster.network().usesBrokers()) {
+      // Only the other partition can reach the brokers.
+      side.forEach(name -> isolate(cluster.machine(name), forMs));
+    }
+    for (String one : side) {
+      for (String other : rest) {
+        cutBothWays(one, other, forMs);
+      }
+    }
+  }
+
+  /** Cuts the path between a machine and a random other one. */
+  void cutPath(SimulatedMachine machine) {
+    SimulatedMachine other = random.pick(cluster.all());
+    if (other != machine) {
+      log(machine.name() + " is disconnected from " + other.name());
+      long forMs = random.skewedLow(200, 30_000);
+      cutBothWays(machine.name(), other.name(), forMs);
+    }
+  }
+
+  void cutOneWay(SimulatedMachine machine) {
+    boolean mute = random.percent(50);
+    log(machine.name() + (mute ? " cannot send" : " cannot receive"));
+    long forMs = random.skewedLow(200, 30_000);
+    for (SimulatedMachine other : cluster.all()) {
+      if (other != machine) {
+        SimulatedMachine from = mute ? machine : other;
+        SimulatedMachine to = mute ? other : machine;
+        cut(from.name(), to.name(), forMs);
+      }
+    }
+  }
+
+  void partitionLeader() {
+    SimulatedMachine leader = cluster.leader();
+    if (leader == null) {
+      return;
+    }
+    log(leader.name() + " is isolated from the other members");
+    long forMs = random.skewedLow(200, 40_000);
+    for (SimulatedMachine member : cluster.machines()) {
+      if (member != leader) {
+        cutBothWays(leader.name(), member.name(), forMs);
+      }
+    }
+    for (SimulatedMachine executor : cluster.executors()) {
+      if (random.percent(40)) {
+        later(
+            random.skewedLow(0, 2 * (int) cluster.failureTimeoutMs()),
+            () -> cutBothWays(leader.name(), executor.name(), forMs));
+      }
+    }
+  }
+
+  private void cutBothWays(String one, String other, long forMs) {
+    cut(one, other, forMs);
+    cut(other, one, forMs);
+  }
+
+  void cut(String from, String to, long forMs) {
+    cluster.network().cut(from, to);
+    later(forMs, () -> cluster.network().heal(from, to));
+  }
+
+  void slowDown() {
+    log("is slow");
+    cluster.network().slowestMs(random.between(50, 1_500));
+    later(random.skewedLow(500, 20_000), () -> cluster.network().slowestMs(3));
+  }
+
+  /** Repairs the network and the witness. */
+  void end() {
+    ended = true;
+    cluster.network().slowestMs(3);
+    cluster.network().loses(0);
+    cluster.network().setDuplicateRate(0);
+    cluster.network().heal();
+    if (cluster.witness() != null) {
+      cluster.witness().slowestMs(NORMAL_WITNESS_LATENCY_MS);
+      cluster.machines().forEach(machine -> cluster.witness().heal(machine.name()));
+      cluster.witness().start();
+    }
+  }
+
+  private void later(long delayMs, Runnable task) {
+    cluster.time().after(delayMs, task);
+  }
+
+  private void log(String text) {
+    cluster.trace().log("network", () -> text);
+  }
+}

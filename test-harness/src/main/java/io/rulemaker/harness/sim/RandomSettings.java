@@ -1,0 +1,38 @@
+package io.rulemaker.harness.sim;
+
+import io.rulemaker.controller.QuorumCounter;
+import io.rulemaker.scenarios.virtual.RandomChoices;
+import io.rulemaker.scheduler.config.FailureTimeout;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Chooses cluster settings at random. */
+final class RandomSettings {
+  private RandomSettings() {}
+
+  /** Usually returns {@code two_node} for two members, and occasionally less common options. */
+  static QuorumCounter.Settings quorum(List<String> names, RandomChoices random) {
+    boolean twoNode = names.size() == 2 && random.percent(80);
+    boolean majority = names.size() > 1 && !twoNode;
+    boolean waitForAll = twoNode || majority && random.percent(15);
+    boolean tieBreaker = majority && random.percent(20);
+    long windowMs = majority && random.percent(20) ? random.between(1_000, 10_000) : 0;
+    boolean downscale = majority && random.percent(20);
+    Map<String, Integer> votes = new TreeMap<>();
+    names.forEach(name -> votes.put(name, 1));
+    return new QuorumCounter.Settings(
+        votes, twoNode, waitForAll, tieBreaker, null, windowMs, downscale);
+  }
+
+  /** Returns the failure timeout of a new cluster: usually the default. */
+  static FailureTimeout initialTimeout(RandomChoices random) {
+    return random.percent(55) ? FailureTimeout.DEFAULT : anyTimeout(random);
+  }
+
+  /** Returns a failure timeout of up to ten seconds. */
+  static FailureTimeout anyTimeout(RandomChoices random) {
+    return new FailureTimeout(
+        random.percent(15) ? random.between(5, 9) * 100L : random.between(1, 10) * 1_000L);
+  }
+}
