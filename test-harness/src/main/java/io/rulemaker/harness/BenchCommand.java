@@ -27,14 +27,13 @@ import picocli.CommandLine.Parameters;
     name = "bench",
     mixinStandardHelpOptions = true,
     description = {
-      "Benchmark decisions on large generated clusters. Measures cold processes,"
-          + " compared with crm_simulate if it is installed, and a warm JVM, both from"
-          + " scratch and after one failed monitor. Prints medians. The largest clusters"
-          + " need a large heap: RULEMAKER_JAVA_OPTS=-Xmx8g."
+      "Benchmark the scheduler on large generated clusters, and print median times. Measures"
+          + " new processes (also of crm_simulate, if installed), and a warm JVM that decides from"
+          + " scratch and after one failed monitor. The largest clusters need a larger heap:"
+          + " RULEMAKER_JAVA_OPTS=-Xmx8g."
     },
-    exitCodeList = {"0:done", "64:wrong option", "64:invalid option or argument"})
-final class BenchCommand implements Callable<Integer> {
-  private final Console console;
+    exitCodeList = {"0:done", "64:invalid option or argument"})
+final class BenchCommand extends HarnessCommand implements Callable<Integer> {
 
   @Option(
       names = "--runs",
@@ -57,7 +56,7 @@ final class BenchCommand implements Callable<Integer> {
 
   @Option(
       names = "--policy",
-      paramLabel = "FILE|FOLDER",
+      paramLabel = "FILE|DIR",
       description = "Measure warm decisions with these policies instead of ten typical rules.")
   private List<Path> policies = new ArrayList<>();
 
@@ -69,31 +68,26 @@ final class BenchCommand implements Callable<Integer> {
             + " running-NODESxRESOURCES (default: start-32x500 running-32x500"
             + " running-64x1000)."
       })
-  private List<String> clusters = new ArrayList<>();
+  private List<String> clusters = List.of("start-32x500", "running-32x500", "running-64x1000");
 
   BenchCommand(Console console) {
-    this.console = console;
+    super(console);
   }
 
   @Override
   public Integer call() throws CommandFailure, CibException, IOException, InterruptedException {
     List<Size> sizes = sizes();
-    Path directory = Files.createTempDirectory("rulemaker-bench");
     SchedulerBench bench =
         new SchedulerBench(
-            List.of(launcher(), "simulate"),
-            directory,
-            console.out(),
-            runs,
-            Duration.ofSeconds(limitSeconds));
+            List.of(launcher(), "simulate"), console.out(), runs, Duration.ofSeconds(limitSeconds));
     if (!"warm".equals(only)) {
-      bench.processes(sizes);
+      bench.processes(sizes, Files.createTempDirectory("rulemaker-bench"));
     }
     if (!"processes".equals(only)) {
       bench.warm(sizes, PolicySet.builtIn());
-      List<PolicySource> ten =
+      List<PolicySource> samples =
           policies.isEmpty() ? List.of(SchedulerBench.sampleUserRules()) : List.of();
-      bench.warm(sizes, EffectivePolicies.of(ten, policies));
+      bench.warm(sizes, EffectivePolicies.of(samples, policies));
     }
     return ExitCodes.OK;
   }
@@ -102,9 +96,8 @@ final class BenchCommand implements Callable<Integer> {
       name = "bus",
       mixinStandardHelpOptions = true,
       description = {
-        "Measure how fast a three-process cluster decides on follower events. Compares"
-            + " members that communicate directly with members that communicate through a real"
-            + " Kafka broker. Prints a table."
+        "Measure the latency and throughput of events sent to a follower in a three-member"
+            + " cluster, over direct connections and over a Kafka broker."
       },
       exitCodeList = {"0:done", "69:the cluster or the broker cannot be started"})
   void bus(
@@ -118,48 +111,20 @@ final class BenchCommand implements Callable<Integer> {
               names = "--at-once",
               defaultValue = "32",
               description = "Number of events in flight in the concurrent phase (default: 32).")
-          int atOnce)
+          int concurrency)
       throws CommandFailure, InterruptedException {
     try {
-      BusBench bench =
-          new BusBench(
-              events,
-              atOnce,
-              line -> {
-                console.line(line);
-                console.flush();
-              });
-      bench.jgroups();
-      bench.kafka(BrokerJars.classPath());
+      new BusBench(events, concurrency, this::print).run(brokerClassPath());
     } catch (IOException | LinkException e) {
       throw new CommandFailure(ExitCodes.UNAVAILABLE, e.getMessage(), e);
     }
   }
 
   private List<Size> sizes() throws CommandFailure {
-    List<String> names =
-        clusters.isEmpty()
-            ? List.of("start-32x500", "running-32x500", "running-64x1000")
-            : clusters;
     try {
-      return names.stream().map(Size::parse).toList();
+      return clusters.stream().map(Size::parse).toList();
     } catch (IllegalArgumentException e) {
       throw new CommandFailure(ExitCodes.USAGE, e.getMessage(), e);
     }
-  }
-
-  /**
-   * Returns the launcher script of this program, so that processes are measured as users start
-   * them.
-   */
-  private static String launcher() throws CommandFailure {
-    String launcher = System.getenv("RULEMAKER_LAUNCHER");
-    if (launcher == null) {
-      throw new CommandFailure(
-          ExitCodes.USAGE,
-          "run the benchmark through the ./rulemaker launcher, because it measures the"
-              + " launcher too");
-    }
-    return launcher;
   }
 }

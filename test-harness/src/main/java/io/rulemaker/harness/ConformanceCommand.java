@@ -13,14 +13,13 @@ import io.rulemaker.scheduler.Scheduler;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** Runs recorded clusters and compares the decisions with the expected ones. */
@@ -31,19 +30,18 @@ import picocli.CommandLine.Parameters;
       "Compare decisions on recorded clusters with the expected results.",
       "Exits with 0 if all cases match at all levels, otherwise with 1."
     })
-final class ConformanceCommand implements Callable<Integer> {
-  private final Console console;
+final class ConformanceCommand extends HarnessCommand implements Callable<Integer> {
 
   @ArgGroup(multiplicity = "1")
-  private Place place;
+  private CorpusDirectory directory;
 
   /** The corpus directory, given either as an argument or as an option. */
-  private static final class Place {
+  private static final class CorpusDirectory {
     @Parameters(
         index = "0",
         paramLabel = "DIR",
         description = "Corpus directory, containing xml/, summary/, exp/ and scores/.")
-    private Path folder;
+    private Path argument;
 
     @Option(
         names = "--cts",
@@ -52,7 +50,7 @@ final class ConformanceCommand implements Callable<Integer> {
     private Path option;
 
     Path get() {
-      return folder != null ? folder : option;
+      return argument != null ? argument : option;
     }
   }
 
@@ -86,15 +84,13 @@ final class ConformanceCommand implements Callable<Integer> {
       description = "Number of cases to run in parallel (default: ${DEFAULT-VALUE}).")
   private int threads;
 
-  @picocli.CommandLine.Spec private picocli.CommandLine.Model.CommandSpec spec;
-
   ConformanceCommand(Console console) {
-    this.console = console;
+    super(console);
   }
 
   @Override
   public Integer call() throws Exception {
-    Corpus corpus = open(place.get());
+    Corpus corpus = open(directory.get());
     List<CorpusCase> cases = select(corpus);
     long clockSeconds = System.currentTimeMillis() / 1000;
     long start = System.nanoTime();
@@ -113,20 +109,16 @@ final class ConformanceCommand implements Callable<Integer> {
       report.errors().forEach(console::line);
       console.line(String.format("%d cases in %.1f s", results.size(), seconds));
     }
-    return results.stream().allMatch(CaseResult::passesEverything)
-        ? ExitCodes.OK
-        : ExitCodes.PROBLEM_FOUND;
+    return exitCode(results.stream().allMatch(CaseResult::passesEverything));
   }
 
-  private static Corpus open(Path folder) throws CommandFailure {
+  private static Corpus open(Path directory) throws CommandFailure {
     try {
-      return Corpus.open(folder);
+      return Corpus.open(directory);
     } catch (IOException e) {
       throw new CommandFailure(
           ExitCodes.NO_SUCH_THING,
-          "no corpus in ["
-              + folder
-              + "]: expected a directory with xml/, summary/, exp/ and scores/",
+          "no corpus in '%s': expected xml/, summary/, exp/ and scores/".formatted(directory),
           e);
     }
   }
@@ -152,18 +144,16 @@ final class ConformanceCommand implements Callable<Integer> {
     if (names == null) {
       return null;
     }
-    Set<String> wanted = new HashSet<>();
     try {
-      for (String line : Files.readAllLines(names)) {
-        wanted.add(line.strip().split("\\s+")[0]);
-      }
+      return Files.readAllLines(names).stream()
+          .map(line -> line.strip().split("\\s+")[0])
+          .collect(Collectors.toSet());
     } catch (IOException e) {
-      throw new CommandFailure(ExitCodes.BAD_INPUT, "cannot read the names in [" + names + "]", e);
+      throw new CommandFailure(ExitCodes.BAD_INPUT, "cannot read the names in '" + names + "'", e);
     }
-    return wanted;
   }
 
-  private int[] tierRange() {
+  private int[] tierRange() throws CommandFailure {
     if (tiers == null) {
       return new int[] {Integer.MIN_VALUE, Integer.MAX_VALUE};
     }
@@ -171,9 +161,10 @@ final class ConformanceCommand implements Callable<Integer> {
     try {
       return new int[] {Integer.parseInt(ends[0]), Integer.parseInt(ends[ends.length - 1])};
     } catch (NumberFormatException e) {
-      throw new ParameterException(
-          spec.commandLine(),
-          "invalid --tiers [" + tiers + "]: expected a number or a range such as 1-5");
+      throw new CommandFailure(
+          ExitCodes.USAGE,
+          "invalid --tiers '" + tiers + "': expected a number or a range such as 1-5",
+          e);
     }
   }
 }

@@ -2,17 +2,14 @@ package io.rulemaker.harness;
 
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.common.command.CommandFailure;
-import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.harness.lab.Lab;
-import io.rulemaker.harness.lab.LabException;
 import io.rulemaker.harness.lab.LabPlan;
-import io.rulemaker.harness.lab.life.Application;
-import io.rulemaker.harness.lab.life.ApplicationCatalog;
-import io.rulemaker.harness.lab.life.LabRecipes;
-import io.rulemaker.harness.lab.life.LifecycleResult;
-import io.rulemaker.harness.lab.trial.ClusterStack;
-import io.rulemaker.harness.lab.trial.PacemakerStack;
-import io.rulemaker.harness.lab.trial.RulemakerStack;
+import io.rulemaker.harness.lab.application.Application;
+import io.rulemaker.harness.lab.application.ApplicationCatalog;
+import io.rulemaker.harness.lab.application.LifecycleResult;
+import io.rulemaker.harness.lab.cluster.ClusterStack;
+import io.rulemaker.harness.lab.cluster.PacemakerStack;
+import io.rulemaker.harness.lab.cluster.RulemakerStack;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,12 +18,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Tests the applications of a catalogue in a dedicated lab. */
+/** Tests the applications of a catalog in a dedicated lab. */
 @Command(
     name = "applications",
     mixinStandardHelpOptions = true,
     description = {
-      "Test the life cycle of real applications in a dedicated lab. Each application"
+      "Test the lifecycle of real applications in a dedicated lab. Each application"
           + " goes through creation, online reconfiguration, a kill, node standby and"
           + " return, a move, a service restart, a host power failure, and deletion. After"
           + " each step, the actual state of the hosts is compared with the cluster status."
@@ -38,8 +35,7 @@ import picocli.CommandLine.Parameters;
       "64:invalid option or argument",
       "69:this machine cannot run a lab"
     })
-final class LabApplicationsCommand implements Callable<Integer> {
-  private final Console console;
+final class LabApplicationsCommand extends HarnessCommand implements Callable<Integer> {
 
   @Parameters(
       arity = "0..*",
@@ -52,7 +48,7 @@ final class LabApplicationsCommand implements Callable<Integer> {
       paramLabel = "DIR",
       defaultValue = "scenarios/applications",
       description = "Directory of application descriptions (default: ${DEFAULT-VALUE}).")
-  private Path folder;
+  private Path directory;
 
   @Option(
       names = "--peer",
@@ -65,55 +61,37 @@ final class LabApplicationsCommand implements Callable<Integer> {
       description =
           "Directory in which to save the state of all hosts after a failed check"
               + " (default: ${DEFAULT-VALUE}).")
-  private Path evidence = Path.of(System.getProperty("java.io.tmpdir"), "rulemaker-evidence");
+  private Path evidence = DEFAULT_EVIDENCE;
 
   LabApplicationsCommand(Console console) {
-    this.console = console;
+    super(console);
   }
 
   @Override
   public Integer call() throws CommandFailure {
-    LabCommand.demand(peer);
+    requireLab(peer);
     Lab.removeAbandoned();
-    ApplicationCatalog catalogue =
-        ApplicationCatalog.read(folder, new LabRecipes(LabPlan.numbered(2)));
-    List<Application> applications = possible(catalogue.choose(names));
-    String launcher = LabCommand.launcher();
-    List<LifecycleResult> ours = live(catalogue, applications, new RulemakerStack(), launcher);
-    List<LifecycleResult> theirs =
-        peer ? live(catalogue, applications, new PacemakerStack(), launcher) : List.of();
-    printLine(LifecycleResult.table(ours, theirs));
-    return ours.size() == applications.size()
-            && ours.stream().allMatch(LifecycleResult::hasPassedAllSteps)
-        ? ExitCodes.OK
-        : ExitCodes.PROBLEM_FOUND;
-  }
-
-  private List<Application> possible(List<Application> applications) {
-    List<Application> possible = new ArrayList<>();
-    for (Application application : applications) {
-      application
-          .whyNot()
-          .ifPresentOrElse(why -> printLine("skipped: " + why), () -> possible.add(application));
+    ApplicationCatalog catalog = ApplicationCatalog.read(directory);
+    List<Application> applications = new ArrayList<>();
+    for (Application each : catalog.choose(names)) {
+      each.unmetRequirement()
+          .ifPresentOrElse(why -> print("skipped: " + why), () -> applications.add(each));
     }
-    return possible;
+    List<LifecycleResult> ours = test(catalog, applications, new RulemakerStack());
+    List<LifecycleResult> theirs =
+        peer ? test(catalog, applications, new PacemakerStack()) : List.of();
+    print(LifecycleResult.table(ours, theirs));
+    return exitCode(
+        ours.size() == applications.size()
+            && ours.stream().allMatch(LifecycleResult::hasPassedAllSteps));
   }
 
-  private List<LifecycleResult> live(
-      ApplicationCatalog catalogue,
-      List<Application> applications,
-      ClusterStack stack,
-      String launcher)
-      throws LabException {
-    long process = ProcessHandle.current().pid();
-    String name = (stack instanceof PacemakerStack ? "peer" : "life") + process;
-    LabPlan plan = new LabPlan(name, LabPlan.numbered(2), 1024, List.of(launcher), process);
-    return catalogue.live(
-        applications, plan, stack, line -> printLine(stack.name() + ": " + line), evidence);
-  }
-
-  private void printLine(String line) {
-    console.line(line);
-    console.flush();
+  private List<LifecycleResult> test(
+      ApplicationCatalog catalog, List<Application> applications, ClusterStack stack)
+      throws CommandFailure {
+    String prefix = stack instanceof PacemakerStack ? "peer" : "apps";
+    LabPlan plan = LabPlan.temporary(prefix, ApplicationCatalog.HOSTS, 1024, List.of(launcher()));
+    return catalog.test(
+        applications, plan, stack, line -> print(stack.name() + ": " + line), evidence);
   }
 }

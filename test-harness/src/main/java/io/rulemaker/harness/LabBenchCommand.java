@@ -2,34 +2,29 @@ package io.rulemaker.harness;
 
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.common.command.CommandFailure;
-import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.harness.lab.Lab;
 import io.rulemaker.harness.lab.LabException;
 import io.rulemaker.harness.lab.LabHost;
 import io.rulemaker.harness.lab.LabPlan;
-import io.rulemaker.harness.lab.trial.ClusterStack;
-import io.rulemaker.harness.lab.trial.CpuLoadTestRun;
-import io.rulemaker.harness.lab.trial.DurationStatistics;
-import io.rulemaker.harness.lab.trial.Evidence;
-import io.rulemaker.harness.lab.trial.OutageBenchmark;
-import io.rulemaker.harness.lab.trial.PacemakerStack;
-import io.rulemaker.harness.lab.trial.RulemakerStack;
-import io.rulemaker.harness.lab.trial.SafetyFault;
-import io.rulemaker.harness.lab.trial.SafetyTestRun;
-import io.rulemaker.harness.lab.trial.WebCluster;
+import io.rulemaker.harness.lab.cluster.ClusterStack;
+import io.rulemaker.harness.lab.cluster.CpuLoadTestRun;
+import io.rulemaker.harness.lab.cluster.DurationStatistics;
+import io.rulemaker.harness.lab.cluster.Evidence;
+import io.rulemaker.harness.lab.cluster.OutageBenchmark;
+import io.rulemaker.harness.lab.cluster.PacemakerStack;
+import io.rulemaker.harness.lab.cluster.RulemakerStack;
+import io.rulemaker.harness.lab.cluster.SafetyFault;
+import io.rulemaker.harness.lab.cluster.SafetyTestRun;
+import io.rulemaker.harness.lab.cluster.WebCluster;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.TypeConversionException;
 
 /** Benchmarks a cluster in a dedicated lab. */
 @Command(
@@ -45,8 +40,7 @@ import picocli.CommandLine.TypeConversionException;
       "64:invalid option or argument",
       "69:this machine cannot run a lab"
     })
-final class LabBenchCommand implements Callable<Integer> {
-  private final Console console;
+final class LabBenchCommand extends HarnessCommand implements Callable<Integer> {
 
   /** The available benchmarks. */
   enum BenchmarkKind {
@@ -54,7 +48,12 @@ final class LabBenchCommand implements Callable<Integer> {
     FENCED_OUTAGE,
     MOVE,
     LOAD,
-    SAFETY
+    SAFETY;
+
+    @Override
+    public String toString() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
   }
 
   /** The cluster stack to benchmark. */
@@ -63,23 +62,27 @@ final class LabBenchCommand implements Callable<Integer> {
     RULEMAKER_KAFKA,
     RULEMAKER_WATCHDOG,
     RULEMAKER_WITNESS,
-    PACEMAKER
+    PACEMAKER;
+
+    @Override
+    public String toString() {
+      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
   }
 
   @Parameters(
       arity = "1..*",
-      paramLabel = "TRIAL",
-      converter = BenchmarkConverter.class,
+      paramLabel = "BENCHMARK",
       description = {
         "outage: measure downtime when the active node loses power, without fencing (a"
             + " client polls every 10 ms).",
-        "fenced-outage: the same with fencing. move: measure downtime during a planned"
-            + " move of the address.",
+        "fenced-outage: measure the same downtime with fencing.",
+        "move: measure downtime during a planned move of the address.",
         "load: verify that saturating all CPUs causes no failover or fencing.",
         "safety: inject kills, freezes, partitions and power failures, and check invariants.",
         "Executor faults are injected in a cluster with two executors."
       })
-  private List<BenchmarkKind> trials;
+  private List<BenchmarkKind> benchmarks;
 
   @Option(
       names = "--runs",
@@ -105,7 +108,6 @@ final class LabBenchCommand implements Callable<Integer> {
       names = "--stack",
       paramLabel = "STACK",
       defaultValue = "rulemaker",
-      converter = StackName.class,
       description = {
         "Cluster stack to benchmark: rulemaker, rulemaker-kafka (with a broker in the"
             + " lab), rulemaker-watchdog (no fence device), rulemaker-witness (two hosts and a"
@@ -121,12 +123,11 @@ final class LabBenchCommand implements Callable<Integer> {
   private int brokers;
 
   @Option(
-      names = "--disaster",
+      names = {"--fault", "--disaster"},
       split = ",",
-      converter = FaultConverter.class,
       paramLabel = "NAME",
       description = "Inject only these faults, such as kill-leader,partition.")
-  private List<SafetyFault> disasters = List.of(SafetyFault.values());
+  private List<SafetyFault> faults = List.of(SafetyFault.values());
 
   @Option(
       names = "--seed",
@@ -141,65 +142,22 @@ final class LabBenchCommand implements Callable<Integer> {
         "Directory in which the safety benchmark saves the state of all hosts after a"
             + " failed check (default: ${DEFAULT-VALUE})."
       })
-  private Path evidence = Path.of(System.getProperty("java.io.tmpdir"), "rulemaker-evidence");
-
-  /** Parses a benchmark name such as {@code fenced-outage}. */
-  static final class BenchmarkConverter implements ITypeConverter<BenchmarkKind> {
-    @Override
-    public BenchmarkKind convert(String word) {
-      return constant(BenchmarkKind.class, word);
-    }
-  }
-
-  /** Parses a stack name such as {@code rulemaker-kafka}. */
-  static final class StackName implements ITypeConverter<Stack> {
-    @Override
-    public Stack convert(String word) {
-      return constant(Stack.class, word);
-    }
-  }
-
-  /** Parses a fault name such as {@code kill-leader}. */
-  static final class FaultConverter implements ITypeConverter<SafetyFault> {
-    @Override
-    public SafetyFault convert(String word) {
-      return constant(SafetyFault.class, word);
-    }
-  }
-
-  private static <E extends Enum<E>> E constant(Class<E> type, String word) {
-    for (E constant : type.getEnumConstants()) {
-      if (toOptionValue(constant).equals(word)) {
-        return constant;
-      }
-    }
-    throw new TypeConversionException(
-        "invalid value ["
-            + word
-            + "]; expected one of "
-            + Arrays.stream(type.getEnumConstants())
-                .map(LabBenchCommand::toOptionValue)
-                .collect(Collectors.joining(", ")));
-  }
-
-  private static String toOptionValue(Enum<?> constant) {
-    return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
-  }
+  private Path evidence = DEFAULT_EVIDENCE;
 
   LabBenchCommand(Console console) {
-    this.console = console;
+    super(console);
   }
 
   @Override
   public Integer call() throws CommandFailure {
-    LabCommand.demand(stackName == Stack.PACEMAKER);
+    requireLab(stackName == Stack.PACEMAKER);
     Random random = new Random(seed == 0 ? System.nanoTime() : seed);
     Lab.removeAbandoned();
-    boolean inOrder = true;
-    for (BenchmarkKind benchmark : trials) {
-      inOrder &= run(benchmark, random);
+    boolean passed = true;
+    for (BenchmarkKind benchmark : benchmarks) {
+      passed &= run(benchmark, random);
     }
-    return inOrder ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
+    return exitCode(passed);
   }
 
   private boolean run(BenchmarkKind benchmark, Random random) throws CommandFailure {
@@ -210,55 +168,45 @@ final class LabBenchCommand implements Callable<Integer> {
     }
     try (WebCluster cluster =
         start(WebCluster.hosts(benchmark == BenchmarkKind.LOAD ? 3 : 2), benchmark)) {
-      OutageBenchmark outages = new OutageBenchmark(cluster, this::printLine, random);
-      return switch (benchmark) {
-        case OUTAGE -> printResult("outage", outages.powerOff(runs, false));
-        case FENCED_OUTAGE -> printResult("outage", outages.powerOff(runs, true));
-        case MOVE -> printResult("outage", outages.measurePlannedMove(runs));
-        case LOAD -> load(cluster);
-        case SAFETY ->
-            throw new IllegalStateException("the safety benchmark creates its own clusters");
-      };
+      if (benchmark == BenchmarkKind.LOAD) {
+        return load(cluster);
+      }
+      OutageBenchmark outages = new OutageBenchmark(cluster, this::print, random);
+      DurationStatistics result =
+          benchmark == BenchmarkKind.MOVE
+              ? outages.measurePlannedMove(runs)
+              : outages.powerOff(runs, benchmark == BenchmarkKind.FENCED_OUTAGE);
+      print("outage: " + result);
+      return true;
     }
   }
 
   private WebCluster start(List<LabHost> hosts, BenchmarkKind benchmark) throws CommandFailure {
-    long process = ProcessHandle.current().pid();
-    List<String> program = List.of(LabCommand.launcher());
-    LabPlan plan = new LabPlan("bench" + process, hosts, 256, program, process);
+    LabPlan plan = LabPlan.temporary("bench", hosts, 256, List.of(launcher()));
     WebCluster cluster = WebCluster.start(plan, stack(), 26);
     int executors = plan.executors().size();
-    printLine(
-        toOptionValue(benchmark)
-            + ", "
-            + cluster.stack().name()
-            + ", "
-            + plan.members().size()
-            + " hosts"
-            + (executors == 0 ? "" : " and " + executors + " executors"));
+    print(
+        "%s, %s, %s hosts%s"
+            .formatted(
+                benchmark,
+                cluster.stack().name(),
+                plan.members().size(),
+                executors == 0 ? "" : " and " + executors + " executors"));
     return cluster;
   }
 
-  private boolean printResult(String what, DurationStatistics figures) {
-    printLine(what + ": " + figures);
-    return true;
-  }
-
   private boolean load(WebCluster cluster) throws LabException {
-    int failovers = new CpuLoadTestRun(cluster, this::printLine).run(seconds, busy);
-    printLine("failovers and fencings in " + seconds + " s of full load: " + failovers);
+    int failovers = new CpuLoadTestRun(cluster, this::print).run(seconds, busy);
+    print("failovers and fencings in " + seconds + " s of full load: " + failovers);
     return failovers == 0;
   }
 
-  /**
-   * Injects either the faults that need executors or those that do not, and returns whether all
-   * runs were safe.
-   */
+  /** Injects the faults that do, or do not, need executors. Returns whether all runs were safe. */
   private boolean safety(List<LabHost> hosts, boolean onExecutors, Random random)
       throws CommandFailure {
     ClusterStack stack = stack();
     List<SafetyFault> suitable =
-        disasters.stream()
+        faults.stream()
             .filter(fault -> fault.needsExecutors() == onExecutors)
             .filter(fault -> fault.isSupportedBy(stack))
             .toList();
@@ -267,13 +215,13 @@ final class LabBenchCommand implements Callable<Integer> {
     }
     try (WebCluster cluster = start(hosts, BenchmarkKind.SAFETY)) {
       Evidence collector = new Evidence(cluster, evidence);
-      SafetyTestRun testRun = new SafetyTestRun(cluster, this::printLine, random, collector);
+      SafetyTestRun testRun = new SafetyTestRun(cluster, this::print, random, collector);
       testRun.prepare();
       List<SafetyTestRun.Result> results = new ArrayList<>();
       for (SafetyFault fault : suitable) {
         results.add(testRun.run(fault, runs));
       }
-      results.forEach(result -> printLine(result.toString()));
+      results.forEach(result -> print(result.toString()));
       return results.stream().allMatch(SafetyTestRun.Result::isSafe);
     }
   }
@@ -281,15 +229,10 @@ final class LabBenchCommand implements Callable<Integer> {
   private ClusterStack stack() throws CommandFailure {
     return switch (stackName) {
       case RULEMAKER -> new RulemakerStack();
-      case RULEMAKER_KAFKA -> new RulemakerStack(BrokerJars.classPath(), brokers);
+      case RULEMAKER_KAFKA -> new RulemakerStack(brokerClassPath(), brokers);
       case RULEMAKER_WATCHDOG -> RulemakerStack.withWatchdogs();
       case RULEMAKER_WITNESS -> RulemakerStack.withWitness();
       case PACEMAKER -> new PacemakerStack();
     };
-  }
-
-  private void printLine(String line) {
-    console.line(line);
-    console.flush();
   }
 }

@@ -7,14 +7,11 @@ import io.rulemaker.harness.lab.GuestImage;
 import io.rulemaker.harness.lab.Lab;
 import io.rulemaker.harness.lab.LabException;
 import io.rulemaker.harness.lab.LabHost;
+import io.rulemaker.harness.lab.LabIo;
 import io.rulemaker.harness.lab.LabPlan;
-import io.rulemaker.harness.lab.LabRequirements;
-import io.rulemaker.harness.lab.trial.PacemakerStack;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -105,10 +102,10 @@ final class LabCommand extends LabFaultCommands {
                       + ").")
           Path packages)
       throws CommandFailure {
-    demand(false);
+    requireLab(false);
     LabPlan plan = plan(hosts, executors, disk, links);
     if (kernel.equals("uml")) {
-      plan = plan.withGuests(guestImage(packages, console));
+      plan = plan.withGuests(guestImage(packages));
     } else if (!kernel.equals("shared")) {
       throw new CommandFailure(
           ExitCodes.USAGE, "Invalid kernel '" + kernel + "': expected shared or uml.");
@@ -128,16 +125,15 @@ final class LabCommand extends LabFaultCommands {
       name = "down",
       description = "Remove a lab and all its processes, files and network interfaces.")
   public void down() throws CommandFailure {
-    demand(false);
-    open();
-    Lab.remove(labName);
+    requireLab(false);
+    open().close();
   }
 
   @Command(
       name = "status",
       description = "Show the labs on this machine and the power state of their hosts.")
   public void status() throws CommandFailure {
-    demand(false);
+    requireLab(false);
     for (String name : Lab.names()) {
       Lab lab = Lab.open(name);
       console.line("lab " + name);
@@ -176,14 +172,8 @@ final class LabCommand extends LabFaultCommands {
       throws CommandFailure {
     Lab lab = host.equals(Lab.CLIENT) ? open() : open(host);
     console.flush();
-    try {
-      return new ProcessBuilder(lab.inside(host, command)).inheritIO().start().waitFor();
-    } catch (IOException e) {
-      throw new LabException("cannot run [" + command.get(0) + "]: " + e.getMessage(), e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new LabException("interrupted", e);
-    }
+    ProcessBuilder process = new ProcessBuilder(lab.inside(host, command)).inheritIO();
+    return LabIo.get("run '" + command.get(0) + "'", () -> process.start().waitFor());
   }
 
   private LabPlan plan(List<String> words, int executors, int disk, int links)
@@ -201,53 +191,12 @@ final class LabCommand extends LabFaultCommands {
       }
       if (executors < 0) {
         throw new IllegalArgumentException(
-            "invalid number of executors [" + executors + "]: expected 0 or more");
+            "invalid number of executors '" + executors + "': expected 0 or more");
       }
       hosts.addAll(LabPlan.executors(executors, hosts));
-      return new LabPlan(labName, hosts, disk, List.of(launcher()), 0, links);
+      return new LabPlan(labName, hosts, disk, List.of(launcher()), 0, links, null);
     } catch (IllegalArgumentException e) {
       throw new CommandFailure(ExitCodes.USAGE, e.getMessage(), e);
-    }
-  }
-
-  /**
-   * Builds the root image for guest kernels and returns its path.
-   *
-   * @param packages the directory with the packages to install, or null for those of this checkout
-   */
-  static Path guestImage(Path packages, Console console) throws CommandFailure {
-    Optional<String> obstacle = GuestImage.whyNot();
-    if (obstacle.isPresent()) {
-      throw new CommandFailure(ExitCodes.UNAVAILABLE, obstacle.get());
-    }
-    console.line("Preparing the guest image; the first build takes a few minutes.");
-    console.flush();
-    return GuestImage.build(
-        packages == null
-            ? Path.of(launcher()).resolveSibling(GuestImage.DEFAULT_PACKAGES)
-            : packages);
-  }
-
-  /** Returns the launcher script of this program, which the hosts use to start the service. */
-  static String launcher() throws CommandFailure {
-    return Optional.ofNullable(System.getenv("RULEMAKER_LAUNCHER"))
-        .orElseThrow(
-            () ->
-                new CommandFailure(
-                    ExitCodes.USAGE,
-                    "run the lab through the ./rulemaker launcher, which its hosts also use"));
-  }
-
-  /**
-   * Fails if this machine does not meet the requirements for a lab.
-   *
-   * @param peer whether the distribution's Corosync and Pacemaker are also required
-   */
-  static void demand(boolean peer) throws CommandFailure {
-    Optional<String> obstacle =
-        LabRequirements.whyNot().or(() -> peer ? PacemakerStack.whyNot() : Optional.empty());
-    if (obstacle.isPresent()) {
-      throw new CommandFailure(ExitCodes.UNAVAILABLE, obstacle.get());
     }
   }
 }

@@ -33,8 +33,7 @@ import picocli.CommandLine.Parameters;
       "69:this machine cannot run guest kernels",
       "105:the packages have not been built"
     })
-final class LabFailoverCommand implements Callable<Integer> {
-  private final Console console;
+final class LabFailoverCommand extends HarnessCommand implements Callable<Integer> {
 
   @Parameters(
       arity = "0..*",
@@ -74,10 +73,10 @@ final class LabFailoverCommand implements Callable<Integer> {
       paramLabel = "DIR",
       description =
           "Directory in which to keep the logs of a failed setup (default: ${DEFAULT-VALUE}).")
-  private Path evidence = Path.of(System.getProperty("java.io.tmpdir"), "rulemaker-evidence");
+  private Path evidence = DEFAULT_EVIDENCE;
 
   LabFailoverCommand(Console console) {
-    this.console = console;
+    super(console);
   }
 
   @Override
@@ -92,8 +91,8 @@ final class LabFailoverCommand implements Callable<Integer> {
     }
     FailoverTestRun.Options options =
         new FailoverTestRun.Options(
-            LabCommand.guestImage(packages, console),
-            List.of(LabCommand.launcher()),
+            guestImage(packages),
+            List.of(launcher()),
             Collections.nCopies(runs, faults).stream().flatMap(List::stream).toList(),
             !withoutFencing,
             evidence);
@@ -104,11 +103,6 @@ final class LabFailoverCommand implements Callable<Integer> {
       result.lines().forEach(this::print);
       passed &= result.violations().isEmpty();
     }
-    return passed ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
-  }
-
-  private void print(String line) {
-    console.line(line);
-    console.flush();
+    return exitCode(passed);
   }
 }

@@ -13,8 +13,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ScopeType;
 
 /** Commands that inject and clear faults on the hosts of a lab. */
-abstract class LabFaultCommands {
-  final Console console;
+abstract class LabFaultCommands extends HarnessCommand {
 
   @Option(
       names = "--lab",
@@ -25,7 +24,7 @@ abstract class LabFaultCommands {
   String labName;
 
   LabFaultCommands(Console console) {
-    this.console = console;
+    super(console);
   }
 
   @Command(
@@ -81,20 +80,13 @@ abstract class LabFaultCommands {
           boolean oneWay)
       throws CommandFailure {
     Lab lab = open(host);
-    for (String other : others == null ? otherHosts(host, lab) : others) {
+    for (String other : others == null ? lab.plan().hostsExcept(host) : others) {
       if (oneWay) {
         lab.network().cutOneWay(host, other);
       } else {
         lab.network().cut(host, other);
       }
     }
-  }
-
-  private static List<String> otherHosts(String host, Lab lab) {
-    return lab.plan().hosts().stream()
-        .map(other -> other.name())
-        .filter(other -> !other.equals(host))
-        .toList();
   }
 
   @Command(
@@ -135,7 +127,7 @@ abstract class LabFaultCommands {
       throws CommandFailure {
     if (!action.matches("start|stop")) {
       throw new CommandFailure(
-          ExitCodes.USAGE, "unknown action [" + action + "]: expected start or stop");
+          ExitCodes.USAGE, "unknown action '" + action + "': expected start or stop");
     }
     open(host).run(host, "lab-service", action);
   }
@@ -171,7 +163,7 @@ abstract class LabFaultCommands {
       throws CommandFailure {
     if (!action.matches("fill|empty")) {
       throw new CommandFailure(
-          ExitCodes.USAGE, "unknown action [" + action + "]: expected fill or empty");
+          ExitCodes.USAGE, "unknown action '" + action + "': expected fill or empty");
     }
     Lab lab = open(host);
     if (action.equals("fill")) {
@@ -203,22 +195,22 @@ abstract class LabFaultCommands {
               index = "3",
               paramLabel = "fail|hang|RC|ok",
               description = "Behavior of the action; RC is an exit code to return.")
-          String how)
+          String behavior)
       throws CommandFailure {
     Lab lab = open(host);
     if (agent.equals("fence_lab")) {
-      lab.faults().fenceAgent(host, action, how);
+      lab.faults().fenceAgent(host, action, behavior);
     } else {
-      lab.faults().agent(host, agent, action, how);
+      lab.faults().agent(host, agent, action, behavior);
     }
   }
 
-  /** Opens the lab named in the options. */
+  /** Opens the lab that {@code --lab} names. */
   final Lab open() throws LabException {
     return Lab.open(labName);
   }
 
-  /** Opens the lab named in the options and checks that it contains the given host. */
+  /** Opens the lab and checks that it contains the given host. */
   final Lab open(String host) throws LabException {
     Lab lab = open();
     lab.plan().host(host);

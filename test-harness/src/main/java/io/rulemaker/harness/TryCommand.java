@@ -10,19 +10,20 @@ import io.rulemaker.harness.differential.DifferentialRun;
 import io.rulemaker.harness.fuzz.FuzzRun;
 import io.rulemaker.harness.sim.InputFuzzer;
 import io.rulemaker.harness.sim.InterleavingExplorer;
+import io.rulemaker.harness.sim.InterleavingExplorer.ExplorationCase;
 import io.rulemaker.harness.sim.LivenessRun;
-import io.rulemaker.harness.sim.ParallelSimulationRunner;
 import io.rulemaker.harness.sim.SimulationRun;
 import io.rulemaker.harness.sim.SimulationVerdict;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ScopeType;
@@ -34,14 +35,12 @@ import picocli.CommandLine.ScopeType;
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
     description = "Run randomized scheduler and cluster tests (for developers).")
-final class TryCommand {
+final class TryCommand extends HarnessCommand {
   private static final long NOW = 1_700_000_000L;
   private static final long IDLE_PERIOD_MS = 10_000;
 
-  private final Console console;
-
   TryCommand(Console console) {
-    this.console = console;
+    super(console);
   }
 
   @Command(
@@ -65,17 +64,17 @@ final class TryCommand {
               names = "--out",
               required = true,
               description = "Directory to which differences are written.")
-          Path folder,
+          Path directory,
       @Option(
               names = "--no-minimize",
               description = "Report differences without minimizing the cluster.")
-          boolean whole,
+          boolean noMinimize,
       @Option(
               names = "--changed",
               paramLabel = "NUMBER",
               description =
                   "Compare this many random mutations of each file instead of the file itself.")
-          Integer changed,
+          Integer mutations,
       @Parameters(
               arity = "0..*",
               paramLabel = "FILE",
@@ -87,22 +86,17 @@ final class TryCommand {
           ExitCodes.NO_SUCH_THING,
           "crm_simulate is not installed: install the package pacemaker-cli-utils");
     }
-    DifferentialRun run = new DifferentialRun(folder, console::line, !whole, NOW);
+    DifferentialRun run = new DifferentialRun(directory, this::print, !noMinimize, NOW);
     DifferentialRun.Result result =
         files == null
             ? run.run(first, first + count)
-            : changed == null ? run.run(files) : run.runMutated(files, changed);
-    console.line(
-        result.decided()
-            + " clusters scheduled by both, "
-            + result.equal()
-            + " identical, "
-            + result.rejected()
-            + " rejected by crm_simulate, known differences "
-            + result.known()
-            + ", unexplained "
-            + result.unexplained());
-    return result.unexplained() == 0 ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
+            : mutations == null ? run.run(files) : run.runMutated(files, mutations);
+    print(
+        "%s clusters scheduled by both, %s identical, %s rejected by crm_simulate, "
+                .formatted(result.decided(), result.equal(), result.rejected())
+            + "known differences %s, unexplained %s"
+                .formatted(result.known(), result.unexplained()));
+    return exitCode(result.unexplained() == 0);
   }
 
   @Command(
@@ -124,14 +118,14 @@ final class TryCommand {
               names = "--out",
               required = true,
               description = "Directory in which to save inputs that cause a crash.")
-          Path folder,
+          Path directory,
       @Parameters(
               arity = "0..*",
               paramLabel = "FILE",
               description = "Recorded clusters to corrupt in addition to random ones.")
           List<Path> files)
       throws CommandFailure, CibException, IOException {
-    FuzzRun run = new FuzzRun(folder, console::line, files == null ? List.of() : files);
+    FuzzRun run = new FuzzRun(directory, this::print, files == null ? List.of() : files);
     FuzzRun.Result result = run.run(first, first + count);
     console.line(
         "%s scheduled, %s rejected, %s crashed, %s too slow; slowest %s ms"
@@ -141,7 +135,7 @@ final class TryCommand {
                 result.crashed(),
                 result.tooSlow(),
                 result.slowestMs()));
-    return result.crashed() + result.tooSlow() == 0 ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
+    return exitCode(result.crashed() + result.tooSlow() == 0);
   }
 
   @Command(
@@ -156,11 +150,7 @@ final class TryCommand {
         "1:an invariant was violated, or a cluster did not converge"
       })
   int faults(
-      @Option(names = "--seed", defaultValue = "1", description = "First random seed.") long seed,
-      @Option(names = "--count", defaultValue = "1", description = "Number of seeds to run.")
-          long count,
-      @Option(names = "--trace", description = "Print a trace of all events.") boolean trace,
-      @Option(names = "--all", description = "Also report seeds that pass.") boolean all,
+      @Mixin Seeds seeds,
       @Option(
               names = "--witness",
               description = "Simulate only clusters of two members and a witness.")
@@ -178,10 +168,9 @@ final class TryCommand {
           "--witness cannot be combined with --liveness, which includes clusters with a witness.");
     }
     if (liveness) {
-      return live(seed, count, trace, all, LivenessRun::run);
+      return simulate(seeds, LivenessRun::run);
     }
-    return live(
-        seed, count, trace, all, witness ? SimulationRun::runWithWitness : SimulationRun::run);
+    return simulate(seeds, witness ? SimulationRun::runWithWitness : SimulationRun::run);
   }
 
   @Command(
@@ -193,17 +182,13 @@ final class TryCommand {
       },
       exitCodeList = {"0:all seeds passed", "1:a service failed, or a cluster did not converge"})
   int inputs(
-      @Option(names = "--seed", defaultValue = "1", description = "First random seed.") long seed,
-      @Option(names = "--count", defaultValue = "1", description = "Number of seeds to run.")
-          long count,
+      @Mixin Seeds seeds,
       @Option(
               names = "--length",
               defaultValue = "200",
               description = "Number of inputs per cluster (default: 200).")
-          int length,
-      @Option(names = "--trace", description = "Print a trace of all events.") boolean trace,
-      @Option(names = "--all", description = "Also report seeds that pass.") boolean all) {
-    return live(seed, count, trace, all, (number, lines) -> InputFuzzer.run(number, length, lines));
+          int length) {
+    return simulate(seeds, (seed, trace) -> InputFuzzer.run(seed, length, trace));
   }
 
   @Command(
@@ -232,13 +217,12 @@ final class TryCommand {
           int late) {
     long failed = 0;
     for (int size : sizes) {
-      for (InterleavingExplorer.ExplorationCase explorationCase :
-          InterleavingExplorer.ExplorationCase.of(size)) {
+      for (ExplorationCase explorationCase : ExplorationCase.of(size)) {
         long beginNs = System.nanoTime();
         InterleavingExplorer.Result result =
             InterleavingExplorer.run(explorationCase, late, console::line);
         failed += result.failed();
-        console.line(
+        print(
             String.format(
                 Locale.ROOT,
                 "%s: %d orderings, %d distinct, %d failed, %.1f s",
@@ -247,41 +231,51 @@ final class TryCommand {
                 result.distinct(),
                 result.failed(),
                 (System.nanoTime() - beginNs) / 1e9));
-        console.flush();
       }
     }
-    return failed == 0 ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
+    return exitCode(failed == 0);
   }
 
-  /** Runs the simulation for one seed. The trace consumer may be null. */
-  private interface SeededSimulation {
-    SimulationVerdict run(long seed, Consumer<String> trace);
+  /** The options of the commands that simulate a range of seeds. */
+  static final class Seeds {
+    @Option(
+        names = "--seed",
+        paramLabel = "<seed>",
+        defaultValue = "1",
+        description = "First random seed.")
+    long first;
+
+    @Option(names = "--count", defaultValue = "1", description = "Number of seeds to run.")
+    long count;
+
+    @Option(names = "--trace", description = "Print a trace of all events.")
+    boolean trace;
+
+    @Option(names = "--all", description = "Also report seeds that pass.")
+    boolean all;
   }
 
-  private int live(long seed, long count, boolean trace, boolean all, SeededSimulation simulation) {
-    if (trace) {
-      List<SimulationVerdict> verdicts =
-          LongStream.range(seed, seed + count)
-              .mapToObj(number -> simulation.run(number, console::line))
-              .peek(this::printResult)
-              .toList();
-      return verdicts.stream().allMatch(SimulationVerdict::clean)
-          ? ExitCodes.OK
-          : ExitCodes.PROBLEM_FOUND;
-    }
-    ParallelSimulationRunner.Result result =
-        ParallelSimulationRunner.run(
-            seed,
-            count,
-            number -> simulation.run(number, null),
+  /** Runs a simulation, which takes a seed and a trace consumer or null, for each seed. */
+  private int simulate(
+      Seeds seeds, BiFunction<Long, Consumer<String>, SimulationVerdict> simulation) {
+    AtomicLong failed = new AtomicLong();
+    LongStream range = LongStream.range(seeds.first, seeds.first + seeds.count);
+    (seeds.trace ? range : range.parallel())
+        .mapToObj(seed -> simulation.apply(seed, seeds.trace ? console::line : null))
+        .forEachOrdered(
             verdict -> {
-              if (all || count == 1 || !verdict.clean()) {
-                console.line(verdict.line());
-                console.flush(); // thousands of seeds take many minutes
+              failed.addAndGet(verdict.clean() ? 0 : 1);
+              if (seeds.trace && verdict.defect() != null) {
+                verdict.defect().printStackTrace(console.out());
+              }
+              if (seeds.trace || seeds.all || seeds.count == 1 || !verdict.clean()) {
+                print(verdict.line());
               }
             });
-    console.line(result.seeds() + " seeds, " + result.failed().size() + " failed");
-    return result.failed().isEmpty() ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
+    if (!seeds.trace) {
+      print(seeds.count + " seeds, " + failed + " failed");
+    }
+    return exitCode(failed.get() == 0);
   }
 
   @Command(
@@ -328,29 +322,12 @@ final class TryCommand {
           boolean kafka)
       throws InterruptedException, CommandFailure {
     ExecutorBench.Size size = new ExecutorBench.Size(count, lost, places);
-    Consumer<String> out =
-        line -> {
-          console.line(line);
-          console.flush();
-        };
-    long limitMs = limitSeconds * 1000L;
+    ExecutorBench bench =
+        new ExecutorBench(size, limitSeconds * 1000L, IDLE_PERIOD_MS, this::print);
     try {
-      ExecutorBench bench =
-          kafka
-              ? ExecutorBench.onBroker(size, BrokerJars.classPath(), limitMs, IDLE_PERIOD_MS, out)
-              : ExecutorBench.inProcess(size, limitMs, IDLE_PERIOD_MS, out);
-      return bench.run() ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
+      return exitCode(kafka ? bench.runOnBroker(brokerClassPath()) : bench.runInProcess());
     } catch (IOException | LinkException e) {
       throw new CommandFailure(ExitCodes.UNAVAILABLE, e.getMessage(), e);
     }
-  }
-
-  private void printResult(SimulationVerdict verdict) {
-    if (verdict.defect() != null) {
-      StringWriter stack = new StringWriter();
-      verdict.defect().printStackTrace(new PrintWriter(stack));
-      console.line(stack.toString());
-    }
-    console.line(verdict.line());
   }
 }

@@ -138,7 +138,7 @@ class ArchitectureTest {
             "io.rulemaker.scheduler.config..", "io.rulemaker.scheduler.status..")
         .should()
         .callMethodWhere(changes(type(Observation.class)))
-        .because("what the status says of a resource is no decision")
+        .because("decisions must not change the observed state")
         .check(product);
   }
 
@@ -157,7 +157,7 @@ class ArchitectureTest {
         .callMethod(Cluster.class, "prefer", LocationPreference.class)
         .orShould()
         .callMethod(Cluster.class, "colocate", Colocation.class)
-        .because("actions follow the placement of resources, and not the other way round")
+        .because("actions are derived from the placement, which must be final by then")
         .check(product);
   }
 

@@ -31,8 +31,9 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutionException;
@@ -62,42 +63,27 @@ final class BenchNetwork implements AutoCloseable {
   private final AtomicLong messages = new AtomicLong();
   private final AtomicLong bytes = new AtomicLong();
   private final AtomicLong decisions = new AtomicLong();
+
   private final AtomicLong views = new AtomicLong();
   private final Deque<String> notes = new ArrayDeque<>();
   private final Function<String, MemberChannel> channels;
 
-  /** Creates a network whose participants are all in this process. */
-  BenchNetwork() {
-    this(null);
-  }
-
-  /**
-   * Creates a network whose participants may be in this or other processes.
-   *
-   * @param channels creates the channel of a participant
-   */
+  /** Creates a network. {@code channels} creates each channel; null connects all directly. */
   BenchNetwork(Function<String, MemberChannel> channels) {
     this.channels = channels;
   }
 
-  /** Adds a participant, which sees the others after the next {@link #show}. */
+  /** Adds a participant, which sees the others after the next {@link #publishView}. */
   void attach(String name, Participant participant) {
     benchNodes.put(name, new BenchNode(name, participant));
   }
 
-  /**
-   * Opens the channels, several in parallel.
-   *
-   * @throws LinkException if a channel cannot be opened
-   */
+  /** Opens the channels, several in parallel. */
   void open() throws InterruptedException, LinkException {
     ExecutorService opening = Executors.newFixedThreadPool(MAX_CONCURRENT_OPENS);
     try {
       List<Future<Object>> all =
-          opening.invokeAll(
-              benchNodes.values().stream()
-                  .map(station -> (Callable<Object>) station::openChannel)
-                  .toList());
+          benchNodes.values().stream().map(node -> opening.submit(node::openChannel)).toList();
       for (Future<Object> each : all) {
         each.get();
       }
@@ -108,37 +94,45 @@ final class BenchNetwork implements AutoCloseable {
     }
   }
 
-  /** Sends the new view to all participants. Members are the most senior in it. */
-  void show() {
+  /** Sends the new view to all participants. Members come first in it, as the most senior. */
+  void publishView() {
     ClusterView view = new ClusterView(views.incrementAndGet(), List.copyOf(benchNodes.keySet()));
-    benchNodes.values().forEach(station -> station.see(view));
+    benchNodes.values().forEach(node -> node.see(view));
   }
 
   /** Removes participants and their resources abruptly, and sends the new view to the others. */
   void removeAbruptly(Collection<String> names) {
-    names.forEach(name -> benchNodes.remove(name).gone = true);
-    show();
+    names.forEach(name -> benchNodes.remove(name).removed = true);
+    publishView();
   }
 
   /** Returns the number of running resources. */
   int running() {
-    return benchNodes.values().stream().mapToInt(station -> station.running.size()).sum();
+    return benchNodes.values().stream().mapToInt(node -> node.running.size()).sum();
   }
 
   void ask(String name, Command command, Consumer<Reply> answer) {
-    BenchNode station = benchNodes.get(name);
-    station.thread.execute(
+    BenchNode node = benchNodes.get(name);
+    node.thread.execute(
         () -> {
-          station.questions.put(++station.asked, answer);
-          station.step(new MemberInput.ClientRequest(station.asked, command));
+          node.pendingRequests.put(++node.lastRequestId, answer);
+          node.step(new MemberInput.ClientRequest(node.lastRequestId, command));
         });
+  }
+
+  /** Returns the state that a participant reports; empty if it rejects the query or times out. */
+  Optional<Reply.State> state(String name, long timeoutMs) {
+    CompletableFuture<Reply> answer = new CompletableFuture<>();
+    ask(name, new Command.Query(), answer::complete);
+    Reply reply = answer.completeOnTimeout(null, timeoutMs, TimeUnit.MILLISECONDS).join();
+    return reply instanceof Reply.State state ? Optional.of(state) : Optional.empty();
   }
 
   Map<String, Long> counts() {
     return Map.of("messages", messages.get(), "bytes", bytes.get(), "decisions", decisions.get());
   }
 
-  private synchronized void keep(String note) {
+  private synchronized void retainNote(String note) {
     if (notes.size() == MAX_RETAINED_NOTES) {
       notes.remove();
     }
@@ -152,10 +146,10 @@ final class BenchNetwork implements AutoCloseable {
 
   @Override
   public void close() {
-    for (BenchNode station : benchNodes.values()) {
-      station.gone = true;
-      if (station.channel != null) {
-        station.channel.close();
+    for (BenchNode node : benchNodes.values()) {
+      node.removed = true;
+      if (node.channel != null) {
+        node.channel.close();
       }
     }
     memberThread.shutdownNow();
@@ -178,16 +172,16 @@ final class BenchNetwork implements AutoCloseable {
     final Participant participant;
     final ExecutorService thread;
     final Set<String> running = ConcurrentHashMap.newKeySet();
-    final Map<Long, Consumer<Reply>> questions = new HashMap<>();
-    final ConnectionAgent connections = new ConnectionAgent(later());
+    final Map<Long, Consumer<Reply>> pendingRequests = new HashMap<>();
+    final ConnectionAgent connections = new ConnectionAgent(taskTimer());
     final LocalExecutor executor;
     private final MemberChannel channel;
     private final SchedulerSession scheduler =
         new SchedulerSession(new Scheduler(PolicySet.builtIn()));
     private boolean leads;
     private final Map<String, ScheduledFuture<?>> timers = new HashMap<>();
-    volatile boolean gone;
-    long asked;
+    volatile boolean removed;
+    long lastRequestId;
     private List<String> seen = List.of();
 
     BenchNode(String name, Participant participant) {
@@ -206,7 +200,7 @@ final class BenchNetwork implements AutoCloseable {
       this.executor =
           new LocalExecutor(
               agents,
-              later(),
+              taskTimer(),
               report -> thread.execute(() -> step(new MemberInput.LocalEvent(report))));
     }
 
@@ -226,7 +220,7 @@ final class BenchNetwork implements AutoCloseable {
       return this;
     }
 
-    private TaskTimer later() {
+    private TaskTimer taskTimer() {
       return (delayMs, task) -> {
         ScheduledFuture<?> waiting = after(delayMs, task);
         return () -> waiting.cancel(false);
@@ -276,10 +270,10 @@ final class BenchNetwork implements AutoCloseable {
     }
 
     void step(MemberInput input) {
-      if (!gone) {
-        List<MemberOutput> wanted = participant.step(input, System.currentTimeMillis());
+      if (!removed) {
+        List<MemberOutput> outputs = participant.step(input, System.currentTimeMillis());
         reportLeadership();
-        wanted.forEach(this::execute);
+        outputs.forEach(this::execute);
       }
     }
 
@@ -297,14 +291,10 @@ final class BenchNetwork implements AutoCloseable {
         transmit(null, wire.write(new Envelope(name, 0, cast.message())));
       } else if (output instanceof MemberOutput.Store store) {
         thread.execute(() -> step(new MemberInput.Stored(store.writeId())));
-      } else if (output instanceof MemberOutput.Decide outputRequest) {
-        thread.execute(
-            () ->
-                step(
-                    new MemberInput.Decided(
-                        outputRequest.requestId(), scheduler.decide(outputRequest.snapshot()))));
-      } else if (output instanceof MemberOutput.AdvanceTerm promise) {
-        executor.obey(promise.term());
+      } else if (output instanceof MemberOutput.Decide decide) {
+        thread.execute(() -> decide(decide));
+      } else if (output instanceof MemberOutput.AdvanceTerm advance) {
+        executor.obey(advance.term());
       } else if (output instanceof MemberOutput.Perform perform) {
         if (leads) {
           channel.confirm(() -> executor.perform(perform.action()));
@@ -312,17 +302,9 @@ final class BenchNetwork implements AutoCloseable {
           executor.perform(perform.action());
         }
       } else if (output instanceof MemberOutput.ClientResponse answer) {
-        questions.remove(answer.request()).accept(answer.reply());
+        pendingRequests.remove(answer.request()).accept(answer.reply());
       } else if (output instanceof MemberOutput.SetTimer timer) {
-        cancel(timer.timer());
-        timers.put(
-            timer.timer(),
-            after(
-                timer.delayMs(),
-                () -> {
-                  timers.remove(timer.timer());
-                  step(new MemberInput.TimerFired(timer.timer()));
-                }));
+        setTimer(timer.timer(), timer.delayMs());
       } else if (output instanceof MemberOutput.CancelTimer timer) {
         cancel(timer.timer());
       } else if (output instanceof MemberOutput.Publish publish
@@ -330,8 +312,12 @@ final class BenchNetwork implements AutoCloseable {
         decisions.incrementAndGet();
       } else if (output instanceof MemberOutput.Publish publish
           && publish.effect() instanceof Effect.Note note) {
-        keep(name + ": " + note.text());
+        retainNote(name + ": " + note.text());
       }
+    }
+
+    private void decide(MemberOutput.Decide request) {
+      step(new MemberInput.Decided(request.requestId(), scheduler.decide(request.snapshot())));
     }
 
     /** Sends a message to one participant, or to all in the view if {@code to} is null. */
@@ -343,11 +329,18 @@ final class BenchNetwork implements AutoCloseable {
       }
     }
 
+    private void setTimer(String timer, long delayMs) {
+      cancel(timer);
+      Runnable fire =
+          () -> {
+            timers.remove(timer);
+            step(new MemberInput.TimerFired(timer));
+          };
+      timers.put(timer, after(delayMs, fire));
+    }
+
     private void cancel(String timer) {
-      ScheduledFuture<?> waiting = timers.remove(timer);
-      if (waiting != null) {
-        waiting.cancel(false);
-      }
+      Optional.ofNullable(timers.remove(timer)).ifPresent(waiting -> waiting.cancel(false));
     }
   }
 }

@@ -10,7 +10,6 @@ import io.rulemaker.transport.kafka.KafkaSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +21,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class BrokerFleet implements ExecutorFleet {
   private static final int EXIT_TIMEOUT_S = 10;
+  private static final int LEASE_MS = KafkaSettings.DEFAULT_FAILURE_TIMEOUT_MS;
 
   private final int count;
   private final int lost;
@@ -30,11 +30,7 @@ final class BrokerFleet implements ExecutorFleet {
   private final BenchNetwork network;
   private final Map<String, Process> hosts = new LinkedHashMap<>();
 
-  /**
-   * Starts the broker.
-   *
-   * @param classPath the class path of Kafka's server jars
-   */
+  /** Starts a broker from the Kafka server jars on the given class path. */
   BrokerFleet(int count, int lost, String classPath)
       throws IOException, InterruptedException, LinkException {
     this.count = count;
@@ -47,15 +43,7 @@ final class BrokerFleet implements ExecutorFleet {
 
   static MemberChannel channel(String name, String broker, Path key, boolean executor) {
     return new KafkaChannel(
-        new KafkaSettings(
-            name,
-            "bench",
-            broker,
-            Map.of(),
-            1,
-            key,
-            KafkaSettings.DEFAULT_FAILURE_TIMEOUT_MS,
-            executor));
+        new KafkaSettings(name, "bench", broker, Map.of(), 1, key, LEASE_MS, executor));
   }
 
   private Path key() {
@@ -69,34 +57,36 @@ final class BrokerFleet implements ExecutorFleet {
 
   @Override
   public long leaseMs() {
-    return KafkaSettings.DEFAULT_FAILURE_TIMEOUT_MS;
+    return LEASE_MS;
   }
 
   @Override
   public void start() throws IOException, InterruptedException, LinkException {
     network.open();
-    begin("executors to be killed", 0, lost);
-    begin("other executors", lost, count);
+    hosts.put("executors to be killed", startExecutors(0, lost));
+    hosts.put("other executors", startExecutors(lost, count));
   }
 
-  private void begin(String what, int from, int to) throws IOException {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx1g", "-Xss256k"));
-    command.addAll(List.of("-cp", System.getProperty("java.class.path")));
-    command.add(ExecutorProcess.class.getName());
-    command.addAll(List.of(broker.address(), key().toString()));
-    command.addAll(List.of(String.valueOf(from), String.valueOf(to)));
-    Process process =
-        new ProcessBuilder(command)
-            .redirectErrorStream(true)
-            .redirectOutput(directory.resolve("executors-" + from + ".log").toFile())
-            .start();
-    hosts.put(what, process);
+  private Process startExecutors(int from, int to) throws IOException {
+    return BenchProcess.start(
+        List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx1g", "-Xss256k"),
+        BrokerFleet.class,
+        List.of(broker.address(), key().toString(), String.valueOf(from), String.valueOf(to)),
+        directory.resolve("executors-" + from + ".log"));
+  }
+
+  /** Runs executors. Arguments: broker address, key file, first index, and exclusive end index. */
+  public static void main(String[] args) throws InterruptedException, IOException, LinkException {
+    BenchNetwork network = new BenchNetwork(name -> channel(name, args[0], Path.of(args[1]), true));
+    for (String name : ExecutorFleet.names(Integer.parseInt(args[2]), Integer.parseInt(args[3]))) {
+      network.attach(name, ExecutorFleet.executor(name, LEASE_MS));
+    }
+    network.open();
+    BenchProcess.haltWithParent();
   }
 
   @Override
-  public void lose() throws InterruptedException {
+  public void killSome() throws InterruptedException {
     Process first = hosts.values().iterator().next();
     first.destroyForcibly();
     first.waitFor(EXIT_TIMEOUT_S, TimeUnit.SECONDS);
@@ -112,16 +102,10 @@ final class BrokerFleet implements ExecutorFleet {
   }
 
   @Override
-  public void close() {
-    for (Process process : hosts.values()) {
-      process.destroyForcibly();
-    }
+  public void close() throws IOException {
+    hosts.values().forEach(Process::destroyForcibly);
     network.close();
     broker.close();
-    try {
-      PrivateFiles.delete(directory);
-    } catch (IOException e) {
-      System.err.println("cannot remove [" + directory + "]: " + e.getMessage());
-    }
+    PrivateFiles.delete(directory);
   }
 }

@@ -22,6 +22,7 @@ import java.util.TreeMap;
  */
 final class BusMember {
   private static final int RESOURCES = 20;
+  private static final int JGROUPS_LEASE_MS = LinkSettings.DEFAULT_FAILURE_TIMEOUT_MS;
 
   private BusMember() {}
 
@@ -37,10 +38,7 @@ final class BusMember {
       members.put(member[0], member[1]);
     }
     open(args[0], Path.of(args[1]), args[2], members);
-    while (System.in.read() >= 0) {
-      // no input is expected; EOF means that the parent process has exited
-    }
-    Runtime.getRuntime().halt(0);
+    BenchProcess.haltWithParent();
   }
 
   /** Starts a member in this process. */
@@ -48,9 +46,7 @@ final class BusMember {
       throws InterruptedException, LinkException {
     BenchNetwork network = new BenchNetwork(each -> channel(bus, key, each, members));
     int leaseMs =
-        bus.equals("jgroups")
-            ? LinkSettings.DEFAULT_FAILURE_TIMEOUT_MS
-            : KafkaSettings.DEFAULT_FAILURE_TIMEOUT_MS;
+        bus.equals("jgroups") ? JGROUPS_LEASE_MS : KafkaSettings.DEFAULT_FAILURE_TIMEOUT_MS;
     QuorumCounter.Settings votes =
         new QuorumCounter.Settings(Set.copyOf(members.keySet()), false, false, false, null);
     network.attach(
@@ -67,13 +63,7 @@ final class BusMember {
       String bus, Path key, String name, Map<String, String> members) {
     return bus.equals("jgroups")
         ? new JGroupsChannel(
-            new LinkSettings(
-                name,
-                "bench",
-                members.get(name),
-                members,
-                key,
-                LinkSettings.DEFAULT_FAILURE_TIMEOUT_MS))
+            new LinkSettings(name, "bench", members.get(name), members, key, JGROUPS_LEASE_MS))
         : BrokerFleet.channel(name, bus, key, false);
   }
 }

@@ -4,6 +4,7 @@ import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibReader;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
+import io.rulemaker.harness.generate.Elements;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Locale;
@@ -24,10 +25,7 @@ record ExecutorCluster(int executors, int places) {
     return String.format(Locale.ROOT, "x%04d", number);
   }
 
-  /**
-   * Returns a CIB for a cluster without executors, with the given number of unconstrained
-   * resources.
-   */
+  /** Returns a CIB with unconstrained resources and no executors. */
   static Element plain(int resources) {
     return new ExecutorCluster(resources, 0).cib("");
   }
@@ -86,38 +84,28 @@ record ExecutorCluster(int executors, int places) {
     return constraints.toString();
   }
 
-  /**
-   * Returns the number of resources that are started and monitored on nodes other than the given
-   * ones.
-   */
-  static int monitored(Element cib, Collection<String> without) {
+  /** Returns the number of resources that are started and monitored outside the excluded nodes. */
+  static int monitored(Element cib, Collection<String> excludedNodes) {
     Set<String> found = new HashSet<>();
     for (Element state : cib.child("status").children("node_state")) {
-      if (!without.contains(state.get("uname"))) {
-        state.walk(
-            entry -> {
-              if (entry.is("lrm_resource") && isMonitored(entry)) {
-                found.add(entry.id());
-              }
-            });
+      if (!excludedNodes.contains(state.get("uname"))) {
+        Elements.find(state, "lrm_resource").stream()
+            .filter(ExecutorCluster::isMonitored)
+            .forEach(history -> found.add(history.id()));
       }
     }
     return found.size();
   }
 
-  /**
-   * Returns whether an operation history shows a benchmark resource as running with a recurring
-   * monitor.
-   */
   private static boolean isMonitored(Element history) {
     boolean started = false;
-    boolean repeats = false;
+    boolean monitored = false;
     for (Element entry : history.children("lrm_rsc_op")) {
-      boolean well = "0".equals(entry.get("rc-code"));
-      started |= well && "start".equals(entry.get("operation"));
-      repeats |= well && MONITOR_INTERVAL_MS.equals(entry.get("interval"));
+      boolean succeeded = "0".equals(entry.get("rc-code"));
+      started |= succeeded && "start".equals(entry.get("operation"));
+      monitored |= succeeded && MONITOR_INTERVAL_MS.equals(entry.get("interval"));
     }
     // Also require a start, because the history of a stopped resource keeps its last monitor.
-    return started && repeats && history.id().startsWith("r");
+    return started && monitored && history.id().startsWith("r");
   }
 }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/** The executors of a benchmark, the first of which can be made to fail all at once. */
+/** The executors of a benchmark. Those with the lowest indexes can be killed all at once. */
 interface ExecutorFleet extends AutoCloseable {
 
   /** Returns the network to which the leader must be attached before {@link #start}. */
@@ -20,25 +20,25 @@ interface ExecutorFleet extends AutoCloseable {
   void start() throws IOException, InterruptedException, LinkException;
 
   /** Terminates the executors that are designated to fail. */
-  void lose() throws InterruptedException;
+  void killSome() throws InterruptedException;
 
   /** Returns the child processes, keyed by role. */
   Map<String, ProcessHandle> processes();
 
   @Override
-  void close();
+  void close() throws IOException;
 
   /** Returns the names of the executors in a range of 0-based indexes, excluding {@code to}. */
   static List<String> names(int from, int to) {
     return IntStream.range(from, to).mapToObj(ExecutorCluster::name).toList();
   }
 
-  /**
-   * Runs all executors in this process, without a real network.
-   *
-   * @param count the number of executors
-   * @param lost the number of executors designated to fail
-   */
+  /** Returns an executor that waits for a leader for longer than the benchmark runs. */
+  static ExecutorNode executor(String name, long leaseMs) {
+    return new ExecutorNode(ExecutorBench.settings(name, leaseMs), 600_000, null);
+  }
+
+  /** Runs {@code count} executors in this process, of which {@code lost} are designated to fail. */
   record InProcess(BenchNetwork network, int count, int lost) implements ExecutorFleet {
     @Override
     public long leaseMs() {
@@ -48,14 +48,13 @@ interface ExecutorFleet extends AutoCloseable {
     @Override
     public void start() {
       for (String name : names(0, count)) {
-        network.attach(
-            name, new ExecutorNode(ExecutorBench.settings(name, leaseMs()), 600_000, null));
+        network.attach(name, executor(name, leaseMs()));
       }
-      network.show();
+      network.publishView();
     }
 
     @Override
-    public void lose() {
+    public void killSome() {
       network.removeAbruptly(names(0, lost));
     }
 

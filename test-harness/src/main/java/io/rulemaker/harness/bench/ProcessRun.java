@@ -31,7 +31,7 @@ record ProcessRun(double wallSeconds, double cpuSeconds, long peakMegabytes, int
     Duration cpu = Duration.ZERO;
     boolean stopped = false;
     while (!process.waitFor(POLL_MS, TimeUnit.MILLISECONDS)) {
-      peak = Math.max(peak, peakKilobytes(process.pid()));
+      peak = Math.max(peak, kilobytes(process.pid(), "VmHWM"));
       cpu = process.info().totalCpuDuration().orElse(cpu);
       if (System.nanoTime() - start > limit.toNanos()) {
         process.destroyForcibly();
@@ -43,17 +43,15 @@ record ProcessRun(double wallSeconds, double cpuSeconds, long peakMegabytes, int
         wall, cpu.toMillis() / 1e3, peak / 1024, stopped ? -1 : process.exitValue());
   }
 
-  private static long peakKilobytes(long pid) {
+  /** Returns a memory field of {@code /proc/PID/status}; 0 if the process has exited. */
+  static long kilobytes(long pid, String field) {
     try {
-      for (String line : Files.readAllLines(Path.of("/proc/" + pid + "/status"))) {
-        if (line.startsWith("VmHWM:")) {
-          return Long.parseLong(line.replaceAll("\\D", ""));
-        }
-      }
+      return Files.readAllLines(Path.of("/proc/" + pid + "/status")).stream()
+          .filter(line -> line.startsWith(field + ":"))
+          .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
+          .sum();
     } catch (IOException e) {
-      // The process exited between two samples; the caller keeps the previous peak.
       return 0;
     }
-    return 0;
   }
 }

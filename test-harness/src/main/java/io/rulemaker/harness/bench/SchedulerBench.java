@@ -28,14 +28,20 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.IntConsumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** Times decisions on large clusters and prints a table of medians. */
-public final class SchedulerBench {
+/**
+ * Times decisions on large clusters and prints a table of medians.
+ *
+ * @param simulate the command that starts Rulemaker's {@code simulate}, without options
+ * @param runs the number of measured runs of each command
+ * @param limit the time after which a process is killed
+ */
+public record SchedulerBench(List<String> simulate, PrintWriter out, int runs, Duration limit) {
   private static final long NOW = 1_700_000_000L;
 
-  /**
-   * The number of elements and probes above which the graph is streamed instead of kept in memory.
-   */
+  /** Above this number of elements and probes, the graph is streamed instead of stored. */
   private static final long STREAMING_THRESHOLD = 1_000_000;
 
   /** The CPU time allowed for JIT warm-up, in seconds. */
@@ -46,39 +52,15 @@ public final class SchedulerBench {
 
   private static final Path PEER = Path.of("/usr/sbin/crm_simulate");
 
-  private final List<String> own;
-  private final Path directory;
-  private final PrintWriter out;
-  private final int runs;
-  private final Duration limit;
-
-  /**
-   * Creates a benchmark.
-   *
-   * @param own the command that starts Rulemaker's {@code simulate}, without options
-   * @param directory the directory for the generated clusters
-   * @param runs the number of measured runs of each command, whose median is printed
-   * @param limit the time after which a process is killed
-   */
-  public SchedulerBench(
-      List<String> own, Path directory, PrintWriter out, int runs, Duration limit) {
-    this.own = List.copyOf(own);
-    this.directory = directory;
-    this.out = out;
-    this.runs = runs;
-    this.limit = limit;
-  }
-
   /** The size and initial state of a generated cluster. */
   public record Size(boolean running, int nodes, int resources) {
     /** Parses {@code start-64x1000} or {@code running-64x1000}. */
     public static Size parse(String text) {
-      var matcher = java.util.regex.Pattern.compile("(start|running)-(\\d+)x(\\d+)").matcher(text);
+      Matcher matcher = Pattern.compile("(start|running)-(\\d+)x(\\d+)").matcher(text);
       if (!matcher.matches()) {
         throw new IllegalArgumentException(
-            "invalid cluster ["
-                + text
-                + "]: expected start-NODESxRESOURCES or running-NODESxRESOURCES");
+            "invalid cluster '%s': expected start-NODESxRESOURCES or running-NODESxRESOURCES"
+                .formatted(text));
       }
       return new Size(
           matcher.group(1).equals("running"),
@@ -114,7 +96,7 @@ public final class SchedulerBench {
   }
 
   /** Measures cold processes of this scheduler and, if it is installed, of crm_simulate. */
-  public void processes(List<Size> sizes) throws IOException, InterruptedException {
+  public void processes(List<Size> sizes, Path directory) throws IOException, InterruptedException {
     out.printf("%-18s %-14s %9s %9s %9s%n", "cluster", "scheduler", "wall s", "cpu s", "peak MB");
     for (Size size : sizes) {
       Path cib = directory.resolve(size.toString().replace(' ', '-') + ".xml");
@@ -127,7 +109,7 @@ public final class SchedulerBench {
       }
       List<String> arguments =
           List.of("-x", cib.toString(), "-Q", "-G", directory.resolve("graph.xml").toString());
-      row(size, "rulemaker", own, arguments);
+      row(size, "rulemaker", simulate, arguments);
       if (Files.isExecutable(PEER)) {
         row(size, "crm_simulate", List.of(PEER.toString()), arguments);
       }
@@ -136,12 +118,12 @@ public final class SchedulerBench {
 
   private void row(Size size, String name, List<String> command, List<String> arguments)
       throws IOException, InterruptedException {
-    List<String> whole = new ArrayList<>(command);
-    whole.addAll(arguments);
+    List<String> commandLine = new ArrayList<>(command);
+    commandLine.addAll(arguments);
     List<ProcessRun> results = new ArrayList<>();
-    ProcessRun.of(whole, limit);
+    ProcessRun.of(commandLine, limit);
     for (int i = 0; i < runs; i++) {
-      results.add(ProcessRun.of(whole, limit));
+      results.add(ProcessRun.of(commandLine, limit));
     }
     boolean stopped = results.stream().anyMatch(run -> run.exit() == -1);
     out.printf(
@@ -159,8 +141,6 @@ public final class SchedulerBench {
   /**
    * Measures decisions in this JVM after warm-up: from scratch and, for running clusters,
    * incrementally after one failed monitor.
-   *
-   * @param policies the policies used for the decisions
    */
   public void warm(List<Size> sizes, PolicySet policies) throws CibException {
     out.printf(
@@ -178,8 +158,7 @@ public final class SchedulerBench {
       if (size.elements() + (long) size.nodes() * size.resources() < STREAMING_THRESHOLD) {
         printWarmRow(size, "from scratch", run -> {}, () -> scheduler.schedule(snapshot));
       } else {
-        // The graph of a cluster start has an action for every resource and node, which is too
-        // large to keep.
+        // A cluster start has an action for every resource and node: too many to store.
         printWarmRow(
             size,
             "graph not kept",
@@ -213,12 +192,12 @@ public final class SchedulerBench {
    */
   private void printWarmRow(Size size, String name, IntConsumer before, Runnable decision) {
     ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-    long enough = threads.getCurrentThreadCpuTime() + (long) (1e9 * WARM_UP_SECONDS);
+    long warmUpEnd = threads.getCurrentThreadCpuTime() + (long) (1e9 * WARM_UP_SECONDS);
     int run = 0;
     do {
       before.accept(run++);
       decision.run();
-    } while (threads.getCurrentThreadCpuTime() < enough);
+    } while (threads.getCurrentThreadCpuTime() < warmUpEnd);
     double[] wall = new double[runs];
     double[] cpu = new double[runs];
     for (int i = 0; i < runs; i++) {
@@ -226,15 +205,11 @@ public final class SchedulerBench {
       long cpuStart = threads.getCurrentThreadCpuTime();
       long start = System.nanoTime();
       decision.run();
-      wall[i] = 1e3 * seconds(start);
+      wall[i] = (System.nanoTime() - start) / 1e6;
       cpu[i] = (threads.getCurrentThreadCpuTime() - cpuStart) / 1e6;
     }
     out.printf(Locale.ROOT, "%-18s %-20s %9.1f %9.1f%n", size, name, median(wall), median(cpu));
     out.flush();
-  }
-
-  private static double seconds(long sinceNanos) {
-    return (System.nanoTime() - sinceNanos) / 1e9;
   }
 
   private static double median(double[] values) {

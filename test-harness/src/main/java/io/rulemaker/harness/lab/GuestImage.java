@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Builds the root file system image for guests: Debian with the Rulemaker packages installed. */
 public final class GuestImage {
@@ -23,10 +22,10 @@ public final class GuestImage {
   private GuestImage() {}
 
   /** Returns a one-line reason why this machine cannot run guests; empty if it can. */
-  public static Optional<String> whyNot() {
+  public static Optional<String> unmetRequirement() {
     List<String> missing = PROGRAMS.stream().filter(name -> !LabRequirements.has(name)).toList();
     if (missing.isEmpty()) {
-      return LabRequirements.whyNot();
+      return LabRequirements.unmetRequirement();
     }
     return Optional.of(
         "guest kernels need programs that are not installed: "
@@ -63,16 +62,15 @@ public final class GuestImage {
     }
   }
 
-  private static List<String> debs(Path packages) throws IOException, LabException {
-    if (Files.isDirectory(packages)) {
-      try (Stream<Path> files = Files.list(packages.toAbsolutePath())) {
-        List<String> debs =
-            files.map(Path::toString).filter(name -> name.endsWith(".deb")).sorted().toList();
-        if (!debs.isEmpty()) {
-          return debs;
-        }
-      }
+  private static List<String> debs(Path packages) throws LabException {
+    List<String> debs =
+        LabFiles.list(packages.toAbsolutePath()).stream()
+            .map(Path::toString)
+            .filter(name -> name.endsWith(".deb"))
+            .toList();
+    if (debs.isEmpty()) {
+      throw LabException.objectNotFound("no .deb files in '" + packages + "': run ./package first");
     }
-    throw LabException.objectNotFound("no .deb files in [" + packages + "]: run ./package first");
+    return debs;
   }
 }

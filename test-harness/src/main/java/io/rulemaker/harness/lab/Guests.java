@@ -5,7 +5,6 @@ import java.io.RandomAccessFile;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * Support for lab hosts that run their own kernel (User-Mode Linux). The kernel is a process in the
@@ -52,7 +51,7 @@ public final class Guests {
     try (RandomAccessFile disk = new RandomAccessFile(file.toFile(), "rw")) {
       disk.setLength(DISK_BYTES);
     } catch (IOException e) {
-      throw new LabException("cannot create [" + file + "]: " + e.getMessage(), e);
+      throw new LabException("cannot create '" + file + "': " + e.getMessage(), e);
     }
   }
 
@@ -61,7 +60,7 @@ public final class Guests {
     long deadline = System.nanoTime() + BOOT_TIMEOUT.toNanos();
     for (String status = lab.status(host); !status.equals("on"); status = lab.status(host)) {
       if (status.equals("off") || System.nanoTime() - deadline > 0) {
-        throw new LabException("guest [" + host + "] did not boot: " + consoleTail(host));
+        throw new LabException("guest '" + host + "' did not boot: " + consoleTail(host));
       }
       Lab.pause(200);
     }
@@ -76,7 +75,7 @@ public final class Guests {
   /** Returns the command line that runs {@code command} in a guest. */
   List<String> inside(String host, List<String> command) {
     String socket = lab.hostDirectory(host).resolve("ssh.sock").toString();
-    String quoted = command.stream().map(LabFiles::quote).collect(Collectors.joining(" "));
+    String quoted = LabFiles.quote(command);
     // Without ProxyCommand, ssh would try the network of this machine once the guest is off.
     return List.of(
         "ssh",

@@ -6,13 +6,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The processes of a lab host, identified by its PID namespace. */
 record HostProcesses(Path namespace) {
   /** Returns the processes of the host whose init process has the given PID. */
-  static HostProcesses of(String initPid) throws IOException {
-    return new HostProcesses(Files.readSymbolicLink(Path.of("/proc", initPid, "ns/pid")));
+  static HostProcesses of(String initPid) throws LabException {
+    Path link = Path.of("/proc", initPid, "ns/pid");
+    return new HostProcesses(LabIo.get("read " + link, () -> Files.readSymbolicLink(link)));
   }
 
   /** Returns the PID of the init process of the host with this directory, if it is running. */
@@ -32,8 +32,7 @@ record HostProcesses(Path namespace) {
     }
   }
 
-  /** Freezes all processes. */
-  void stop() throws IOException, LabException {
+  void freeze() throws LabException {
     // Signal twice: the first pass may miss children that were being forked.
     signal("STOP", "ns/pid");
     signal("STOP", "ns/pid");
@@ -43,16 +42,17 @@ record HostProcesses(Path namespace) {
    * Resumes all processes, including those outside the host that wait for one of them and were
    * therefore stopped too.
    */
-  void proceed() throws IOException, LabException {
+  void thaw() throws LabException {
     signal("CONT", "ns/pid_for_children");
   }
 
-  private void signal(String signal, String link) throws IOException, LabException {
+  private void signal(String signal, String link) throws LabException {
     List<String> command = new ArrayList<>(List.of("kill", "-" + signal));
-    try (Stream<Path> all = Files.list(Path.of("/proc"))) {
-      all.filter(path -> path.getFileName().toString().matches("\\d+"))
-          .filter(path -> namespace.equals(targetOrNull(path.resolve(link))))
-          .forEach(path -> command.add(path.getFileName().toString()));
+    for (Path process : LabFiles.list(Path.of("/proc"))) {
+      String pid = process.getFileName().toString();
+      if (pid.matches("\\d+") && namespace.equals(targetOrNull(process.resolve(link)))) {
+        command.add(pid);
+      }
     }
     if (command.size() > 2) {
       LocalCommandRunner.attempt(command.toArray(String[]::new));

@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * A set of simulated hosts on one machine. Each has its own processes, network and files, and all
@@ -43,10 +42,8 @@ public final class Lab implements AutoCloseable {
   public static Lab create(LabPlan plan) throws LabException {
     if (Files.exists(LABS_DIRECTORY.resolve(plan.name()))) {
       throw new LabException(
-          "lab ["
-              + plan.name()
-              + "] is already running: remove it with 'rulemaker lab down', or choose"
-              + " another name");
+          "lab '%s' is already running: remove it with 'rulemaker lab down', or choose another name"
+              .formatted(plan.name()));
     }
     Lab lab = new Lab(plan);
     try {
@@ -64,32 +61,22 @@ public final class Lab implements AutoCloseable {
     return lab;
   }
 
-  /** Opens a running lab. */
   public static Lab open(String name) throws LabException {
     Path file = LABS_DIRECTORY.resolve(name).resolve("lab.json");
     if (!Files.exists(file)) {
       throw LabException.objectNotFound(
-          "lab [" + name + "] not found: create one with 'rulemaker lab up 3'");
+          "lab '" + name + "' not found: create one with 'rulemaker lab up 3'");
     }
-    try {
-      return new Lab(new ObjectMapper().readValue(file.toFile(), LabPlan.class));
-    } catch (IOException e) {
-      throw new LabException("cannot read [" + file + "]: " + e.getMessage(), e);
-    }
+    return new Lab(
+        LabIo.get(
+            "read " + file, () -> new ObjectMapper().readValue(file.toFile(), LabPlan.class)));
   }
 
-  /**
-   * Returns the names of all labs on this machine, including those left behind by a killed process.
-   */
+  /** Returns the names of all labs on this machine, including abandoned ones. */
   public static List<String> names() throws LabException {
-    if (!Files.isDirectory(LABS_DIRECTORY)) {
-      return List.of();
-    }
-    try (Stream<Path> directories = Files.list(LABS_DIRECTORY)) {
-      return directories.map(path -> path.getFileName().toString()).sorted().toList();
-    } catch (IOException e) {
-      throw new LabException("cannot read [" + LABS_DIRECTORY + "]: " + e.getMessage(), e);
-    }
+    return LabFiles.list(LABS_DIRECTORY).stream()
+        .map(path -> path.getFileName().toString())
+        .toList();
   }
 
   /** Removes the labs whose owner process died without cleaning up, and returns their names. */
@@ -104,21 +91,14 @@ public final class Lab implements AutoCloseable {
           removed.add(name);
         }
       } catch (IOException | NumberFormatException e) {
-        throw new LabException("cannot read [" + owner + "]: " + e.getMessage(), e);
+        throw new LabException("cannot read '" + owner + "': " + e.getMessage(), e);
       }
     }
     return removed;
   }
 
   private void build() throws LabException {
-    try {
-      Files.createDirectories(dir);
-      Files.writeString(dir.resolve("owner"), plan.owner() + "\n");
-      LabFiles.write(dir, plan);
-      new ObjectMapper().writeValue(dir.resolve("lab.json").toFile(), plan);
-    } catch (IOException e) {
-      throw new LabException("cannot write [" + dir + "]: " + e.getMessage(), e);
-    }
+    LabIo.run("write " + dir, () -> LabFiles.write(dir, plan));
     for (LabHost host : plan.hosts()) {
       String disk = hostDirectory(host.name()).resolve("disk").toString();
       String size = "size=" + plan.diskMegabytes() + "m,mode=755";
@@ -133,30 +113,24 @@ public final class Lab implements AutoCloseable {
     for (LabHost host : plan.hosts()) {
       LocalCommandRunner.run("mkfifo", pipes.resolve("watchdog." + host.name()).toString());
     }
-    startPowerSwitch();
+    LabIo.run("start the power switch", this::startPowerSwitch);
   }
 
-  private void startPowerSwitch() throws LabException {
+  private void startPowerSwitch() throws IOException {
     Path log = dir.resolve("power-switch.log");
-    try {
-      Process process =
-          new ProcessBuilder("setsid", dir.resolve("power-switch.sh").toString(), dir.toString())
-              .redirectInput(Path.of("/dev/null").toFile())
-              .redirectOutput(log.toFile())
-              .redirectError(log.toFile())
-              .start();
-      Files.writeString(dir.resolve("power-switch.pid"), process.pid() + "\n");
-    } catch (IOException e) {
-      throw new LabException("cannot start the power switch: " + e.getMessage(), e);
-    }
+    Process process =
+        new ProcessBuilder("setsid", dir.resolve("power-switch.sh").toString(), dir.toString())
+            .redirectInput(Path.of("/dev/null").toFile())
+            .redirectOutput(log.toFile())
+            .redirectError(log.toFile())
+            .start();
+    Files.writeString(dir.resolve("power-switch.pid"), process.pid() + "\n");
   }
 
-  /** Returns the plan of the lab. */
   public LabPlan plan() {
     return plan;
   }
 
-  /** Returns the lab's network: its cables and switch. */
   public LabNetwork network() {
     return new LabNetwork(this);
   }
@@ -219,11 +193,7 @@ public final class Lab implements AutoCloseable {
    */
   public List<String> powerLog() throws LabException {
     Path log = dir.resolve("power.log");
-    try {
-      return Files.exists(log) ? Files.readAllLines(log) : List.of();
-    } catch (IOException e) {
-      throw new LabException("cannot read [" + log + "]: " + e.getMessage(), e);
-    }
+    return Files.exists(log) ? LabIo.get("read " + log, () -> Files.readAllLines(log)) : List.of();
   }
 
   /**
@@ -236,10 +206,8 @@ public final class Lab implements AutoCloseable {
 
   private String power(String action, String host, String... more) throws LabException {
     plan.host(host);
-    List<String> command = new ArrayList<>();
-    command.addAll(List.of(dir.resolve("power").toString(), dir.toString(), action, host));
-    command.addAll(List.of(more));
-    return LocalCommandRunner.run(command.toArray(String[]::new)).strip();
+    List<String> command = List.of(dir.resolve("power").toString(), dir.toString(), action, host);
+    return LocalCommandRunner.run(command, more).strip();
   }
 
   /** Runs a command on a host or on the client and returns its outcome, even if it fails. */
@@ -247,32 +215,16 @@ public final class Lab implements AutoCloseable {
     return LocalCommandRunner.attempt(inside(host, List.of(command)), LIMIT);
   }
 
-  /**
-   * Runs a command on a host or on the client and returns its output. Throws if the command fails.
-   */
+  /** Runs a command on a host or on the client and returns its output; throws if it fails. */
   public String run(String host, String... command) throws LabException {
-    Outcome outcome = attempt(host, command);
-    if (!outcome.succeeded()) {
-      throw new LabException(
-          "%s: [%s] exited with code %s: %s"
-              .formatted(host, String.join(" ", command), outcome.exitCode(), outcome.lastLine()));
-    }
-    return outcome.output();
+    return attempt(host, command).outputOrThrow(host + ": '" + String.join(" ", command) + "'");
   }
 
-  /**
-   * Runs a bash script on a host or on the client and returns its output. Throws if any command in
-   * the script fails.
-   */
+  /** Like {@link #run}, for a bash script that fails if any of its commands fails. */
   public String script(String host, String text) throws LabException {
-    Outcome outcome = attempt(host, "bash", "-ec", text);
-    if (!outcome.succeeded()) {
-      String begin = text.strip().lines().findFirst().orElse("");
-      throw new LabException(
-          "%s: the script [%s ...] exited with code %d: %s"
-              .formatted(host, begin, outcome.exitCode(), outcome.lastLine()));
-    }
-    return outcome.output();
+    String firstLine = text.strip().lines().findFirst().orElse("");
+    return attempt(host, "bash", "-ec", text)
+        .outputOrThrow("%s: the script '%s ...'".formatted(host, firstLine));
   }
 
   /** Returns the command line that runs {@code command} on a host or on the client. */
@@ -287,22 +239,12 @@ public final class Lab implements AutoCloseable {
       String init = String.valueOf(initPid(host));
       words.addAll(
           List.of("nsenter", "-t", init, "--mount", "--uts", "--ipc", "--net", "--pid", "--"));
-      words.addAll(
-          List.of(
-              "env",
-              "-i",
-              "HOME=/root",
-              "LC_ALL=C.UTF-8",
-              "TERM=" + terminal(),
-              "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"));
+      words.addAll(List.of("env", "-i", "HOME=/root", "LC_ALL=C.UTF-8"));
+      words.add("TERM=" + System.getenv().getOrDefault("TERM", "dumb"));
+      words.add("PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin");
     }
     words.addAll(command);
     return words;
-  }
-
-  private static String terminal() {
-    String terminal = System.getenv("TERM");
-    return terminal == null ? "dumb" : terminal;
   }
 
   /** Writes a text file on a host, creating its parent directories. */
@@ -318,29 +260,20 @@ public final class Lab implements AutoCloseable {
       // The shell on this machine opens the source file before entering the host's namespaces.
       List<String> command = new ArrayList<>(List.of("sh", "-c", "exec \"$@\" < \"$0\""));
       command.add(source.toString());
-      command.addAll(
-          inside(
-              host,
-              List.of(
-                  "sh",
-                  "-c",
-                  "mkdir -p \"$(dirname \"$0\")\" && cat > \"$0\" && chmod \"$1\" \"$0\"",
-                  path,
-                  mode)));
+      String script = "mkdir -p \"$(dirname \"$0\")\" && cat > \"$0\" && chmod \"$1\" \"$0\"";
+      command.addAll(inside(host, List.of("sh", "-c", script, path, mode)));
       Outcome outcome = LocalCommandRunner.attempt(command, LIMIT);
       Files.delete(source);
-      if (!outcome.succeeded()) {
-        throw new LabException(host + ": cannot write [" + path + "]: " + outcome.lastLine());
-      }
+      outcome.outputOrThrow(host + ": writing " + path);
     } catch (IOException e) {
-      throw new LabException("cannot write in [" + dir + "]: " + e.getMessage(), e);
+      throw new LabException("cannot write in '" + dir + "': " + e.getMessage(), e);
     }
   }
 
   private void requirePoweredOn(String host) throws LabException {
     if (!isOn(host)) {
       throw new LabException(
-          "host [" + host + "] is powered off or still booting; see 'rulemaker lab power-on'");
+          "host '" + host + "' is powered off or still booting; see 'rulemaker lab power-on'");
     }
   }
 
@@ -351,7 +284,7 @@ public final class Lab implements AutoCloseable {
     try {
       return Long.parseLong(Files.readString(file).split(" ")[0]);
     } catch (IOException | NumberFormatException e) {
-      throw new LabException("cannot read [" + file + "]: " + e.getMessage(), e);
+      throw new LabException("cannot read '" + file + "': " + e.getMessage(), e);
     }
   }
 
@@ -370,10 +303,7 @@ public final class Lab implements AutoCloseable {
         : file(host, LiveClient.SOCKET.toString());
   }
 
-  /**
-   * Returns the directory that holds the output of a host's init process, which helps to diagnose a
-   * failed boot.
-   */
+  /** Returns the directory on this machine with the disk, state and console output of a host. */
   public Path hostDirectory(String host) {
     return dir.resolve("hosts").resolve(host);
   }
@@ -388,27 +318,13 @@ public final class Lab implements AutoCloseable {
     return dir;
   }
 
-  /** Sleeps for the given time. */
   public static void pause(long milliseconds) throws LabException {
-    try {
-      Thread.sleep(milliseconds);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new LabException("interrupted", e);
-    }
+    LabIo.run("sleep", () -> Thread.sleep(milliseconds));
   }
 
   /** Tears down the lab, removing all its processes, namespaces, mounts and files. */
   @Override
   public void close() throws LabException {
     LabTeardown.remove(dir);
-  }
-
-  /** Removes a lab by its name, whatever state it is in. */
-  public static void remove(String name) throws LabException {
-    if (!names().contains(name)) {
-      throw new LabException("lab [" + name + "] not found");
-    }
-    LabTeardown.remove(LABS_DIRECTORY.resolve(name));
   }
 }

@@ -8,16 +8,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 
 /**
  * Collects diagnostics from a lab for later analysis: a directory for each host, and the power
  * switch logs. If an item cannot be collected, its file contains the reason.
  */
 public record LabDiagnostics(Lab lab) {
-  /**
-   * Timeout for each command, so that a frozen host or service does not block the rest of the
-   * collection.
-   */
+  /** The timeout of each command, so that a frozen host does not block the collection. */
   private static final Duration LIMIT = Duration.ofSeconds(20);
 
   private static final String PROCESSES =
@@ -33,73 +31,67 @@ public record LabDiagnostics(Lab lab) {
    * Collects the diagnostics.
    *
    * @param directory the output directory, which is created
-   * @param questions shell scripts to run on every host, by output file name
+   * @param scripts shell scripts to run on every host, by output file name
    * @param logs files to copy from each host's disk, which works even if the host is powered off
    */
-  public void keep(Path directory, Map<String, String> questions, List<String> logs)
+  public void collect(Path directory, Map<String, String> scripts, List<String> logs)
       throws LabException {
     try {
       Files.createDirectories(directory);
       for (String log : List.of("power.log", "power-switch.log")) {
         copy(lab.directory().resolve(log), directory.resolve(log));
       }
-      writeAnswer(directory.resolve("switch"), network("switch", "-s", "link"));
+      saveNetwork(directory.resolve("switch"), "switch", "-s", "link");
       for (LabHost host : lab.plan().hosts()) {
-        keep(host.name(), Files.createDirectories(directory.resolve(host.name())), questions, logs);
+        collect(
+            host.name(), Files.createDirectories(directory.resolve(host.name())), scripts, logs);
       }
     } catch (IOException e) {
-      throw new LabException("cannot write [" + directory + "]: " + e.getMessage(), e);
+      throw new LabException("cannot write '" + directory + "': " + e.getMessage(), e);
     }
   }
 
-  private void keep(String host, Path directory, Map<String, String> questions, List<String> logs)
+  private void collect(String host, Path directory, Map<String, String> scripts, List<String> logs)
       throws IOException {
-    writeAnswer(directory.resolve("power"), () -> lab.status(host) + "\n");
+    save(directory.resolve("power"), () -> lab.status(host) + "\n");
     copy(lab.hostDirectory(host).resolve("console"), directory.resolve("console"));
-    writeAnswer(directory.resolve("links"), network(host, "-s", "link"));
-    writeAnswer(directory.resolve("addresses"), network(host, "address"));
-    writeAnswer(directory.resolve("routes"), network(host, "route", "show", "table", "all"));
-    writeAnswer(directory.resolve("neighbours"), network(host, "neighbour"));
-    writeAnswer(directory.resolve("processes"), onHost(host, PROCESSES));
+    saveNetwork(directory.resolve("links"), host, "-s", "link");
+    saveNetwork(directory.resolve("addresses"), host, "address");
+    saveNetwork(directory.resolve("routes"), host, "route", "show", "table", "all");
+    saveNetwork(directory.resolve("neighbours"), host, "neighbour");
+    saveScript(directory.resolve("processes"), host, PROCESSES);
     // Copy the logs first, because the scripts may write to them.
     for (String log : logs) {
       Path file = Path.of(log);
       copy(lab.disk(host, log), directory.resolve(file.getFileName()));
     }
-    for (Map.Entry<String, String> question : questions.entrySet()) {
-      writeAnswer(directory.resolve(question.getKey()), onHost(host, question.getValue()));
+    for (Map.Entry<String, String> script : scripts.entrySet()) {
+      saveScript(directory.resolve(script.getKey()), host, script.getValue());
     }
   }
 
-  private interface Question {
-    String answer() throws LabException;
+  private void saveNetwork(Path file, String host, String... arguments) throws IOException {
+    List<String> command = new ArrayList<>(List.of("ip", "-n", lab.plan().namespace(host)));
+    command.addAll(List.of(arguments));
+    save(file, () -> output(command));
   }
 
-  private Question network(String of, String... words) {
-    List<String> command = new ArrayList<>(List.of("ip", "-n", lab.plan().namespace(of)));
-    command.addAll(List.of(words));
-    return () -> answer(command);
+  private void saveScript(Path file, String host, String script) throws IOException {
+    save(file, () -> output(lab.inside(host, List.of("sh", "-c", script))));
   }
 
-  private Question onHost(String host, String script) {
-    return () -> answer(lab.inside(host, List.of("sh", "-c", script)));
-  }
-
-  private static String answer(List<String> command) throws LabException {
+  private static String output(List<String> command) throws LabException {
     LocalCommandRunner.Outcome outcome = LocalCommandRunner.attempt(command, LIMIT);
-    return outcome.output()
-        + outcome.errors()
-        + (outcome.succeeded() ? "" : "(exit code " + outcome.exitCode() + ")\n");
+    String status = outcome.succeeded() ? "" : "(exit code " + outcome.exitCode() + ")\n";
+    return outcome.output() + outcome.errors() + status;
   }
 
-  private static void writeAnswer(Path file, Question question) throws IOException {
-    String text;
+  private static void save(Path file, Callable<String> content) throws IOException {
     try {
-      text = question.answer();
+      Files.writeString(file, LabIo.get("collect " + file.getFileName(), content));
     } catch (LabException e) {
-      text = "(" + e.getMessage() + ")\n";
+      Files.writeString(file, "(" + e.getMessage() + ")\n");
     }
-    Files.writeString(file, text);
   }
 
   private static void copy(Path from, Path to) throws IOException {

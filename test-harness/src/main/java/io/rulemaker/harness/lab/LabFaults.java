@@ -1,6 +1,5 @@
 package io.rulemaker.harness.lab;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -22,46 +21,31 @@ public record LabFaults(Lab lab) {
 
   /** Freezes the cluster service of a host. */
   public void freezeService(String host) throws LabException {
-    signalService(host, "STOP");
-  }
-
-  private void signalService(String host, String signal) throws LabException {
-    String pid = lab.run(host, "lab-service", "pid").strip();
-    lab.run(host, "kill", "-" + signal, pid);
+    lab.run(host, "kill", "-STOP", lab.run(host, "lab-service", "pid").strip());
   }
 
   /** Freezes all processes of a host, as heavy swapping or a snapshot would. */
   public void freeze(String host) throws LabException {
     if (lab.plan().hasGuests()) {
       lab.guests().signalKernel(host, "STOP");
-      return;
-    }
-    try {
-      processes(host).stop();
-    } catch (IOException e) {
-      throw new LabException("cannot freeze [" + host + "]: " + e.getMessage(), e);
+    } else {
+      processes(host).freeze();
     }
   }
 
-  /** Resumes a frozen host. */
   public void thaw(String host) throws LabException {
     if (lab.plan().hasGuests()) {
       lab.guests().signalKernel(host, "CONT");
       lab.attempt(host, "sh", "-c", "kill -CONT $(lab-service pid)");
-      return;
-    }
-    try {
-      processes(host).proceed();
-    } catch (IOException e) {
-      throw new LabException("cannot thaw [" + host + "]: " + e.getMessage(), e);
+    } else {
+      processes(host).thaw();
     }
   }
 
-  private HostProcesses processes(String host) throws LabException, IOException {
+  private HostProcesses processes(String host) throws LabException {
     return HostProcesses.of(String.valueOf(lab.initPid(host)));
   }
 
-  /** Fills the disk of a host. */
   public void fillDisk(String host) throws LabException {
     lab.attempt(host, "sh", "-c", "head -c 1000G /dev/zero > " + FILLER_FILE);
   }
@@ -77,12 +61,12 @@ public record LabFaults(Lab lab) {
    *
    * @param agent {@code ocf:PROVIDER:TYPE} or {@code lsb:TYPE}
    * @param action such as {@code stop}
-   * @param how {@code fail}, {@code hang}, an exit code, or {@code ok} to clear the fault
+   * @param behavior {@code fail}, {@code hang}, an exit code, or {@code ok} to clear the fault
    */
-  public void agent(String host, String agent, String action, String how) throws LabException {
+  public void agent(String host, String agent, String action, String behavior) throws LabException {
     String path = path(agent);
     String name = Path.of(path).getParent().getFileName() + "-" + Path.of(path).getFileName();
-    setFault(host, name + "-" + action, how);
+    setFault(host, name + "-" + action, behavior);
     installAgentWrapper(host, path);
   }
 
@@ -94,40 +78,34 @@ public record LabFaults(Lab lab) {
   /**
    * Returns the recorded calls of watched agents on a host, one per line. The fields are:
    * microseconds since the Unix epoch, a number that changes at each boot, resource, action,
-   * interval in ms, the leader's epoch, and the action's transition key.
+   * interval in ms, the leader's term, and the action's transition key.
    */
   public List<String> agentCalls(String host) throws LabException {
     return lab.run(host, "sh", "-c", "cat " + CALLS + " 2> /dev/null || true").lines().toList();
   }
 
   private void installAgentWrapper(String host, String path) throws LabException {
-    lab.run(
-        host,
-        "sh",
-        "-c",
-        // Move the real agent only once, and keep its full path so that it can still derive its own
-        // name.
+    // Move the real agent only once, and keep its full path, from which it derives its name.
+    String script =
         "real=/var/lib/lab/agents$0; [ -e \"$real\" ] || { mkdir -p \"${real%/*}\" && mv \"$0\""
-            + " \"$real\" && cp /var/lib/lab/faulty-agent \"$0\"; }",
-        path);
+            + " \"$real\" && cp /var/lib/lab/faulty-agent \"$0\"; }";
+    lab.run(host, "sh", "-c", script, path);
   }
 
-  /**
-   * Makes an action of the fence agent fail or hang when it is run from the given host, or clears
-   * that fault.
-   */
-  public void fenceAgent(String host, String action, String how) throws LabException {
-    setFault(host, "fence_lab-" + action, how);
+  /** Like {@link #agent}, for the fence agent when it runs on the given host. */
+  public void fenceAgent(String host, String action, String behavior) throws LabException {
+    setFault(host, "fence_lab-" + action, behavior);
   }
 
-  private void setFault(String host, String name, String how) throws LabException {
-    if (!how.matches("ok|fail|hang|\\d{1,3}")) {
-      throw new LabException("unknown fault [" + how + "]: use fail, hang, ok or an exit code");
+  private void setFault(String host, String name, String behavior) throws LabException {
+    if (!behavior.matches("ok|fail|hang|\\d{1,3}")) {
+      throw new LabException(
+          "unknown fault '" + behavior + "': use fail, hang, ok or an exit code");
     }
-    if (how.equals("ok")) {
+    if (behavior.equals("ok")) {
       lab.run(host, "rm", "-f", FAULTS + "/" + name);
     } else {
-      lab.write(host, FAULTS + "/" + name, "644", how + "\n");
+      lab.write(host, FAULTS + "/" + name, "644", behavior + "\n");
     }
   }
 
@@ -139,6 +117,6 @@ public record LabFaults(Lab lab) {
     if (parts.length == 2 && parts[0].equals("lsb")) {
       return "/etc/init.d/" + parts[1];
     }
-    throw new LabException("agent [" + agent + "]: use ocf:PROVIDER:TYPE or lsb:TYPE");
+    throw new LabException("invalid agent '" + agent + "': use ocf:PROVIDER:TYPE or lsb:TYPE");
   }
 }

@@ -1,8 +1,7 @@
 package io.rulemaker.harness.lab;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -32,17 +31,17 @@ final class LabFiles {
   private LabFiles() {}
 
   /** Writes the lab's shared scripts and settings, and the settings of each host. */
-  static void write(Path directory, LabPlan plan) throws IOException {
+  static void write(Path directory, LabPlan plan) throws IOException, LabException {
+    Files.createDirectories(directory);
+    Files.writeString(directory.resolve("owner"), plan.owner() + "\n");
     Files.createDirectories(directory.resolve("power-switch"));
     Files.createDirectories(directory.resolve("shared"));
     Files.createDirectories(directory.resolve("guest"));
     for (String script : SCRIPTS) {
-      try (InputStream text = LabFiles.class.getResourceAsStream(script)) {
-        writeExecutable(directory.resolve(script), text.readAllBytes());
-      }
+      writeExecutable(directory.resolve(script), LabIo.resource(LabFiles.class, script));
     }
     writeExecutable(
-        directory.resolve("rulemaker"), starter(plan.program()).getBytes(StandardCharsets.UTF_8));
+        directory.resolve("rulemaker"), "#!/bin/sh\nexec " + quote(plan.program()) + " \"$@\"\n");
     Files.writeString(directory.resolve("lab.env"), environment(plan));
     Files.writeString(directory.resolve("hosts-file"), hostsFile(plan));
     Files.write(directory.resolve("folders"), otherFileSystems(plan.program()));
@@ -51,6 +50,19 @@ final class LabFiles {
       Files.createDirectories(own.resolve("disk"));
       Files.writeString(own.resolve("host.env"), environment(plan, host));
     }
+    new ObjectMapper().writeValue(directory.resolve("lab.json").toFile(), plan);
+  }
+
+  /** Returns the entries of a directory, sorted; none if it does not exist. */
+  static List<Path> list(Path directory) throws LabException {
+    if (!Files.isDirectory(directory)) {
+      return List.of();
+    }
+    try (Stream<Path> entries = Files.list(directory)) {
+      return entries.sorted().toList();
+    } catch (IOException e) {
+      throw new LabException("cannot list " + directory + ": " + e.getMessage(), e);
+    }
   }
 
   private static String environment(LabPlan plan) {
@@ -58,24 +70,16 @@ final class LabFiles {
         .formatted(
             plan.namespace("switch"),
             plan.hasGuests() ? "guest/run" : "host",
-            plan.hasGuests() ? quote(plan.guestImage()) : "");
+            plan.hasGuests() ? quote(List.of(plan.guestImage())) : "");
   }
 
   private static String environment(LabPlan plan, LabHost host) {
-    return "NETNS="
-        + plan.namespace(host.name())
-        + "\n"
-        + "MAC="
-        + host.mac()
-        + "\n"
-        + "HOST_INDEX="
-        + plan.hosts().indexOf(host)
-        + "\n"
-        + "LINKS='"
-        + IntStream.range(0, plan.links())
+    String links =
+        IntStream.range(0, plan.links())
             .mapToObj(link -> link(plan, host, link))
-            .collect(Collectors.joining(" "))
-        + "'\n";
+            .collect(Collectors.joining(" "));
+    return "NETNS=%s\nMAC=%s\nHOST_INDEX=%s\nLINKS='%s'\n"
+        .formatted(plan.namespace(host.name()), host.mac(), plan.hosts().indexOf(host), links);
   }
 
   /** Returns the parameters that the power script needs to connect a host to one network. */
@@ -84,7 +88,7 @@ final class LabFiles {
         ",",
         LabPlan.device(link),
         plan.port(host, link),
-        LabPlan.switchOf(link),
+        LabPlan.bridge(link),
         plan.address(host, link));
   }
 
@@ -94,21 +98,15 @@ final class LabFiles {
     return text.toString();
   }
 
-  private static String starter(List<String> program) {
-    StringBuilder text = new StringBuilder("#!/bin/sh\nexec");
-    for (String word : program) {
-      text.append(' ').append(quote(word));
-    }
-    return text.append(" \"$@\"\n").toString();
+  /** Quotes words for a shell. */
+  static String quote(List<String> words) {
+    return words.stream()
+        .map(word -> "'" + word.replace("'", "'\\''") + "'")
+        .collect(Collectors.joining(" "));
   }
 
-  /** Quotes a word for a shell. */
-  static String quote(String word) {
-    return "'" + word.replace("'", "'\\''") + "'";
-  }
-
-  private static void writeExecutable(Path file, byte[] content) throws IOException {
-    Files.write(file, content);
+  private static void writeExecutable(Path file, String content) throws IOException {
+    Files.writeString(file, content);
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
   }
 
@@ -127,21 +125,16 @@ final class LabFiles {
         }
       }
     }
-    List<String> mounts;
-    try (Stream<String> lines = Files.lines(Path.of("/proc/self/mountinfo"))) {
-      mounts =
-          lines
-              .map(line -> line.split(" ")[4])
-              .filter(mount -> !mount.matches("/(proc|sys|dev|run|tmp)(/.*)?"))
-              .sorted(Comparator.comparing(String::length).reversed())
-              .toList();
-    }
+    List<String> mounts =
+        Files.readAllLines(Path.of("/proc/self/mountinfo")).stream()
+            .map(line -> line.split(" ")[4])
+            .filter(mount -> !mount.matches("/|/(proc|sys|dev|run|tmp)(/.*)?"))
+            .toList();
     Set<String> directories = new TreeSet<>();
     for (String path : used) {
       mounts.stream()
-          .filter(mount -> mount.equals("/") || path.equals(mount) || path.startsWith(mount + "/"))
-          .findFirst()
-          .filter(mount -> !mount.equals("/"))
+          .filter(mount -> (path + "/").startsWith(mount + "/"))
+          .max(Comparator.comparing(String::length))
           .ifPresent(directories::add);
     }
     return directories;

@@ -19,11 +19,11 @@ public record LabHost(String name, String address, boolean executor) {
   public LabHost {
     if (!name.matches("[a-z0-9]([a-z0-9-]{0,30}[a-z0-9])?") || name.equals(Lab.CLIENT)) {
       throw new IllegalArgumentException(
-          "host name [" + name + "]: use lower-case letters, digits and '-', and not 'client'");
+          "invalid host name '" + name + "': use a-z, 0-9 and '-'; 'client' is reserved");
     }
     if (!address.matches("(\\d{1,3}\\.){3}\\d{1,3}")
         || Arrays.stream(address.split("\\.")).anyMatch(part -> Integer.parseInt(part) > 255)) {
-      throw new IllegalArgumentException("address [" + address + "] is not an IPv4 address");
+      throw new IllegalArgumentException("invalid IPv4 address '" + address + "'");
     }
   }
 

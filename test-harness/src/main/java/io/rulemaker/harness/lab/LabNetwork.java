@@ -25,7 +25,7 @@ public final class LabNetwork {
     String client = plan.namespace(Lab.CLIENT);
     ip("netns", "add", network);
     for (int link = 0; link < plan.links(); link++) {
-      String bridge = LabPlan.switchOf(link);
+      String bridge = LabPlan.bridge(link);
       ip("-n", network, "link", "add", bridge, "type", "bridge", "forward_delay", "0");
       ip("-n", network, "link", "set", bridge, "up");
     }
@@ -46,7 +46,6 @@ public final class LabNetwork {
     }
   }
 
-  /** Disconnects one cable of a host. */
   public void unplug(String host, int link) throws LabException {
     setPort(host, link, false);
   }
@@ -58,14 +57,13 @@ public final class LabNetwork {
     }
   }
 
-  /** Connects one cable of a host again. */
   public void plug(String host, int link) throws LabException {
     setPort(host, link, true);
   }
 
   private void setPort(String host, int link, boolean plugged) throws LabException {
     if (link < 0 || link >= plan.links()) {
-      throw new LabException("no link [" + link + "]: hosts have links 0 to " + (plan.links() - 1));
+      throw new LabException("invalid link " + link + ": expected 0 to " + (plan.links() - 1));
     }
     lab.setCablePlugged(host, link, plugged);
   }
@@ -101,20 +99,20 @@ public final class LabNetwork {
 
   /** Removes all partitions and delays from the powered-on hosts and reconnects their cables. */
   public void heal() throws LabException {
-    for (LabHost host : plan.hosts()) {
-      if (lab.isOn(host.name())) {
-        plug(host.name());
-        for (LabHost other : plan.hosts()) {
-          if (!other.equals(host)) {
-            for (int link = 0; link < plan.links(); link++) {
-              blackhole(host.name(), other.name(), link, "delete");
-            }
-          }
-        }
-        for (int link = 0; link < plan.links(); link++) {
-          delay(host.name(), link, "delete");
-        }
+    for (String host : plan.hostNames()) {
+      if (lab.isOn(host)) {
+        heal(host);
       }
+    }
+  }
+
+  private void heal(String host) throws LabException {
+    plug(host);
+    for (int link = 0; link < plan.links(); link++) {
+      for (String other : plan.hostsExcept(host)) {
+        blackhole(host, other, link, "delete");
+      }
+      delay(host, link, "delete");
     }
   }
 
@@ -130,12 +128,12 @@ public final class LabNetwork {
     }
   }
 
-  private LocalCommandRunner.Outcome delay(String host, int link, String change, String... how)
-      throws LabException {
+  private LocalCommandRunner.Outcome delay(
+      String host, int link, String change, String... arguments) throws LabException {
     String namespace = plan.namespace(plan.host(host).name());
     List<String> command = new ArrayList<>(List.of("ip", "netns", "exec", namespace));
     command.addAll(List.of("tc", "qdisc", change, "dev", LabPlan.device(link), "root"));
-    command.addAll(List.of(how));
+    command.addAll(List.of(arguments));
     return LocalCommandRunner.attempt(command.toArray(String[]::new));
   }
 
@@ -159,14 +157,11 @@ public final class LabNetwork {
     // A delete fails harmlessly if the link was not cut.
     if (!outcome.succeeded() && !change.equals("delete")) {
       throw new LabException(
-          "cannot isolate [" + from + "] from [" + to + "]: " + outcome.lastLine());
+          "cannot isolate '" + from + "' from '" + to + "': " + outcome.lastLine());
     }
   }
 
-  private static void ip(String... words) throws LabException {
-    String[] command = new String[words.length + 1];
-    command[0] = "ip";
-    System.arraycopy(words, 0, command, 1, words.length);
-    LocalCommandRunner.run(command);
+  private static void ip(String... arguments) throws LabException {
+    LocalCommandRunner.run(List.of("ip"), arguments);
   }
 }

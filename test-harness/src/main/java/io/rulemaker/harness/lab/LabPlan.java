@@ -27,7 +27,6 @@ public record LabPlan(
     long owner,
     int links,
     @JsonInclude(JsonInclude.Include.NON_NULL) String guestImage) {
-  /** Default name of a lab. */
   public static final String DEFAULT_NAME = "lab";
 
   private static final String NETWORK = "10.77.0.";
@@ -36,21 +35,11 @@ public record LabPlan(
   private static final int FIRST_EXECUTOR = 211;
   private static final int MAX_LINKS = 4;
 
-  /** Creates a plan with a single network. */
-  public LabPlan(
-      String name, List<LabHost> hosts, int diskMegabytes, List<String> program, long owner) {
-    this(name, hosts, diskMegabytes, program, owner, 1);
-  }
-
-  /** Creates a plan whose hosts are namespaces rather than guests. */
-  public LabPlan(
-      String name,
-      List<LabHost> hosts,
-      int diskMegabytes,
-      List<String> program,
-      long owner,
-      int links) {
-    this(name, hosts, diskMegabytes, program, owner, links, null);
+  /** Returns the plan of a lab with one network that this process owns; its PID ends the name. */
+  public static LabPlan temporary(
+      String prefix, List<LabHost> hosts, int diskMegabytes, List<String> program) {
+    long pid = ProcessHandle.current().pid();
+    return new LabPlan(prefix + pid, hosts, diskMegabytes, program, pid, 1, null);
   }
 
   public LabPlan {
@@ -59,7 +48,7 @@ public record LabPlan(
     // Disallow '-', because the names of a lab's components begin with "NAME-".
     if (!name.matches("[a-z0-9]{1,30}")) {
       throw new IllegalArgumentException(
-          "lab name [" + name + "]: use lower-case letters and digits");
+          "invalid lab name '" + name + "': use lower-case letters and digits");
     }
     if (hosts.isEmpty() || hosts.size() > MAX_HOSTS) {
       throw new IllegalArgumentException("a lab must have 1 to " + MAX_HOSTS + " hosts");
@@ -115,7 +104,6 @@ public record LabPlan(
     return hosts.stream().filter(LabHost::executor).toList();
   }
 
-  /** The address of the client. */
   public String clientAddress() {
     return address(CLIENT_NUMBER);
   }
@@ -125,22 +113,26 @@ public record LabPlan(
     return hosts.get(0).network() + number;
   }
 
-  /** Returns the host with the given name. */
   public LabHost host(String hostName) throws LabException {
-    return hosts.stream()
-        .filter(host -> host.name().equals(hostName))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                LabException.objectNotFound(
-                    "host [%s] not found in lab [%s]; its hosts are %s"
-                        .formatted(
-                            hostName,
-                            name,
-                            String.join(", ", hosts.stream().map(LabHost::name).toList()))));
+    int index = hostNames().indexOf(hostName);
+    if (index < 0) {
+      throw LabException.objectNotFound(
+          "host '%s' not found in lab '%s'; its hosts are %s"
+              .formatted(hostName, name, String.join(", ", hostNames())));
+    }
+    return hosts.get(index);
   }
 
-  /** The network namespace of a host, of the {@code client} or of the {@code switch}. */
+  public List<String> hostNames() {
+    return hosts.stream().map(LabHost::name).toList();
+  }
+
+  /** Returns the names of all hosts but one. */
+  public List<String> hostsExcept(String excluded) {
+    return hostNames().stream().filter(host -> !host.equals(excluded)).toList();
+  }
+
+  /** Returns the network namespace of a host, the {@code client} or the {@code switch}. */
   public String namespace(String of) {
     return "rmlab-" + name + "-" + of;
   }
@@ -159,7 +151,7 @@ public record LabPlan(
   }
 
   /** Returns the name of the bridge for the given link. */
-  static String switchOf(int link) {
+  static String bridge(int link) {
     return link == 0 ? "switch" : "switch" + link;
   }
 

@@ -4,13 +4,8 @@ import io.rulemaker.common.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.stream.Stream;
 
-/**
- * Removes a lab in any state, including one that is only partly built or was left behind by a
- * killed process.
- */
+/** Removes a lab in any state, including a partly built or abandoned one. */
 final class LabTeardown {
   /** On a busy machine, a process with idle priority can take many seconds to exit. */
   private static final int ATTEMPTS = 6_000;
@@ -20,7 +15,7 @@ final class LabTeardown {
   static void remove(Path directory) throws LabException {
     try {
       stopPowerSwitch(directory);
-      for (Path host : children(directory.resolve("hosts"))) {
+      for (Path host : LabFiles.list(directory.resolve("hosts"))) {
         // Does not use the lab's scripts, which may not exist yet.
         killInitProcess(host);
         unmount(host.resolve("disk"));
@@ -40,7 +35,7 @@ final class LabTeardown {
       removeCgroups(prefix);
       PrivateFiles.delete(directory);
     } catch (IOException e) {
-      throw new LabException("cannot remove [" + directory + "]: " + e.getMessage(), e);
+      throw new LabException("cannot remove '" + directory + "': " + e.getMessage(), e);
     }
   }
 
@@ -60,9 +55,8 @@ final class LabTeardown {
       Path commandLine = Path.of("/proc/" + pid + "/cmdline");
       if (Files.exists(commandLine)
           && Files.readString(commandLine).contains(directory.toString())) {
-        LocalCommandRunner.attempt(
-            "kill", "-KILL", "--",
-            "-" + pid); // Kill the whole process group; the power switch runs in its own session.
+        // Kill the whole process group; the power switch runs in its own session.
+        LocalCommandRunner.attempt("kill", "-KILL", "--", "-" + pid);
       }
     }
   }
@@ -76,12 +70,12 @@ final class LabTeardown {
     HostProcesses processes = HostProcesses.of(pid);
     for (int i = 0; HostProcesses.runningInit(host).isPresent(); i++) {
       if (i == ATTEMPTS) {
-        throw new LabException("process " + pid + " does not end");
+        throw new LabException("process " + pid + " did not exit after SIGKILL");
       }
       LocalCommandRunner.attempt("kill", "-KILL", pid);
       // Outside processes that wait for a process of a frozen host were stopped with it and must be
       // resumed to see it exit.
-      processes.proceed();
+      processes.thaw();
       Lab.pause(10);
     }
   }
@@ -89,15 +83,6 @@ final class LabTeardown {
   private static void unmount(Path disk) throws LabException {
     if (LocalCommandRunner.attempt("mountpoint", "-q", disk.toString()).succeeded()) {
       LocalCommandRunner.run("umount", "-l", disk.toString());
-    }
-  }
-
-  private static List<Path> children(Path directory) throws IOException {
-    if (!Files.isDirectory(directory)) {
-      return List.of();
-    }
-    try (Stream<Path> paths = Files.list(directory)) {
-      return paths.toList();
     }
   }
 }

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** Runs programs on this machine and waits for them to exit. */
 final class LocalCommandRunner {
@@ -14,36 +15,36 @@ final class LocalCommandRunner {
 
   private LocalCommandRunner() {}
 
-  /**
-   * The result of a program.
-   *
-   * @param exitCode the program's exit code
-   * @param output standard output
-   * @param errors standard error
-   */
+  /** The exit code, standard output and standard error of a program. */
   public record Outcome(int exitCode, String output, String errors) {
     public boolean succeeded() {
       return exitCode == 0;
     }
 
-    /**
-     * Returns the last line of standard error, or of standard output if standard error is blank.
-     */
+    /** Returns the last line of standard error or, if that is blank, of standard output. */
     public String lastLine() {
       String text = errors.isBlank() ? output : errors;
       return text.strip().lines().reduce("", (first, second) -> second);
+    }
+
+    /**
+     * Returns the output, or throws an error that begins with {@code what} if the program failed.
+     */
+    String outputOrThrow(String what) throws LabException {
+      if (!succeeded()) {
+        throw new LabException("%s exited with code %s: %s".formatted(what, exitCode, lastLine()));
+      }
+      return output;
     }
   }
 
   /** Runs a program and returns its output. Throws if the program fails. */
   static String run(String... command) throws LabException {
-    Outcome outcome = attempt(List.of(command), LIMIT);
-    if (!outcome.succeeded()) {
-      throw new LabException(
-          "[%s] exited with code %s: %s"
-              .formatted(String.join(" ", command), outcome.exitCode(), outcome.lastLine()));
-    }
-    return outcome.output();
+    return attempt(command).outputOrThrow("'" + String.join(" ", command) + "'");
+  }
+
+  static String run(List<String> command, String... arguments) throws LabException {
+    return run(Stream.concat(command.stream(), Stream.of(arguments)).toArray(String[]::new));
   }
 
   /** Runs a program and returns its outcome, even if it fails. */
@@ -51,12 +52,7 @@ final class LocalCommandRunner {
     return attempt(List.of(command), LIMIT);
   }
 
-  /**
-   * Runs a program and returns its outcome, even if it fails.
-   *
-   * @param limit the timeout after which the program is killed
-   * @throws LabException if the program cannot be started or times out
-   */
+  /** Like {@link #attempt(String...)}, but kills the program and throws after a timeout. */
   static Outcome attempt(List<String> command, Duration limit) throws LabException {
     // Uses files, not pipes: a daemon that the program leaves behind would keep a pipe open.
     try (TemporaryDirectory directory = new TemporaryDirectory()) {
@@ -71,14 +67,14 @@ final class LocalCommandRunner {
       if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
         process.destroyForcibly();
         throw new LabException(
-            "[" + String.join(" ", command) + "] timed out after " + limit.toSeconds() + " s");
+            "'" + String.join(" ", command) + "' timed out after " + limit.toSeconds() + " s");
       }
       return new Outcome(process.exitValue(), Files.readString(output), Files.readString(errors));
     } catch (IOException e) {
-      throw new LabException("cannot run [" + command.get(0) + "]: " + e.getMessage(), e);
+      throw new LabException("cannot run '" + command.get(0) + "': " + e.getMessage(), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new LabException("interrupted while running [" + command.get(0) + "]", e);
+      throw new LabException("interrupted while running '" + command.get(0) + "'", e);
     }
   }
 }

@@ -14,12 +14,12 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class ExecutorBenchTest {
   @ParameterizedTest
-  @ValueSource(
-      ints = {0, 3}) // each resource may run and is probed on all executors, or on only three
+  @ValueSource(ints = {0, 3}) // Each resource may run on all executors, or on only three.
   void startsAllResourcesAndRecoversThoseOfLostExecutors(int places) throws Exception {
     List<String> reported = new ArrayList<>();
     ExecutorBench.Size size = new ExecutorBench.Size(12, 4, places);
-    assertTrue(ExecutorBench.inProcess(size, 60_000, 0, reported::add).run(), reported::toString);
+    assertTrue(
+        new ExecutorBench(size, 60_000, 0, reported::add).runInProcess(), reported::toString);
     assertEquals(3, reported.size());
   }
 }

@@ -26,7 +26,9 @@ class LabTest {
 
   @BeforeAll
   static void up() throws LabException {
-    assumeTrue(LabRequirements.whyNot().isEmpty(), () -> LabRequirements.whyNot().orElseThrow());
+    assumeTrue(
+        LabRequirements.unmetRequirement().isEmpty(),
+        () -> LabRequirements.unmetRequirement().orElseThrow());
     Lab.removeAbandoned();
     lab = Lab.create(plan(NAME, ProcessHandle.current().pid()));
   }
@@ -39,7 +41,7 @@ class LabTest {
   }
 
   private static LabPlan plan(String name, long owner) {
-    return new LabPlan(name, HOSTS, 16, List.of("/bin/true"), owner);
+    return new LabPlan(name, HOSTS, 16, List.of("/bin/true"), owner, 1, null);
   }
 
   @Test
@@ -172,15 +174,15 @@ class LabTest {
 
   @Test
   void collectsDiagnosticsFromRunningAndPoweredOffHosts(@TempDir Path directory) throws Exception {
-    lab.write("b", "/var/log/said", "644", "by b\n");
+    lab.write("b", "/var/log/sample", "644", "by b\n");
     lab.powerOff("b");
     new LabDiagnostics(lab)
-        .keep(directory, Map.of("answer", "hostname; exit 3"), List.of("/var/log/said"));
+        .collect(directory, Map.of("answer", "hostname; exit 3"), List.of("/var/log/sample"));
     assertEquals("on\n", Files.readString(directory.resolve("a/power")));
     assertEquals("off\n", Files.readString(directory.resolve("b/power")));
     assertEquals("a\n(exit code 3)\n", Files.readString(directory.resolve("a/answer")));
     assertTrue(Files.readString(directory.resolve("b/answer")).contains("is powered off"));
-    assertEquals("by b\n", Files.readString(directory.resolve("b/said")));
+    assertEquals("by b\n", Files.readString(directory.resolve("b/sample")));
     assertTrue(Files.readString(directory.resolve("a/addresses")).contains(" 10.77.1.1/24 "));
     assertTrue(Files.readString(directory.resolve("a/processes")).matches("(?s)1 S .*/host .*"));
     assertTrue(Files.readString(directory.resolve("power.log")).contains(" off b\n"));

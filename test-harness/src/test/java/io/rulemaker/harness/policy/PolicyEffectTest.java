@@ -97,11 +97,11 @@ class PolicyEffectTest {
       Element cib = RandomClusters.of(seed);
       boolean differs = !decide(cib, PolicySet.builtIn()).equals(decide(cib, without));
       if (!mentions(cib, concerned)) {
-        assertFalse(differs, "seed " + seed + " has nothing to do with " + subject);
+        assertFalse(differs, "seed " + seed + " changed although it does not use " + subject);
       }
       changed += differs ? 1 : 0;
     }
-    assertNotEquals(0, changed, "the policy changes nothing");
+    assertNotEquals(0, changed, "omitting the policy changed no decision");
   }
 
   /** Alters the text of each rule, but not its meaning, so that it counts as an override. */
@@ -158,7 +158,7 @@ class PolicyEffectTest {
         }
       }
     }
-    assertNotEquals(0, inside, "no bundle has anything inside");
+    assertNotEquals(0, inside, "no resource was placed in a bundle");
   }
 
   @Test

@@ -43,15 +43,15 @@ class SchedulerSessionTest {
       import io.rulemaker.rules.fact.*;
       import io.rulemaker.rules.place.*;
 
-      rule "what runs rather stays"
+      rule "a running resource prefers its node"
       when Running( $r : resource, $n : node )
       then insertLogical( new Stickiness( $r, $n, 7, "runs" ) ); end
 
-      rule "what failed rather goes"
+      rule "a resource avoids nodes where it failed"
       when FailCount( $r : resource, $n : node, count >= 1 )
       then insertLogical( new LocationScore( $r, $n, -50, "failed" ) ); end
 
-      rule "what runs nowhere prefers a node that is online"
+      rule "a stopped resource prefers online nodes"
       when
           ConfiguredResource( $r : id )
           not Running( resource == $r )
@@ -64,7 +64,7 @@ class SchedulerSessionTest {
           accumulate( FailCount( node == $n, $r : resource ); $failed : count( $r ); $failed >= 2 )
       then insertLogical( new FencingDemand( $n, "failures" ) ); end
 
-      rule "what started lately may fail once more"
+      rule "a recently started resource may fail twice"
       when LastStart( $r : resource, seconds < 100 )
       then insertLogical( new FailureLimit( $r, 2 ) ); end
       """;
@@ -76,7 +76,7 @@ class SchedulerSessionTest {
     UserPolicies rules = UserPolicies.compile(List.of(new PolicySource("session.drl", RULES)));
     scheduler = new Scheduler(PolicySet.builtIn().with(rules));
     changeAtRandom(20);
-    decidesAsFromScratchAfterAFailureInALargerCluster();
+    matchesFreshSchedulerAfterFailureInLargerCluster();
   }
 
   @Test
@@ -135,11 +135,11 @@ class SchedulerSessionTest {
       new RandomEvents(new Random(seed), decider, cib).run(40);
       decisions += decided[0];
     }
-    assertTrue(decisions > 600, "too few decisions for a meaningful test [" + decisions + "]");
+    assertTrue(decisions > 600, "too few decisions for a meaningful test: " + decisions);
   }
 
   @Test
-  void decidesAsFromScratchAfterAFailureInALargerCluster() throws CibException {
+  void matchesFreshSchedulerAfterFailureInLargerCluster() throws CibException {
     Element cib = ScaleClusters.running(12, 60);
     SchemaUpgrade.upgrade(cib, notice -> {});
     SchedulerSession session = new SchedulerSession(scheduler);
@@ -152,7 +152,7 @@ class SchedulerSessionTest {
   }
 
   private Decision assertSame(SchedulerSession session, ClusterSnapshot snapshot, String name) {
-    assertTrue(isTree(snapshot.cib()), name + ": an element has another parent than it stands in");
+    assertTrue(isTree(snapshot.cib()), name + ": an element is shared by two parents");
     List<String> expected = new ArrayList<>();
     decide(scheduler.observe(copy(snapshot)), expected);
     List<String> found = new ArrayList<>();

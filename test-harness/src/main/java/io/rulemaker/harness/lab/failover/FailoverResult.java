@@ -1,6 +1,6 @@
 package io.rulemaker.harness.lab.failover;
 
-import io.rulemaker.harness.lab.trial.DurationStatistics;
+import io.rulemaker.harness.lab.cluster.DurationStatistics;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -18,7 +18,6 @@ public record FailoverResult(
     int acknowledged,
     int lost,
     List<String> violations) {
-
   /** The longest time without an acknowledged write between a fault and full recovery. */
   public record Outage(Fault fault, long milliseconds) {}
 

@@ -24,10 +24,7 @@ import java.util.function.Consumer;
 public final class FailoverTestRun {
   private static final int DISK_MB = 512;
 
-  /**
-   * How long a fault is kept in place after the service has recovered, so that a second writer can
-   * be detected.
-   */
+  /** How long a fault continues after the service has recovered, to detect a second writer. */
   private static final long OBSERVATION_MS = 2_000;
 
   /** A service that acknowledges no write within this time is down. */
@@ -73,9 +70,7 @@ public final class FailoverTestRun {
    */
   public static FailoverResult run(FailoverSetup setup, Options options, Consumer<String> progress)
       throws LabException {
-    long process = ProcessHandle.current().pid();
-    LabPlan plan =
-        new LabPlan(setup + "" + process, setup.hosts(), DISK_MB, options.program(), process);
+    LabPlan plan = LabPlan.temporary(setup.toString(), setup.hosts(), DISK_MB, options.program());
     try (Lab lab = Lab.create(plan.withGuests(options.image()));
         GuestCluster cluster = new GuestCluster(lab, setup, options.fencing())) {
       return new FailoverTestRun(setup, lab, cluster).run(options, progress);
@@ -101,7 +96,8 @@ public final class FailoverTestRun {
     }
     if (!violations.isEmpty()) {
       Path directory = options.evidence().resolve(lab.plan().name());
-      new LabDiagnostics(lab).keep(directory, Map.of("status", "rulemaker status -Af"), List.of());
+      new LabDiagnostics(lab)
+          .collect(directory, Map.of("status", "rulemaker status -Af"), List.of());
       progress.accept(setup + ": the logs are in " + directory);
     }
     return new FailoverResult(setup, outages, acknowledged, lost, violations);
@@ -151,9 +147,7 @@ public final class FailoverTestRun {
     }
   }
 
-  /**
-   * Waits until the cluster is healthy and serving; reboots nodes that fencing has left running.
-   */
+  /** Waits until the cluster is healthy and serving. Reboots nodes that fencing left running. */
   private void awaitRecovery(long faultEpochMs) throws LabException {
     long[] rebootedEpochMs = {faultEpochMs};
     GuestCluster.await(
@@ -183,7 +177,7 @@ public final class FailoverTestRun {
     GuestCluster.await("the service accepts writes", this::isServing);
   }
 
-  /** Returns the tenure of the server that started last. */
+  /** Returns the period of the server that began to accept writes last. */
   private WriterPeriod current() {
     List<WriterPeriod> writerPeriods = history.writerPeriods(members);
     return writerPeriods.get(writerPeriods.size() - 1);

@@ -4,13 +4,11 @@ import io.rulemaker.controller.port.PeerLink;
 import io.rulemaker.harness.lab.Lab;
 import io.rulemaker.harness.lab.LabException;
 import io.rulemaker.harness.lab.LabHost;
-import io.rulemaker.harness.lab.trial.LabWitness;
-import io.rulemaker.harness.lab.trial.RulemakerStack;
-import io.rulemaker.harness.lab.trial.WebCluster;
+import io.rulemaker.harness.lab.LabIo;
+import io.rulemaker.harness.lab.cluster.LabWitness;
+import io.rulemaker.harness.lab.cluster.RulemakerStack;
+import io.rulemaker.harness.lab.cluster.WebCluster;
 import io.rulemaker.membership.Reply;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -90,11 +88,7 @@ final class GuestCluster implements AutoCloseable {
   }
 
   private static String resource(String name) throws LabException {
-    try (InputStream in = GuestCluster.class.getResourceAsStream(name)) {
-      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new LabException("cannot read [" + name + "]: " + e.getMessage(), e);
-    }
+    return LabIo.resource(GuestCluster.class, name);
   }
 
   private boolean isSettled() throws LabException {
@@ -120,10 +114,7 @@ final class GuestCluster implements AutoCloseable {
     return isSettled();
   }
 
-  /**
-   * Returns the nodes that any member reports as fenced after the given time, in ms since the
-   * epoch.
-   */
+  /** Returns the nodes that any member reports as fenced after a time in ms since the epoch. */
   Set<String> fencedSince(long epochMs) throws LabException {
     Set<String> fenced = new TreeSet<>();
     for (LabHost member : setup.members()) {

@@ -52,7 +52,7 @@ final class WriteHistory {
         .toList();
   }
 
-  /** Returns the tenure of each server process on these hosts, the oldest first. */
+  /** Returns the period of each server process on these hosts, oldest first. */
   List<WriterPeriod> writerPeriods(List<String> hosts) {
     Map<String, WriterPeriod> writerPeriods = new LinkedHashMap<>();
     for (Write write : to(hosts)) {

@@ -1,5 +1,6 @@
 package io.rulemaker.harness.lab.failover;
 
+import io.rulemaker.common.DaemonThread;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
@@ -37,9 +38,7 @@ final class WritingClient implements AutoCloseable {
     this.host = host;
     this.protocol = protocol;
     this.history = history;
-    thread = new Thread(this::run, "client-" + host);
-    thread.setDaemon(true);
-    thread.start();
+    thread = DaemonThread.begin(this::run, "client-" + host);
   }
 
   private void run() {

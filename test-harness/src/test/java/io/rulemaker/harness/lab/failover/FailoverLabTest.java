@@ -42,7 +42,8 @@ class FailoverLabTest {
   private static FailoverResult run(FailoverSetup setup, List<Fault> faults, boolean fencing)
       throws LabException {
     Path packages = CHECKOUT.resolve(GuestImage.DEFAULT_PACKAGES);
-    assumeTrue(GuestImage.whyNot().isEmpty(), () -> GuestImage.whyNot().orElseThrow());
+    assumeTrue(
+        GuestImage.unmetRequirement().isEmpty(), () -> GuestImage.unmetRequirement().orElseThrow());
     assumeTrue(LabRequirements.has("mariadb"), "mariadb-client is not installed");
     assumeTrue(Files.isDirectory(packages), "there are no packages: run ./package");
     FailoverTestRun.Options options =

@@ -1,0 +1,31 @@
+package io.rulemaker.harness.bench;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Runs part of a benchmark in a JVM that exits together with this one. */
+final class BenchProcess {
+  private BenchProcess() {}
+
+  /** Starts a main class from the class path of this JVM. */
+  static Process start(List<String> options, Class<?> main, List<String> arguments, Path log)
+      throws IOException {
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(options);
+    command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
+    command.addAll(arguments);
+    return new ProcessBuilder(command)
+        .redirectErrorStream(true)
+        .redirectOutput(log.toFile())
+        .start();
+  }
+
+  /** Waits in the child until the parent exits, which closes standard input, and then halts. */
+  static void haltWithParent() throws IOException {
+    System.in.readAllBytes();
+    Runtime.getRuntime().halt(0);
+  }
+}

@@ -1,0 +1,64 @@
+package io.rulemaker.harness.bench;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * Measures the time, CPU, memory and messages that a fleet has used since this object was created.
+ */
+final class ResourceUsage {
+  private final ExecutorFleet fleet;
+  private final Consumer<String> out;
+  private final long startedNanos = System.nanoTime();
+  private final Map<String, Long> initialCounts;
+  private final Map<ProcessHandle, Long> initialCpuMs = new HashMap<>();
+
+  ResourceUsage(ExecutorFleet fleet, Consumer<String> out) {
+    this.fleet = fleet;
+    this.out = out;
+    initialCounts = fleet.network().counts();
+    initialCpuMs.put(ProcessHandle.current(), cpuMs(ProcessHandle.current()));
+    fleet.processes().values().forEach(process -> initialCpuMs.put(process, cpuMs(process)));
+  }
+
+  long elapsedMs() {
+    return (System.nanoTime() - startedNanos) / 1_000_000;
+  }
+
+  /** Prints a line for this process, and one for each child process. */
+  void report(String phase) {
+    Runtime runtime = Runtime.getRuntime();
+    Map<String, Long> counts = new HashMap<>(fleet.network().counts());
+    counts.replaceAll((name, count) -> count - initialCounts.get(name));
+    out.accept(
+        String.format(
+            Locale.ROOT,
+            "%s: %.1f s, CPU %s, heap %d MB, %d messages, %d bytes, %d decisions",
+            phase,
+            elapsedMs() / 1000.0,
+            cpuUsage(ProcessHandle.current()),
+            (runtime.totalMemory() - runtime.freeMemory()) >> 20,
+            counts.get("messages"),
+            counts.get("bytes"),
+            counts.get("decisions")));
+    fleet.processes().forEach(this::reportChild);
+  }
+
+  private void reportChild(String name, ProcessHandle process) {
+    long residentMb = ProcessRun.kilobytes(process.pid(), "VmRSS") / 1024;
+    out.accept("  %s: CPU %s, resident %s MB".formatted(name, cpuUsage(process), residentMb));
+  }
+
+  private String cpuUsage(ProcessHandle process) {
+    long spentMs = cpuMs(process) - initialCpuMs.getOrDefault(process, 0L);
+    long percent = 100 * spentMs / Math.max(1, elapsedMs());
+    return String.format(Locale.ROOT, "%.1f s (%d %%)", spentMs / 1000.0, percent);
+  }
+
+  private static long cpuMs(ProcessHandle process) {
+    return process.info().totalCpuDuration().map(Duration::toMillis).orElse(0L);
+  }
+}

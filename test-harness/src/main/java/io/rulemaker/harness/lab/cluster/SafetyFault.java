@@ -1,0 +1,71 @@
+package io.rulemaker.harness.lab.cluster;
+
+import java.util.Locale;
+import java.util.Set;
+
+/** The faults injected by the cluster safety tests. */
+public enum SafetyFault {
+  KILL_LEADER,
+  KILL_ACTIVE,
+  KILL_ACTIVE_THEN_LEADER,
+  FREEZE_ACTIVE,
+  FREEZE_LEADER_SERVICE,
+  FREEZE_ACTIVE_SERVICE,
+  /** Isolates the active host and makes its stops hang, so that it cannot release the address. */
+  HANGING_STOP,
+  KILL_BROKER,
+  KILL_ONE_OF_THREE_BROKERS,
+  /** Kills two brokers, usually for long enough that no-quorum-policy takes effect. */
+  KILL_TWO_OF_THREE_BROKERS,
+  PARTITION,
+  PARTITION_OF_ACTIVE,
+  ONE_WAY_PARTITION,
+  /** Disconnects the active host from both the other host and the witness. */
+  UNPLUG_ACTIVE,
+  LOSE_WITNESS,
+  /** Delays the witness's responses by up to half a second and powers off the active host. */
+  SLOW_WITNESS_AND_POWER_LOSS,
+  POWER_LOSS_OF_ACTIVE,
+  POWER_LOSS_OF_LEADER,
+  POWER_OFF_EXECUTOR,
+  POWER_OFF_LEADER_OF_EXECUTOR;
+
+  /** Returns whether this fault can be injected into the given cluster stack. */
+  public boolean isSupportedBy(ClusterStack stack) {
+    return switch (this) {
+      case KILL_BROKER -> stack.brokerCount() > 0;
+      case KILL_ONE_OF_THREE_BROKERS, KILL_TWO_OF_THREE_BROKERS -> stack.brokerCount() == 3;
+      // With a witness, the isolated host may win its vote and keep the service.
+      case HANGING_STOP, PARTITION_OF_ACTIVE -> !stack.hasWitness();
+      case UNPLUG_ACTIVE, LOSE_WITNESS, SLOW_WITNESS_AND_POWER_LOSS -> stack.hasWitness();
+      default -> !needsExecutors() || stack.hasExecutors();
+    };
+  }
+
+  /** Returns whether the service has to run on executors. */
+  public boolean needsExecutors() {
+    return this == POWER_OFF_EXECUTOR || this == POWER_OFF_LEADER_OF_EXECUTOR;
+  }
+
+  /**
+   * Returns whether the cluster cannot converge before the injection ends, because brokers are
+   * down.
+   */
+  boolean isTimedFromFaultEnd() {
+    return this == KILL_BROKER || this == KILL_TWO_OF_THREE_BROKERS;
+  }
+
+  /**
+   * Returns whether the active host must lose the address, even though it may keep serving for a
+   * while. If so, the cluster has converged only when a host has acquired the address again.
+   */
+  boolean takesHostDown() {
+    return Set.of(FREEZE_ACTIVE_SERVICE, HANGING_STOP, PARTITION_OF_ACTIVE, UNPLUG_ACTIVE)
+        .contains(this);
+  }
+
+  @Override
+  public String toString() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+}

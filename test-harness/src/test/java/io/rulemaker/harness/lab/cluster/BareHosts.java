@@ -1,0 +1,71 @@
+package io.rulemaker.harness.lab.cluster;
+
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.rulemaker.harness.lab.Lab;
+import io.rulemaker.harness.lab.LabException;
+import io.rulemaker.harness.lab.LabHost;
+import io.rulemaker.harness.lab.LabPlan;
+import io.rulemaker.harness.lab.LabRequirements;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Boots hosts that have systemd but neither Java nor this checkout, for package tests. */
+final class BareHosts {
+  private static final int DISK_MEGABYTES = 900;
+
+  private BareHosts() {}
+
+  /**
+   * Returns the Debian package last built by {@code ./package}; skips the test if no packages were
+   * built.
+   */
+  static Path packaged() throws IOException {
+    return packaged("rulemaker_.*", "deb");
+  }
+
+  /** Returns the package file with the given name pattern and file extension. */
+  static Path packaged(String name, String kind) throws IOException {
+    Path directory = Path.of("..", "target", "packages");
+    assumeTrue(Files.isDirectory(directory), "there is no package: run ./package");
+    try (Stream<Path> files = Files.list(directory)) {
+      return files
+          .filter(file -> file.getFileName().toString().matches(name + "\\." + kind))
+          .findFirst()
+          .orElseThrow();
+    }
+  }
+
+  /** Boots the hosts. */
+  static Lab boot(String name, List<LabHost> hosts) throws LabException, IOException {
+    assumeTrue(
+        LabRequirements.unmetRequirement().isEmpty(),
+        () -> LabRequirements.unmetRequirement().orElseThrow());
+    Lab.removeAbandoned();
+    Lab lab = Lab.create(LabPlan.temporary(name, hosts, DISK_MEGABYTES, List.of("/bin/false")));
+    String hidden =
+        Stream.of(System.getProperty("java.home"), Path.of("..").toRealPath().toString())
+            .map(directory -> "mount -t tmpfs none " + directory)
+            .collect(Collectors.joining("; "));
+    try {
+      for (LabHost host : hosts) {
+        lab.script(host.name(), "rm -r /usr/local/bin/rulemaker /etc/rulemaker /var/*/rulemaker");
+        lab.useSystemd(host.name());
+        lab.script(host.name(), hidden + "; ! java -version");
+      }
+      return lab;
+    } catch (LabException e) {
+      lab.close();
+      throw e;
+    }
+  }
+
+  /** Copies a file to {@code /shared}, which all hosts see. */
+  static void share(Lab lab, Path file, String name) throws IOException {
+    Files.copy(file, lab.hostDirectory("").resolveSibling("shared").resolve(name));
+  }
+}

@@ -1,0 +1,152 @@
+package io.rulemaker.harness.lab.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.rulemaker.harness.lab.LabException;
+import io.rulemaker.harness.lab.LabHost;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Verifies on real hosts that every leader schedules with the same policies. */
+@Tag("long")
+class PolicyLabTest {
+  private static final List<LabHost> HOSTS =
+      List.of(
+          new LabHost("p1", "192.168.8.1"),
+          new LabHost("p2", "192.168.8.2"),
+          new LabHost("p3", "192.168.8.3"));
+
+  private static final String BAN_POLICY =
+      """
+      package site;
+      import io.rulemaker.rules.fact.ConfiguredResource;
+      import io.rulemaker.rules.place.NodeBan;
+      rule "not there" when ConfiguredResource( $r : id )
+      then insertLogical( new NodeBan( $r, "%s", "full" ) ); end
+      """;
+
+  private static LiveCluster cluster;
+  @TempDir Path directory;
+
+  @BeforeAll
+  static void up() throws LabException {
+    cluster = LiveCluster.start("policies", HOSTS);
+    cluster.command("p1", "configure", "property", "stonith-enabled=false");
+    cluster.command("p1", "configure", "primitive", "any", "ocf:heartbeat:Dummy");
+    cluster.settle();
+  }
+
+  @AfterAll
+  static void down() throws LabException {
+    if (cluster != null) {
+      cluster.close();
+    }
+  }
+
+  private void load(String host, String banned, String... options) throws Exception {
+    Path file = Files.writeString(directory.resolve("site.drl"), BAN_POLICY.formatted(banned));
+    String option = options.length == 0 ? "--wait" : options[0];
+    cluster.command(host, "policy", "load", file.toString(), option);
+  }
+
+  private static void awaitRunningOn(String node, String... hosts) throws LabException {
+    for (String host : hosts) {
+      cluster.await(
+          host + " reports the resource on " + node,
+          () -> cluster.nodesOn(host, "any").equals(Set.of(node)));
+    }
+  }
+
+  private static void awaitPolicy(String banned, String... hosts) throws LabException {
+    for (String host : hosts) {
+      cluster.await(
+          host + " has the policy that bans " + banned,
+          () -> cluster.command(host, "policy", "show").equals(BAN_POLICY.formatted(banned)));
+    }
+  }
+
+  @Test
+  void usesSamePoliciesAfterLeaderChange() throws Exception {
+    String leader = cluster.status().path("leader").asText();
+    List<String> others =
+        HOSTS.stream().map(LabHost::name).filter(name -> !name.equals(leader)).toList();
+    String one = others.get(0);
+    String two = others.get(1);
+    load(one, one);
+    awaitPolicy(one, leader, one, two);
+
+    cluster.lab().faults().killService(leader);
+    awaitRunningOn(two, one, two);
+    awaitPolicy(one, one, two);
+
+    load(two, two);
+    awaitRunningOn(one, one, two);
+    cluster.command(two, "policy", "rollback", "--wait");
+    awaitRunningOn(two, one, two);
+
+    assertRejectingMemberIsReported(leader, one, two);
+  }
+
+  /**
+   * Verifies that a member that rejects the policies is reported. A conflicting local policy file
+   * makes it behave like a member of a different version.
+   */
+  private void assertRejectingMemberIsReported(String rejecting, String one, String two)
+      throws LabException, IOException {
+    String config =
+        "mkdir /etc/rulemaker/own; echo 'policies: [/etc/rulemaker/own]' >>"
+            + " /etc/rulemaker/node.yaml";
+    cluster.lab().script(rejecting, config);
+    cluster.lab().write(rejecting, "/etc/rulemaker/own/own.drl", "644", BAN_POLICY.formatted(one));
+    cluster.lab().run(rejecting, "lab-service", "start");
+    for (String host : List.of(one, rejecting)) {
+      cluster.await(
+          host + " reports the rejection",
+          () -> cluster.command(host, "status").contains("Policies REJECTED by " + rejecting));
+    }
+    Path file = Files.writeString(directory.resolve("site.drl"), BAN_POLICY.formatted(two));
+    LabException refused =
+        assertThrows(
+            LabException.class, () -> cluster.command(one, "policy", "load", file.toString()));
+    assertTrue(
+        refused.getMessage().contains(rejecting + " cannot use these policies: "),
+        refused::getMessage);
+    awaitPolicy(one, rejecting, one, two);
+    cluster.lab().run(rejecting, "rm", "/etc/rulemaker/own/own.drl");
+    cluster.await(
+        "the status shows no rejection",
+        () -> !cluster.command(one, "status").contains("REJECTED"));
+  }
+
+  @Test
+  void showsEffectOfShadowPoliciesBeforeActivation() throws Exception {
+    double busy = ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
+    assumeTrue(
+        busy < 2 * Runtime.getRuntime().availableProcessors(),
+        "the machine is too busy: shadow policies run only on idle CPU time");
+    String home = cluster.nodesOf("any").iterator().next();
+    load("p1", home, "--shadow");
+    cluster.command("p1", "node", "attribute", "p1", "rack=7");
+    for (LabHost host : HOSTS) {
+      cluster.await(
+          host.name() + " shows the difference",
+          () -> cluster.command(host.name(), "policy", "shadow").matches("(?s).*\\+ .* any .*"));
+    }
+    assertEquals(Set.of(home), cluster.nodesOf("any"));
+    cluster.command("p2", "policy", "promote", "--wait");
+    cluster.await("the resource leaves " + home, () -> !cluster.nodesOf("any").contains(home));
+    cluster.command("p2", "policy", "remove", "site.drl", "--wait");
+  }
+}

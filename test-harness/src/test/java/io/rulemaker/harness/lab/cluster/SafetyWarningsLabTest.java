@@ -1,0 +1,91 @@
+package io.rulemaker.harness.lab.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.harness.lab.Lab;
+import io.rulemaker.harness.lab.LabException;
+import io.rulemaker.harness.lab.LabPlan;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Verifies that all members of an idle cluster report a data directory on a real read-only or full
+ * file system.
+ */
+@Tag("long")
+class SafetyWarningsLabTest {
+  private static final List<String> HOSTS = List.of("node1", "node2", "node3");
+  private static final String DATA = "/var/lib/rulemaker";
+
+  private LiveCluster cluster;
+  private Lab lab;
+
+  @Test
+  void allMembersShowUnwritableDataDirectoriesAndDisabledFencing() throws LabException {
+    try (LiveCluster started = LiveCluster.start("warn", LabPlan.numbered(3), "curl")) {
+      cluster = started;
+      lab = started.lab();
+      cluster.command("node1", "configure", "primitive", "power", "stonith:fence_lab");
+      cluster.command("node1", "property", "set", "stonith-enabled=true");
+      enableHttps("node3");
+      cluster.await("node3 is healthy", () -> health("node3").equals("ok\n200"));
+
+      lab.script("node3", "mount --bind -o ro " + DATA + " " + DATA);
+      awaitOnAllMembers("node3 is not writable (" + DATA + "/cib: Read-only file system)");
+      cluster.await(
+          "node3 is unhealthy",
+          () -> health("node3").equals("degraded: data-directory-unwritable\n503"));
+      lab.script("node3", "umount --lazy " + DATA);
+      awaitNoWarnings();
+
+      String leader = cluster.status().path("leader").asText();
+      lab.faults().fillDisk(leader);
+      awaitOnAllMembers(leader + " is not writable (" + DATA + "/cib: ");
+      cluster.await(
+          "node3 is degraded",
+          () -> health("node3").equals("degraded: data-directory-unwritable\n200"));
+      lab.faults().freeDiskSpace(leader);
+      awaitNoWarnings();
+
+      assertEquals(0, lab.attempt("node2", "rulemaker", "fence", "check").exitCode());
+      cluster.command("node1", "property", "set", "stonith-enabled=false");
+      awaitOnAllMembers("WARNING: Fencing is disabled.");
+      String check = lab.script("node2", "rulemaker fence check || echo exit $?");
+      assertTrue(check.contains("Fencing is disabled") && check.endsWith("exit 1\n"), check);
+    }
+  }
+
+  private void enableHttps(String host) throws LabException {
+    lab.script(
+        host,
+        """
+        lab-service stop
+        echo 'http: {listen: "127.0.0.1:9443"}' >> /etc/rulemaker/node.yaml
+        rulemaker cluster certificate make
+        rulemaker cluster user add alice --role viewer
+        lab-service start
+        """);
+    cluster.settle();
+  }
+
+  private String health(String host) throws LabException {
+    return lab.attempt(host, "curl", "-skw", "%{http_code}", "https://127.0.0.1:9443/health")
+        .output();
+  }
+
+  private void awaitOnAllMembers(String warning) throws LabException {
+    for (String host : HOSTS) {
+      cluster.await(
+          host + " shows: " + warning, () -> cluster.command(host, "status").contains(warning));
+    }
+  }
+
+  private void awaitNoWarnings() throws LabException {
+    for (String host : HOSTS) {
+      cluster.await(
+          host + " shows no warning", () -> !cluster.command(host, "status").contains("WARNING"));
+    }
+  }
+}

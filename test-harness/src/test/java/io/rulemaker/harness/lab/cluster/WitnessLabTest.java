@@ -1,0 +1,72 @@
+package io.rulemaker.harness.lab.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.rulemaker.harness.lab.LabException;
+import io.rulemaker.harness.lab.LabPlan;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Tests two hosts with watchdogs, a witness and no fence device. {@code lab bench safety --stack
+ * rulemaker-witness} covers many more faults.
+ */
+@Tag("long")
+class WitnessLabTest {
+  private static final String STATE = "/run/r.state";
+
+  /** Returns the hosts on which the resource actually runs. */
+  private static List<String> owners(LiveCluster cluster) throws LabException {
+    List<String> owners = new ArrayList<>();
+    for (String host : List.of("node1", "node2")) {
+      if (cluster.lab().isOn(host)
+          && cluster.lab().attempt(host, "test", "-e", STATE).succeeded()) {
+        owners.add(host);
+      }
+    }
+    return owners;
+  }
+
+  @Test
+  void stopsResourceOnIsolatedHostBeforePeerStartsIt() throws LabException {
+    try (LiveCluster cluster =
+        LiveCluster.start(
+            "witness",
+            RulemakerStack.withWitness(),
+            LabPlan.numbered(2),
+            "/usr/lib/ocf/resource.d/heartbeat/Dummy")) {
+      cluster.configure(
+          """
+          <configuration>
+            <crm_config><cluster_property_set id="cib-bootstrap-options"/></crm_config>
+            <nodes/>
+            <resources>
+              <primitive id="r" class="ocf" provider="heartbeat" type="Dummy">
+                <instance_attributes id="r-p">
+                  <nvpair id="r-state" name="state" value="/run/r.state"/>
+                </instance_attributes>
+              </primitive>
+            </resources>
+            <constraints/>
+          </configuration>
+          """);
+      cluster.await("r runs", () -> owners(cluster).size() == 1);
+      assertTrue(cluster.command("node1", "status").contains(":7820 has a vote"));
+      String active = owners(cluster).get(0);
+      String other = active.equals("node1") ? "node2" : "node1";
+      cluster.lab().network().unplug(active);
+      cluster.await(
+          "r runs only on the other host",
+          () -> {
+            List<String> owners = owners(cluster);
+            assertTrue(owners.size() < 2, "r runs on both hosts");
+            return owners.equals(List.of(other));
+          });
+      assertEquals(
+          true, cluster.json(other, "status", "--output-as=json").path("quorate").asBoolean());
+    }
+  }
+}
