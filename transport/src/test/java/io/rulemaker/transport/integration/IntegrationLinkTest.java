@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -38,6 +39,12 @@ class IntegrationLinkTest {
   private static final Path MOSQUITTO = Path.of("/usr/sbin/mosquitto");
 
   private final BlockingQueue<String> received = new LinkedBlockingQueue<>();
+
+  /** Starts the broker here, so that its startup does not count against the timeout of a test. */
+  @BeforeAll
+  static void startBroker() throws Exception {
+    SharedBroker.get();
+  }
 
   private static IntegrationLink link(Kind kind, boolean receives, Map<String, String> parameters) {
     Integration integration = new Integration("one", kind, receives, parameters);
