@@ -2,12 +2,12 @@ package io.rulemaker.transport;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.fixtures.ChildJvm;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -43,18 +43,13 @@ final class PeerScheduler implements AutoCloseable {
       throws IOException {
     this.name = name;
     List<String> command =
-        new ArrayList<>(
-            List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-Xshare:auto",
-                "-cp",
-                System.getProperty("java.class.path"),
-                PeerMain.class.getName(),
-                name,
-                bus,
-                String.valueOf(lossDetectionMs)));
+        ChildJvm.command(
+            "-cp",
+            System.getProperty("java.class.path"),
+            PeerMain.class.getName(),
+            name,
+            bus,
+            String.valueOf(lossDetectionMs));
     members.forEach((member, address) -> command.add(member + "=" + address));
     process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
     in = process.outputWriter(StandardCharsets.UTF_8);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cli.Main;
 import io.rulemaker.cli.console.Console;
+import io.rulemaker.fixtures.ChildJvm;
 import io.rulemaker.fixtures.FreePorts;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
@@ -65,21 +66,10 @@ final class TestNode {
     return directory.resolve("data");
   }
 
-  private static String java() {
-    return Path.of(System.getProperty("java.home"), "bin", "java").toString();
-  }
-
   private static List<String> program(String... arguments) {
     List<String> command =
-        new ArrayList<>(
-            List.of(
-                java(),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-Xmx192m",
-                "-cp",
-                System.getProperty("java.class.path"),
-                "io.rulemaker.cli.Main"));
+        ChildJvm.command(
+            "-Xmx192m", "-cp", System.getProperty("java.class.path"), "io.rulemaker.cli.Main");
     command.addAll(List.of(arguments));
     return command;
   }
