@@ -93,17 +93,8 @@ final class LiveCluster implements AutoCloseable {
 
   /** Returns the command that runs Rulemaker from the test class path. */
   static List<String> program() {
-    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-    String classes =
-        System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
-    return List.of(
-        java,
-        "-Xmx192m",
-        "-XX:+UseSerialGC",
-        "-XX:TieredStopAtLevel=1",
-        "-cp",
-        classes,
-        Main.class.getName());
+    return ClassArchive.program(
+        System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")));
   }
 
   /** Returns the class path with Kafka's server jars, which is that of the tests. */
