@@ -46,6 +46,9 @@
     <!-- The number of JVMs that share the test classes of a module. Modules whose tests mostly
          wait for real processes raise it. -->
     <test.processes>1</test.processes>
+    <!-- The order of the test classes. A module with several JVMs chooses the order that starts
+         the classes that wait longest first, so that no JVM is left running alone at the end. -->
+    <test.order>reversealphabetical</test.order>
     <!-- Set by JaCoCo in the coverage profile. -->
     <argLine/>
   </properties>
@@ -349,8 +352,7 @@
           <systemPropertyVariables>
             <rulemaker.cts>${rulemaker.cts}</rulemaker.cts>
           </systemPropertyVariables>
-          <!-- This order happens to start the slowest classes first. -->
-          <runOrder>reversealphabetical</runOrder>
+          <runOrder>${test.order}</runOrder>
         </configuration>
       </plugin>
       <plugin>

@@ -10,7 +10,8 @@
   <name>Rulemaker test-harness</name>
 
   <properties>
-    <test.processes>3</test.processes>
+    <test.processes>4</test.processes>
+    <test.order>alphabetical</test.order>
   </properties>
 
   <dependencies>

@@ -10,7 +10,8 @@
   <name>Rulemaker transport</name>
 
   <properties>
-    <test.processes>4</test.processes>
+    <test.processes>5</test.processes>
+    <test.order>alphabetical</test.order>
   </properties>
 
   <dependencies>
