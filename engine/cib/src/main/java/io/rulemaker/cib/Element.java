@@ -300,6 +300,14 @@ public final class Element {
     }
   }
 
+  /** Returns the elements with the given tag in this subtree, including its root, in pre-order. */
+  public List<Element> descendants(String tag) {
+    List<Element> found = new ArrayList<>();
+    walk(found::add);
+    found.removeIf(element -> !element.is(tag));
+    return found;
+  }
+
   /** Returns a deep copy that has no parent. */
   public Element copy() {
     Element copy = copyWithoutChildren();

@@ -218,6 +218,11 @@ public final class Cluster {
     return clonesByHistoryName.get(id);
   }
 
+  /** Returns the primitives of all resources, in order. */
+  public List<Primitive> primitives() {
+    return resources.stream().flatMap(resource -> resource.primitives().stream()).toList();
+  }
+
   /** Returns the number of failures that bans a resource from a node; 0 means never. */
   public int migrationThreshold(Resource resource) {
     return policyThresholds.getOrDefault(resource, resource.config.migrationThreshold());
