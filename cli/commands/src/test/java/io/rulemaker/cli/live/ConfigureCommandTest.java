@@ -188,7 +188,7 @@ class ConfigureCommandTest extends LiveConnectionTest {
         refused(108, "configure", "primitive", "ip2", "lsb:x").contains("[ip2] already exists"));
     assertTrue(
         refused(64, "configure", "location", "l2", "db", "much", "n1")
-            .contains("invalid score [much]"));
+            .contains("invalid score 'much'"));
     ok("configure", "rsc_template", "t", "ocf:pacemaker:Dummy");
     ok("configure", "primitive", "p", "@t", "--dry-run");
     ok("configure", "delete", "C", "t");

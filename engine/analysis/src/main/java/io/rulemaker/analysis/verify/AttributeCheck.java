@@ -5,7 +5,6 @@ import io.rulemaker.scheduler.config.ConfiguredParameter;
 import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Primitive;
-import io.rulemaker.scheduler.model.Resource;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -23,10 +22,7 @@ final class AttributeCheck {
   private final Cluster cluster;
   private final Map<String, Primitive> writers = new TreeMap<>();
 
-  /**
-   * Whether the default connectivity attribute is set in the configuration or status; null until
-   * computed.
-   */
+  /** Whether the CIB sets the default connectivity attribute; null until computed. */
   private Boolean isDefaultAttributeSet;
 
   AttributeCheck(Cluster cluster) {
@@ -34,63 +30,50 @@ final class AttributeCheck {
   }
 
   void check(Element constraints) {
-    for (Resource top : cluster.resources) {
-      for (Primitive primitive : top.primitives()) {
-        String type = String.valueOf(primitive.config.agent().type());
-        if (type.equals("ping") || type.equals("pingd")) {
-          String name = ConfiguredParameter.of(cluster, primitive, "name");
-          writers.putIfAbsent(name.isEmpty() ? DEFAULT_PING_ATTRIBUTE : name, primitive);
-        }
+    for (Primitive primitive : cluster.primitives()) {
+      String type = primitive.config.agent().type();
+      if ("ping".equals(type) || "pingd".equals(type)) {
+        String name = ConfiguredParameter.of(cluster, primitive, "name");
+        writers.putIfAbsent(name.isEmpty() ? DEFAULT_PING_ATTRIBUTE : name, primitive);
       }
     }
-    constraints
-        .children("rsc_location")
-        .forEach(
-            location ->
-                location.walk(
-                    element -> {
-                      if (element.is("expression")) {
-                        checkAttribute(location, element.get("attribute", ""));
-                      }
-                    }));
+    for (Element location : constraints.children("rsc_location")) {
+      for (Element expression : location.descendants("expression")) {
+        checkAttribute(location, expression.get("attribute", ""));
+      }
+    }
   }
 
   private void checkAttribute(Element location, String attribute) {
-    if (attribute.startsWith("#") && SpellingSuggester.nearest(attribute, BUILT_IN) != null) {
-      cluster.warn(
-          location,
-          "unknown built-in node attribute [" + attribute + "]",
-          SpellingSuggester.proposal(attribute, BUILT_IN));
+    if (attribute.startsWith("#")) {
+      String message = "unknown built-in node attribute '" + attribute + "'";
+      SpellingSuggester.suggest(attribute, BUILT_IN)
+          .ifPresent(remedy -> cluster.warn(location, message, remedy));
     }
     Primitive writer = writers.get(attribute);
     if (writer != null && !(writer.top() instanceof Clone) && cluster.nodes.size() > 1) {
       cluster.warn(
           location,
-          "node attribute ["
-              + attribute
-              + "] is set on only one node, the one that runs ["
-              + writer.id
-              + "]",
+          "node attribute '%s' is set on only one node, the one that runs '%s'"
+              .formatted(attribute, writer.id),
           "clone " + writer.id);
     } else if (writer == null
         && attribute.equals(DEFAULT_PING_ATTRIBUTE)
         && !isDefaultAttributeSet()) {
       cluster.warn(
           location,
-          "no resource sets node attribute [" + attribute + "]",
+          "no resource sets node attribute '" + attribute + "'",
           writers.isEmpty()
               ? "add a cloned resource ocf:pacemaker:ping"
-              : "use the existing attribute [" + writers.keySet().iterator().next() + "]");
+              : "use the existing attribute '" + writers.keySet().iterator().next() + "'");
     }
   }
 
   private boolean isDefaultAttributeSet() {
     if (isDefaultAttributeSet == null) {
-      isDefaultAttributeSet = false;
-      cluster.cib.walk(
-          e ->
-              isDefaultAttributeSet |=
-                  e.is("nvpair") && DEFAULT_PING_ATTRIBUTE.equals(e.get("name")));
+      isDefaultAttributeSet =
+          cluster.cib.descendants("nvpair").stream()
+              .anyMatch(pair -> DEFAULT_PING_ATTRIBUTE.equals(pair.get("name")));
     }
     return isDefaultAttributeSet;
   }

@@ -9,7 +9,7 @@ import io.rulemaker.scheduler.model.Options.QuorumPolicy;
 import java.util.List;
 
 /** Checks for misspelled cluster options and unsafe settings. */
-final class ClusterCheck {
+record ClusterCheck(Cluster cluster) {
   private static final List<String> OPTIONS =
       List.of(
           "batch-limit",
@@ -72,25 +72,17 @@ final class ClusterCheck {
           "time-zone",
           "transition-delay");
 
-  private final Cluster cluster;
-
-  ClusterCheck(Cluster cluster) {
-    this.cluster = cluster;
-  }
-
   void check() {
     Element section = cluster.document.section("crm_config");
     for (String name : cluster.options().texts.keySet()) {
-      String suggestion = SpellingSuggester.nearest(name, OPTIONS);
-      if (suggestion != null) {
-        cluster.warn(
-            section,
-            "option [" + name + "] is unknown and has no effect",
-            "did you mean " + suggestion + "?");
-      }
+      SpellingSuggester.suggest(name, OPTIONS)
+          .ifPresent(
+              remedy ->
+                  cluster.warn(
+                      section, "option '" + name + "' is unknown and has no effect", remedy));
     }
-    version();
-    fencing(section);
+    checkVersion();
+    checkFencing(section);
     TimeoutCheck.problems(cluster.cib, FailureTimeout.MIN_MS).forEach(cluster.problems::add);
   }
 
@@ -98,19 +90,19 @@ final class ClusterCheck {
    * Checks the CIB version fields. A non-numeric version counts as 0, so any other copy would
    * replace this one.
    */
-  private void version() {
+  private void checkVersion() {
     for (String name : List.of("admin_epoch", "epoch", "num_updates")) {
       String text = cluster.cib.get(name);
       if (text != null && !text.matches("\\d{1,18}")) {
         cluster.error(
             cluster.cib,
-            name + " [" + text + "] is not a valid version number; using 0",
+            name + " '" + text + "' is not a valid version number; using 0",
             "use a non-negative integer");
       }
     }
   }
 
-  private void fencing(Element section) {
+  private void checkFencing(Element section) {
     if (!cluster.options().fencingEnabled) {
       cluster.warn(
           section,
@@ -125,7 +117,7 @@ final class ClusterCheck {
     if (cluster.noQuorumPolicy() == QuorumPolicy.IGNORE && cluster.nodes.size() > 2) {
       cluster.warn(
           section,
-          "no-quorum-policy [ignore] with more than two nodes: every partition keeps"
+          "no-quorum-policy 'ignore' with more than two nodes: every partition keeps"
               + " running resources (split brain)",
           "use stop, freeze or fence");
     }

@@ -6,10 +6,9 @@ import io.rulemaker.cib.value.Score;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Group;
 import io.rulemaker.scheduler.model.Resource;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,14 +18,13 @@ import java.util.Set;
  * resources that are required to be both together and apart.
  */
 final class ColocationCycles {
-  private record Pair(String dependent, String primary) {}
 
   private final Cluster cluster;
   private final ResourceNames names;
   private final Cycles<String> cycles = new Cycles<>();
-  private final Map<Pair, Element> constraints = new LinkedHashMap<>();
-  private final Map<Pair, Element> apart = new HashMap<>();
-  private final Set<Group> drawn = new HashSet<>();
+
+  private final Map<Cycles.Edge<String>, Element> apart = new HashMap<>();
+  private final Set<Group> expandedGroups = new HashSet<>();
 
   ColocationCycles(Cluster cluster, ResourceNames names) {
     this.cluster = cluster;
@@ -36,24 +34,21 @@ final class ColocationCycles {
   void check(Element section) {
     for (Element colocation : section.children("rsc_colocation")) {
       if (colocation.has("rsc-role") || colocation.has("with-rsc-role")) {
-        // A colocation with a role is a preference between instances, which is valid in both
-        // directions.
+        // A colocation with a role only relates instances, which is valid in both directions.
         continue;
       }
       if (colocation.child("resource_set") != null) {
-        sets(colocation);
+        addSets(colocation);
         continue;
       }
       for (Resource dependent : names.resources(colocation.get("rsc"))) {
         for (Resource primary : names.resources(colocation.get("with-rsc"))) {
-          pair(colocation, score(colocation, 0), dependent, primary);
+          addPair(colocation, score(colocation, 0), dependent, primary);
         }
       }
     }
-    checkContradictions();
-    for (List<String> cycle : cycles.find()) {
-      report(new LinkedHashSet<>(cycle));
-    }
+    apart.forEach(this::checkContradiction);
+    cycles.find().forEach(this::report);
   }
 
   private int score(Element element, int absent) {
@@ -65,48 +60,46 @@ final class ColocationCycles {
    * Adds the colocations of sequential sets, in which each member depends on its predecessor
    * (PL-23).
    */
-  private void sets(Element colocation) {
-    for (Element written : colocation.children("resource_set")) {
-      Element set = cluster.document.resolve(written);
-      if (set == null || set.has("role") || Booleans.isFalse(set.get("sequential"))) {
+  private void addSets(Element colocation) {
+    for (Element set : names.sets(colocation)) {
+      if (set.has("role") || Booleans.isFalse(set.get("sequential"))) {
         continue;
       }
       List<Resource> members = names.members(set);
       int score = score(set, score(colocation, 0));
       for (int i = 1; i < members.size(); i++) {
-        pair(colocation, score, members.get(i), members.get(i - 1));
+        addPair(colocation, score, members.get(i), members.get(i - 1));
       }
     }
   }
 
-  private void pair(Element colocation, int score, Resource dependent, Resource primary) {
-    Pair pair = new Pair(first(dependent), last(primary));
+  private void addPair(Element colocation, int score, Resource dependent, Resource primary) {
+    String from = first(dependent);
+    String to = last(primary);
     if (score >= Score.INFINITY) {
-      cycles.add(pair.dependent(), pair.primary());
-      constraints.putIfAbsent(pair, colocation);
+      cycles.add(from, to, colocation);
     } else if (score <= -Score.INFINITY) {
-      apart.putIfAbsent(pair, colocation);
+      apart.putIfAbsent(new Cycles.Edge<>(from, to), colocation);
     }
   }
 
-  /**
-   * Returns the id that represents a dependent: for a group its first member, which the others
-   * follow.
-   */
+  /** Returns the vertex of a dependent: for a group, its first member, which the others follow. */
   private String first(Resource dependent) {
-    return dependent instanceof Group group ? draw(group).members.get(0).id : dependent.id;
+    return dependent instanceof Group group
+        ? addMemberEdges(group).members.get(0).id
+        : dependent.id;
   }
 
-  /** Returns the id that represents a primary: for a group its last member. */
+  /** Returns the vertex of a primary: for a group, its last member. */
   private String last(Resource primary) {
     if (!(primary instanceof Group group)) {
       return primary.id;
     }
-    return draw(group).members.get(group.members.size() - 1).id;
+    return addMemberEdges(group).members.get(group.members.size() - 1).id;
   }
 
-  private Group draw(Group group) {
-    if (group.colocated && drawn.add(group)) {
+  private Group addMemberEdges(Group group) {
+    if (group.colocated && expandedGroups.add(group)) {
       for (int i = 1; i < group.members.size(); i++) {
         cycles.add(group.members.get(i).id, group.members.get(i - 1).id);
       }
@@ -114,44 +107,26 @@ final class ColocationCycles {
     return group;
   }
 
-  private void checkContradictions() {
-    for (Map.Entry<Pair, Element> entry : apart.entrySet()) {
-      Pair pair = entry.getKey();
-      Element together = constraints.get(pair);
-      if (together == null) {
-        together = constraints.get(new Pair(pair.primary(), pair.dependent()));
-      }
-      if (together != null) {
-        cluster.error(
-            entry.getValue(),
-            "["
-                + pair.dependent()
-                + "] must run apart from ["
-                + pair.primary()
-                + "], but ["
-                + together.id()
-                + "] requires them to run together",
-            "remove one of the constraints");
-      }
+  private void checkContradiction(Cycles.Edge<String> pair, Element antiColocation) {
+    Element together = cycles.constraint(pair.from(), pair.to());
+    if (together == null) {
+      together = cycles.constraint(pair.to(), pair.from());
+    }
+    if (together != null) {
+      cluster.error(
+          antiColocation,
+          "'%s' must run apart from '%s', but '%s' requires them to run together"
+              .formatted(pair.from(), pair.to(), together.id()),
+          "remove one of the constraints");
     }
   }
 
   private void report(Set<String> cycle) {
-    Set<String> ids = new LinkedHashSet<>();
-    Element where = null;
-    for (Map.Entry<Pair, Element> entry : constraints.entrySet()) {
-      if (cycle.contains(entry.getKey().dependent()) && cycle.contains(entry.getKey().primary())) {
-        where = where == null ? entry.getValue() : where;
-        ids.add(entry.getValue().id());
-      }
-    }
+    Collection<Element> constraints = cycles.constraintsWithin(cycle).values();
     cluster.warn(
-        where,
-        "mandatory colocations "
-            + ids
-            + " form a cycle through "
-            + cycle
-            + ": the placement order is undefined",
+        constraints.stream().findFirst().orElse(null),
+        "mandatory colocations %s form a cycle through %s: the placement order is undefined"
+            .formatted(constraints.stream().map(Element::id).distinct().toList(), cycle),
         "remove one of them: a colocation only needs one direction");
   }
 }

@@ -71,26 +71,28 @@ public final class ConfigurationVerifier {
   public static List<Problem> review(Element cib) {
     List<Problem> problems = new ArrayList<>(verify(cib));
     Element configuration = cib.child("configuration");
-    if (configuration != null
-        && new WatchdogOptions(ClusterProperties.of(cib, 0)::value).isEnabled()) {
+    if (configuration == null) {
+      return problems;
+    }
+    if (new WatchdogOptions(ClusterProperties.of(cib, 0)::value).isEnabled()) {
       problems.add(PAUSED_WATCHDOG);
     }
-    Element constraints = configuration == null ? null : configuration.child("constraints");
-    if (constraints != null) {
-      for (Element location : constraints.children("rsc_location")) {
-        if (String.valueOf(location.id()).matches("cli-(prefer|ban|standby)-.*")) {
-          String end = Lifetime.end(location);
-          String holds = end == null ? "never expires" : "expires at [" + end + "]";
-          problems.add(
-              new Problem(
-                  Problem.Severity.WARNING,
-                  location.toString(),
-                  "this constraint was created by a command such as move or ban, and " + holds,
-                  "remove it when it is no longer needed: resource clear " + location.get("rsc")));
-        }
+    for (Element location : configuration.descendants("rsc_location")) {
+      if (location.get("id", "").matches("cli-(prefer|ban|standby)-.*")) {
+        problems.add(leftoverConstraint(location));
       }
     }
     return problems;
+  }
+
+  private static Problem leftoverConstraint(Element location) {
+    String end = Lifetime.end(location);
+    return new Problem(
+        Problem.Severity.WARNING,
+        location.toString(),
+        "this constraint was created by a command such as move or ban, and "
+            + (end == null ? "never expires" : "expires at '" + end + "'"),
+        "remove it when it is no longer needed: resource clear " + location.get("rsc"));
   }
 
   private static void checkRules(Cluster cluster, Element element) {

@@ -8,30 +8,22 @@ import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
 import io.rulemaker.scheduler.place.ResourcePattern;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Checks each constraint for references to missing elements and for missing or invalid attributes.
  */
-final class ConstraintCheck {
+record ConstraintCheck(Cluster cluster, ResourceNames names) {
   private static final String ACTIONS = "start stop promote demote";
-
-  private final Cluster cluster;
-  private final ResourceNames names;
-
-  ConstraintCheck(Cluster cluster, ResourceNames names) {
-    this.cluster = cluster;
-    this.names = names;
-  }
 
   void check(Element constraints) {
     for (Element constraint : constraints.children()) {
       switch (constraint.name()) {
-        case "rsc_location" -> location(constraint);
-        case "rsc_colocation" -> colocation(constraint);
-        case "rsc_order" -> order(constraint);
-        case "rsc_ticket" -> ticket(constraint);
+        case "rsc_location" -> checkLocation(constraint);
+        case "rsc_colocation" -> checkColocation(constraint);
+        case "rsc_order" -> checkOrder(constraint);
+        case "rsc_ticket" -> checkTicket(constraint);
         default ->
             cluster.error(
                 constraint,
@@ -41,55 +33,54 @@ final class ConstraintCheck {
     }
   }
 
-  private void location(Element location) {
+  private void checkLocation(Element location) {
     String pattern = location.get("rsc-pattern");
     if (pattern != null) {
-      pattern(location, pattern);
-    } else if (!sets(location, this::checkPlacementSet)) {
-      name(location, "rsc");
+      checkPattern(location, pattern);
+    } else if (!checkSets(location, this::checkPlacementSet)) {
+      checkResource(location, "rsc");
     }
-    role(location, "role");
-    oneOf(location, "resource-discovery", "always never exclusive");
+    checkRole(location, "role");
+    checkOneOf(location, "resource-discovery", "always never exclusive");
     List<Element> rules = location.children("rule");
     if (rules.isEmpty()) {
-      node(location);
-      boolean scored = location.child("resource_set") != null;
-      if (!location.has("score") && !scored) {
+      checkNode(location);
+      if (!location.has("score") && location.child("resource_set") == null) {
         cluster.error(location, "the score is missing", "add a score");
       }
-      score(location);
+      checkScore(location);
     }
     for (Element written : rules) {
       Element rule = cluster.document.resolve(written);
       if (rule == null) {
         cluster.error(
             location,
-            "rule [" + written.get("id-ref") + "] does not exist",
+            "rule '" + written.get("id-ref") + "' does not exist",
             "specify an existing rule");
         continue;
       }
       if (!rule.has("score") && !rule.has("score-attribute")) {
         cluster.error(rule, "the rule has no score; using 0", "add a score or a score-attribute");
       }
-      score(rule);
-      role(rule, "role");
+      checkScore(rule);
+      checkRole(rule, "role");
     }
   }
 
-  private void pattern(Element location, String pattern) {
-    ResourcePattern suggestion = ResourcePattern.compile(pattern);
-    if (suggestion == null) {
+  private void checkPattern(Element location, String pattern) {
+    ResourcePattern compiled = ResourcePattern.compile(pattern);
+    if (compiled == null) {
       cluster.error(
           location,
-          "rsc-pattern [" + pattern + "] is not a valid regular expression",
+          "rsc-pattern '" + pattern + "' is not a valid regular expression",
           "correct the pattern");
-    } else if (cluster.resources.stream().noneMatch(each -> suggestion.match(each.id) != null)) {
+    } else if (cluster.resources.stream().noneMatch(each -> compiled.match(each.id) != null)) {
       cluster.warn(
-          location, "rsc-pattern [" + pattern + "] matches no resource", "correct the pattern");
+          location, "rsc-pattern '" + pattern + "' matches no resource", "correct the pattern");
     }
   }
 
-  private void node(Element location) {
+  private void checkNode(Element location) {
     String node = location.get("node");
     if (node == null) {
       cluster.error(
@@ -99,19 +90,19 @@ final class ConstraintCheck {
     } else if (cluster.nodes.named(node) == null) {
       cluster.warn(
           location,
-          "node [" + node + "] does not exist: the constraint has no effect",
+          "node '" + node + "' does not exist: the constraint has no effect",
           "specify a configured node, or remove the constraint");
     }
   }
 
-  private void colocation(Element colocation) {
-    if (!sets(colocation, this::checkPlacementSet)) {
-      name(colocation, "rsc");
-      name(colocation, "with-rsc");
+  private void checkColocation(Element colocation) {
+    if (!checkSets(colocation, this::checkPlacementSet)) {
+      checkResource(colocation, "rsc");
+      checkResource(colocation, "with-rsc");
       String rsc = colocation.get("rsc");
       if (rsc != null && rsc.equals(colocation.get("with-rsc"))) {
         cluster.error(
-            colocation, "resource [" + rsc + "] is colocated with itself", "remove the constraint");
+            colocation, "resource '" + rsc + "' is colocated with itself", "remove the constraint");
       }
       if (rsc != null
           && names.isTemplateOrTag(rsc)
@@ -126,46 +117,46 @@ final class ConstraintCheck {
       cluster.error(
           colocation, "the constraint has no effect because it has no score", "add a score");
     }
-    score(colocation);
-    role(colocation, "rsc-role");
-    role(colocation, "with-rsc-role");
+    checkScore(colocation);
+    checkRole(colocation, "rsc-role");
+    checkRole(colocation, "with-rsc-role");
     checkPromotedRole(colocation, "rsc", "rsc-role");
     checkPromotedRole(colocation, "with-rsc", "with-rsc-role");
-    bool(colocation, "influence");
+    checkBoolean(colocation, "influence");
   }
 
-  private void order(Element order) {
-    if (!sets(order, this::checkOrderingSet)) {
-      name(order, "first");
-      name(order, "then");
+  private void checkOrder(Element order) {
+    if (!checkSets(order, this::checkOrderingSet)) {
+      checkResource(order, "first");
+      checkResource(order, "then");
       String first = order.get("first");
       if (first != null
           && first.equals(order.get("then"))
           && order.get("first-action", "start").equals(order.get("then-action", "start"))) {
         cluster.error(
-            order, "resource [" + first + "] is ordered after itself", "remove the constraint");
+            order, "resource '" + first + "' is ordered after itself", "remove the constraint");
       }
-      promotion(order, "first", "first-action");
-      promotion(order, "then", "then-action");
+      checkPromoteAction(order, "first", "first-action");
+      checkPromoteAction(order, "then", "then-action");
     }
-    oneOf(order, "kind", "Optional Mandatory Serialize");
-    oneOf(order, "first-action", ACTIONS);
-    oneOf(order, "then-action", ACTIONS);
-    score(order);
-    bool(order, "symmetrical");
+    checkOneOf(order, "kind", "Optional Mandatory Serialize");
+    checkOneOf(order, "first-action", ACTIONS);
+    checkOneOf(order, "then-action", ACTIONS);
+    checkScore(order);
+    checkBoolean(order, "symmetrical");
     if ("serialize".equalsIgnoreCase(order.get("kind"))
         && Booleans.isTrue(order.get("symmetrical"))) {
-      cluster.error(order, "kind [Serialize] cannot be symmetrical", "set symmetrical=false");
+      cluster.error(order, "kind 'Serialize' cannot be symmetrical", "set symmetrical=false");
     }
   }
 
-  private void promotion(Element order, String side, String actionName) {
+  private void checkPromoteAction(Element order, String side, String actionName) {
     String action = order.get(actionName, "");
     Resource resource = cluster.resource(order.get(side));
     boolean promotes = action.equals("promote") || action.equals("demote");
     if (promotes && resource != null && !promotable(resource)) {
       String what =
-          actionName + " [" + action + "] of [" + resource.id + "], which is not promotable";
+          actionName + " '" + action + "' of '" + resource.id + "', which is not promotable";
       if (side.equals("first") && action.equals("promote")) {
         cluster.error(
             order,
@@ -187,12 +178,8 @@ final class ConstraintCheck {
         && Role.parse(colocation.get(attribute)).orElse(Role.UNKNOWN) == Role.PROMOTED) {
       cluster.error(
           colocation,
-          attribute
-              + " ["
-              + colocation.get(attribute)
-              + "] of ["
-              + resource.id
-              + "], which is not promotable: the resources are not kept together",
+          "%s '%s' of '%s', which is not promotable: the resources are not kept together"
+              .formatted(attribute, colocation.get(attribute), resource.id),
           "remove the role, or set promotable=true for its clone");
     }
   }
@@ -204,22 +191,22 @@ final class ConstraintCheck {
     return resource.config.promotable();
   }
 
-  private void ticket(Element constraint) {
+  private void checkTicket(Element constraint) {
     String ticket = constraint.get("ticket");
     if (ticket == null) {
       cluster.error(constraint, "the ticket is missing", "specify a ticket");
     } else {
-      ticketState(constraint, ticket);
+      checkTicketState(constraint, ticket);
     }
-    if (!sets(constraint, this::checkPlacementSet)) {
-      name(constraint, "rsc");
+    if (!checkSets(constraint, this::checkPlacementSet)) {
+      checkResource(constraint, "rsc");
     }
-    role(constraint, "rsc-role");
-    oneOf(constraint, "loss-policy", "stop demote fence freeze");
+    checkRole(constraint, "rsc-role");
+    checkOneOf(constraint, "loss-policy", "stop demote fence freeze");
     if ("fence".equalsIgnoreCase(constraint.get("loss-policy"))
         && !cluster.options().fencingEnabled) {
       cluster.error(
-          constraint, "loss-policy [fence] requires fencing; using stop", "enable fencing");
+          constraint, "loss-policy 'fence' requires fencing; using stop", "enable fencing");
     }
   }
 
@@ -227,38 +214,30 @@ final class ConstraintCheck {
    * Warns about a ticket that was never granted. Skipped if the cluster has never run, because it
    * then has no ticket states.
    */
-  private void ticketState(Element constraint, String ticket) {
+  private void checkTicketState(Element constraint, String ticket) {
     Element status = cluster.document.section("status");
     if (status == null || status.children().isEmpty()) {
       return;
     }
     Element tickets = status.child("tickets");
-    if (tickets != null) {
-      for (Element state : tickets.children("ticket_state")) {
-        if (ticket.equals(state.id())) {
-          return;
-        }
-      }
+    if (tickets != null
+        && tickets.children("ticket_state").stream().map(Element::id).anyMatch(ticket::equals)) {
+      return;
     }
     cluster.warn(
         constraint,
-        "ticket [" + ticket + "] has never been granted: resources that depend on it will not run",
+        "ticket '" + ticket + "' has never been granted: resources that depend on it will not run",
         "grant the ticket, or correct its name");
   }
 
   /** Checks the resource sets of a constraint and returns whether it has any. */
-  private boolean sets(Element constraint, Consumer<Element> details) {
-    boolean any = false;
-    for (Element written : constraint.children()) {
-      if (!written.is("resource_set")) {
-        continue;
-      }
-      any = true;
+  private boolean checkSets(Element constraint, Consumer<Element> details) {
+    for (Element written : constraint.children("resource_set")) {
       Element set = cluster.document.resolve(written);
       if (set == null) {
         cluster.error(
             constraint,
-            "set [" + written.get("id-ref") + "] does not exist",
+            "set '" + written.get("id-ref") + "' does not exist",
             "specify an existing set");
         continue;
       }
@@ -266,35 +245,35 @@ final class ConstraintCheck {
         cluster.error(
             set, "the set contains no resources", "add a resource_ref, or remove the set");
       }
-      set.children("resource_ref").forEach(reference -> exists(set, reference.id()));
-      bool(set, "sequential");
-      bool(set, "require-all");
-      score(set);
+      set.children("resource_ref").forEach(reference -> checkExists(set, reference.id()));
+      checkBoolean(set, "sequential");
+      checkBoolean(set, "require-all");
+      checkScore(set);
       details.accept(set);
     }
-    return any;
+    return constraint.child("resource_set") != null;
   }
 
   private void checkPlacementSet(Element set) {
-    role(set, "role");
+    checkRole(set, "role");
   }
 
   private void checkOrderingSet(Element set) {
-    oneOf(set, "action", ACTIONS);
-    oneOf(set, "kind", "Optional Mandatory Serialize");
-    bool(set, "symmetrical");
+    checkOneOf(set, "action", ACTIONS);
+    checkOneOf(set, "kind", "Optional Mandatory Serialize");
+    checkBoolean(set, "symmetrical");
   }
 
-  private void name(Element constraint, String attribute) {
+  private void checkResource(Element constraint, String attribute) {
     String name = constraint.get(attribute);
     if (name == null) {
       cluster.error(constraint, "the attribute " + attribute + " is missing", "specify a resource");
     } else {
-      exists(constraint, name);
+      checkExists(constraint, name);
     }
   }
 
-  private void exists(Element where, String name) {
+  private void checkExists(Element where, String name) {
     if (name == null || names.known(name)) {
       return;
     }
@@ -302,57 +281,48 @@ final class ConstraintCheck {
     if (collective != null) {
       cluster.warn(
           where,
-          "resource ["
-              + name
-              + "] is inside ["
-              + collective.id
-              + "]: the constraint may have no"
-              + " effect",
+          "resource '%s' is inside '%s': the constraint may have no effect"
+              .formatted(name, collective.id),
           "refer to " + collective.id + " instead");
     } else {
       cluster.error(
           where,
-          "resource [" + name + "] does not exist; the constraint is ignored",
+          "resource '" + name + "' does not exist; the constraint is ignored",
           "specify an existing resource, template or tag, or remove the constraint");
     }
   }
 
-  private void score(Element element) {
+  private void checkScore(Element element) {
     String score = element.get("score");
+    String remedy = "use an integer, INFINITY or -INFINITY";
     if (score != null && cluster.options().score(score).isEmpty()) {
-      cluster.error(
-          element, "invalid score [" + score + "]", "use an integer, INFINITY or -INFINITY");
+      cluster.error(element, "invalid score '" + score + "'", remedy);
     } else if (score != null && score.matches("\\s*[+-]?\\d+[^\\d].*")) {
-      cluster.warn(
-          element,
-          "only the leading digits of score [" + score + "] are used",
-          "use an integer, INFINITY or -INFINITY");
+      cluster.warn(element, "only the leading digits of score '" + score + "' are used", remedy);
     }
   }
 
-  private void bool(Element element, String attribute) {
+  private void checkBoolean(Element element, String attribute) {
     String text = element.get(attribute);
     if (text != null && Booleans.parse(text).isEmpty()) {
-      cluster.error(element, attribute + " [" + text + "] is not a boolean", "use true or false");
+      cluster.error(element, attribute + " '" + text + "' is not a boolean", "use true or false");
     }
   }
 
-  private void role(Element element, String attribute) {
+  private void checkRole(Element element, String attribute) {
     String text = element.get(attribute);
     if (text != null && Role.parse(text).isEmpty()) {
       cluster.error(
           element,
-          attribute + " [" + text + "] is not a valid role",
+          attribute + " '" + text + "' is not a valid role",
           "use Started, Stopped, Promoted or Unpromoted");
     }
   }
 
-  private void oneOf(Element element, String attribute, String allowed) {
+  private void checkOneOf(Element element, String attribute, String allowed) {
     String text = element.get(attribute);
-    if (text != null
-        && !List.of(allowed.toLowerCase(Locale.ROOT).split(" "))
-            .contains(text.toLowerCase(Locale.ROOT))) {
-      cluster.error(element, "unknown " + attribute + " [" + text + "]", "use one of " + allowed);
+    if (text != null && Stream.of(allowed.split(" ")).noneMatch(text::equalsIgnoreCase)) {
+      cluster.error(element, "unknown " + attribute + " '" + text + "'", "use one of " + allowed);
     }
   }
 }

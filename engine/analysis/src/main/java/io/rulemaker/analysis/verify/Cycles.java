@@ -1,12 +1,16 @@
 package io.rulemaker.analysis.verify;
 
+import io.rulemaker.cib.Element;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * A directed graph that finds its cycles, as strongly connected components. Uses an iterative
@@ -18,26 +22,43 @@ final class Cycles<V> {
   private final Map<V, Integer> numbers = new HashMap<>();
   private final List<V> vertices = new ArrayList<>();
   private final List<List<Integer>> edges = new ArrayList<>();
+  private final Map<Edge<V>, Element> constraints = new LinkedHashMap<>();
 
-  /** Adds an edge. */
+  record Edge<V>(V from, V to) {}
+
+  /** Adds an edge that a constraint defines. */
+  void add(V from, V to, Element constraint) {
+    add(from, to);
+    constraints.putIfAbsent(new Edge<>(from, to), constraint);
+  }
+
+  /** Returns the first constraint that defined an edge, or null if there is none. */
+  Element constraint(V from, V to) {
+    return constraints.get(new Edge<>(from, to));
+  }
+
+  /** Returns the edges within a cycle that constraints define, in insertion order. */
+  Map<Edge<V>, Element> constraintsWithin(Set<V> cycle) {
+    Map<Edge<V>, Element> within = new LinkedHashMap<>(constraints);
+    within.keySet().removeIf(edge -> !cycle.contains(edge.from()) || !cycle.contains(edge.to()));
+    return within;
+  }
+
+  /** Adds an edge that follows from the structure of a resource. */
   void add(V from, V to) {
     edges.get(number(from)).add(number(to));
   }
 
   private int number(V vertex) {
-    Integer known = numbers.get(vertex);
-    if (known != null) {
-      return known;
+    if (numbers.putIfAbsent(vertex, vertices.size()) == null) {
+      vertices.add(vertex);
+      edges.add(new ArrayList<>(2));
     }
-    int number = vertices.size();
-    numbers.put(vertex, number);
-    vertices.add(vertex);
-    edges.add(new ArrayList<>(2));
-    return number;
+    return numbers.get(vertex);
   }
 
   /** Returns the components with more than one vertex. Their vertices are in insertion order. */
-  List<List<V>> find() {
+  List<Set<V>> find() {
     Search search = new Search();
     for (int start = 0; start < vertices.size(); start++) {
       if (search.index[start] == 0) {
@@ -51,10 +72,10 @@ final class Cycles<V> {
     private final int[] index = new int[vertices.size()];
     private final int[] low = new int[vertices.size()];
     private final int[] nextEdge = new int[vertices.size()];
-    private final boolean[] open = new boolean[vertices.size()];
+    private final boolean[] onStack = new boolean[vertices.size()];
     private final Deque<Integer> path = new ArrayDeque<>();
     private final Deque<Integer> component = new ArrayDeque<>();
-    private final List<List<V>> found = new ArrayList<>();
+    private final List<Set<V>> found = new ArrayList<>();
     private int count;
 
     private void from(int start) {
@@ -65,7 +86,7 @@ final class Cycles<V> {
           int target = edges.get(vertex).get(nextEdge[vertex]++);
           if (index[target] == 0) {
             enter(target);
-          } else if (open[target]) {
+          } else if (onStack[target]) {
             low[vertex] = Math.min(low[vertex], index[target]);
           }
         } else {
@@ -77,7 +98,7 @@ final class Cycles<V> {
     private void enter(int vertex) {
       index[vertex] = ++count;
       low[vertex] = count;
-      open[vertex] = true;
+      onStack[vertex] = true;
       path.push(vertex);
       component.push(vertex);
     }
@@ -94,12 +115,12 @@ final class Cycles<V> {
       int member;
       do {
         member = component.pop();
-        open[member] = false;
+        onStack[member] = false;
         members.add(member);
       } while (member != vertex);
       if (members.size() > 1) {
         Collections.sort(members);
-        found.add(members.stream().map(vertices::get).toList());
+        found.add(new LinkedHashSet<>(members.stream().map(vertices::get).toList()));
       }
     }
   }

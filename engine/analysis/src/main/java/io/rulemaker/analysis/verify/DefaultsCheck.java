@@ -3,11 +3,9 @@ package io.rulemaker.analysis.verify;
 import io.rulemaker.cib.Element;
 import io.rulemaker.scheduler.model.Cluster;
 import java.util.List;
-import java.util.Locale;
-import java.util.TreeSet;
 
 /** Checks resource and operation defaults, because a misspelled one would be silently ignored. */
-final class DefaultsCheck {
+record DefaultsCheck(Cluster cluster) {
   private static final List<String> OPERATION_DEFAULT_NAMES =
       List.of(
           "description",
@@ -20,18 +18,13 @@ final class DefaultsCheck {
           "start-delay",
           "timeout");
 
-  private final Cluster cluster;
-
-  DefaultsCheck(Cluster cluster) {
-    this.cluster = cluster;
-  }
-
   void check() {
-    section("rsc_defaults", ResourceCheck.META, OPERATION_DEFAULT_NAMES, "op_defaults");
-    section("op_defaults", OPERATION_DEFAULT_NAMES, ResourceCheck.META, "rsc_defaults");
+    checkSection("rsc_defaults", ResourceCheck.META, OPERATION_DEFAULT_NAMES, "op_defaults");
+    checkSection("op_defaults", OPERATION_DEFAULT_NAMES, ResourceCheck.META, "rsc_defaults");
   }
 
-  private void section(String name, List<String> known, List<String> others, String home) {
+  private void checkSection(
+      String name, List<String> known, List<String> others, String otherSection) {
     Element section = cluster.document.configuration(name);
     if (section == null) {
       return;
@@ -41,25 +34,17 @@ final class DefaultsCheck {
         String setting = pair.get("name", "");
         if (!known.contains(setting) && others.contains(setting)) {
           cluster.warn(
-              section, "default [" + setting + "] has no effect here", "move it to " + home);
-        } else if (SpellingSuggester.nearest(setting, known) != null) {
-          cluster.warn(
               section,
-              "default [" + setting + "] is unknown and has no effect",
-              SpellingSuggester.proposal(setting, known));
+              "default '" + setting + "' has no effect here",
+              "move it to " + otherSection);
         } else if (setting.equals("on-fail")) {
-          onFail(section, pair.get("value", ""));
+          ResourceCheck.checkOnFail(cluster, section, pair.get("value", ""));
+        } else {
+          String message = "default '" + setting + "' is unknown and has no effect";
+          SpellingSuggester.suggest(setting, known)
+              .ifPresent(remedy -> cluster.warn(section, message, remedy));
         }
       }
-    }
-  }
-
-  private void onFail(Element section, String value) {
-    if (!ResourceCheck.ON_FAIL.contains(value.toLowerCase(Locale.ROOT))) {
-      cluster.error(
-          section,
-          "on-fail [" + value + "] is unknown; the default applies",
-          "use one of " + String.join(" ", new TreeSet<>(ResourceCheck.ON_FAIL)));
     }
   }
 }

@@ -15,11 +15,11 @@ final class FenceDeviceCheck {
   private static final Set<String> AGENTS_REQUIRING_UNFENCING = Set.of("fence_scsi", "fence_mpath");
 
   private final Cluster cluster;
-  private final FenceDeviceCoverage reach;
+  private final FenceDeviceCoverage coverage;
 
   FenceDeviceCheck(Cluster cluster) {
     this.cluster = cluster;
-    this.reach = new FenceDeviceCoverage(cluster);
+    this.coverage = new FenceDeviceCoverage(cluster);
   }
 
   void check() {
@@ -38,54 +38,53 @@ final class FenceDeviceCheck {
     if (AGENTS_REQUIRING_UNFENCING.contains(agent) && !cluster.unfencingInUse()) {
       cluster.warn(
           device.config.definition(),
-          "agent ["
-              + agent
-              + "] requires unfencing, which is not enabled: no node registers its key",
+          "agent '%s' requires unfencing, which is not enabled: no node registers its key"
+              .formatted(agent),
           "add the meta attribute provides=unfencing");
     }
   }
 
   private void checkFixedPlug(Primitive device) {
-    String name = written(device, "plug").isEmpty() ? "port" : "plug";
-    String plug = written(device, name);
+    String name = parameterValue(device, "plug").isEmpty() ? "port" : "plug";
+    String plug = parameterValue(device, name);
     // For a cluster-glue plugin, "port" is a network port.
     if (plug.isEmpty()
         || !device.config.agent().type().startsWith("fence_")
-        || !Set.of("", "plug", "port").contains(written(device, "pcmk_host_argument"))) {
+        || !Set.of("", "plug", "port").contains(parameterValue(device, "pcmk_host_argument"))) {
       return;
     }
     List<String> targets =
         cluster.nodes.stream()
-            .filter(node -> !node.isGuest() && reach.devicesTargeting(node).contains(device))
+            .filter(node -> !node.isGuest() && coverage.devicesTargeting(node).contains(device))
             .filter(node -> isUsedFor(device, node))
             .map(node -> node.name)
             .toList();
     if (targets.size() > 1) {
       cluster.warn(
           device.config.definition(),
-          "%s [%s] is used for all of the nodes %s, so the wrong machine can be fenced"
+          "%s '%s' is used for all of the nodes %s, so the wrong machine can be fenced"
               .formatted(name, plug, targets),
           "limit pcmk_host_list to one node, or replace " + name + " with pcmk_host_map");
     }
   }
 
   private boolean isUsedFor(Primitive device, Node node) {
-    return reach.levels(node).isEmpty()
-        || reach.levels(node).stream()
+    return coverage.levels(node).isEmpty()
+        || coverage.levels(node).stream()
             .anyMatch(level -> level.devices().contains(DeviceResources.id(device)));
   }
 
   private void checkStoragePaths(Node node) {
     List<String> paths =
-        reach.devicesTargeting(node).stream()
+        coverage.devicesTargeting(node).stream()
             .filter(DeviceResources::isEnabled)
             .filter(DeviceResources::providesUnfencing)
             .map(DeviceResources::id)
             .toList();
-    if (paths.size() > 1 && reach.levels(node).isEmpty()) {
+    if (paths.size() > 1 && coverage.levels(node).isEmpty()) {
       cluster.warn(
           cluster.document.section("resources"),
-          "devices %s all unfence node [%s], but only one of them fences it"
+          "devices %s all unfence node '%s', but only one of them fences it"
               .formatted(paths, node.name),
           "put them into one fencing level: fencing_topology "
               + node.name
@@ -94,7 +93,7 @@ final class FenceDeviceCheck {
     }
   }
 
-  private String written(Primitive device, String parameter) {
+  private String parameterValue(Primitive device, String parameter) {
     return ConfiguredParameter.of(cluster, device, parameter);
   }
 }

@@ -8,11 +8,9 @@ import java.util.Set;
 
 /** Checks that required ids are present and that ids are unique within the configuration. */
 final class IdCheck {
-  /** Elements whose {@code id} attribute refers to another element. */
-  private static final Set<String> REFERENCE_ELEMENTS = Set.of("resource_ref", "obj_ref", "role");
-
-  /** Elements whose ids come from the messaging layer and form a separate namespace. */
-  private static final Set<String> SEPARATE_NAMESPACE_ELEMENTS = Set.of("node");
+  /** Elements whose id refers to another element or, for nodes, belongs to a separate namespace. */
+  private static final Set<String> NON_UNIQUE_ID_ELEMENTS =
+      Set.of("resource_ref", "obj_ref", "role", "node");
 
   /** Elements that require an id. */
   private static final Set<String> ID_REQUIRED_ELEMENTS =
@@ -58,31 +56,22 @@ final class IdCheck {
   }
 
   void check(Element configuration) {
-    checkDescendants(configuration);
+    configuration.children().forEach(section -> section.walk(this::checkElementId));
     Element tags = configuration.child("tags");
     if (tags != null) {
       tags.children("tag").forEach(this::checkTag);
     }
   }
 
-  private void checkDescendants(Element element) {
-    for (Element child : element.children()) {
-      checkElementId(child);
-      checkDescendants(child);
-    }
-  }
-
   private void checkTag(Element tag) {
     for (Element reference : tag.children("obj_ref")) {
       String id = reference.id();
-      boolean missing = !known.containsKey(id) && cluster.nodes.named(id) == null;
+      boolean missing = !known.containsKey(id) && cluster.nodes.ancestorWithId(id) == null;
       if (id != null && (missing || id.equals(tag.id()))) {
+        String problem = id.equals(tag.id()) ? "is the tag itself" : "does not exist";
         cluster.warn(
             tag,
-            "the tag refers to ["
-                + id
-                + "], which "
-                + (id.equals(tag.id()) ? "is the tag itself" : "does not exist"),
+            "the tag refers to '" + id + "', which " + problem,
             "correct the id, or remove it from the tag");
       }
     }
@@ -92,29 +81,28 @@ final class IdCheck {
     String id = element.id();
     if (id == null) {
       if (ID_REQUIRED_ELEMENTS.contains(element.name()) && !element.has("id-ref")) {
-        cluster.error(named(element), "<" + element.name() + "> has no id", "add an id");
+        cluster.error(ancestorWithId(element), "<" + element.name() + "> has no id", "add an id");
       }
       return;
     }
-    if (REFERENCE_ELEMENTS.contains(element.name())
-        || SEPARATE_NAMESPACE_ELEMENTS.contains(element.name())) {
+    if (NON_UNIQUE_ID_ELEMENTS.contains(element.name())) {
       return;
     }
     Element other = known.putIfAbsent(id, element);
     if (other != null) {
       cluster.error(
           element,
-          "id [" + id + "] is already used by a <" + other.name() + ">",
+          "id '" + id + "' is already used by a <" + other.name() + ">",
           "change one of the ids");
     }
   }
 
   /** Returns the nearest ancestor that has an id, or the root element. */
-  private static Element named(Element element) {
-    Element around = element.parent();
-    while (around.id() == null && around.parent() != null) {
-      around = around.parent();
+  private static Element ancestorWithId(Element element) {
+    Element ancestor = element.parent();
+    while (ancestor.id() == null && ancestor.parent() != null) {
+      ancestor = ancestor.parent();
     }
-    return around;
+    return ancestor;
   }
 }

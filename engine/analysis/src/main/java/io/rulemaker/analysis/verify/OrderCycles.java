@@ -7,11 +7,10 @@ import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Group;
 import io.rulemaker.scheduler.model.Resource;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Finds cycles of mandatory ordering constraints, in which no resource could ever start. Only start
@@ -22,13 +21,11 @@ final class OrderCycles {
   /** The beginning or end of a resource's start or promotion. */
   private record Event(String resource, String action, boolean end) {}
 
-  private record Edge(Event first, Event then) {}
-
   private final Cluster cluster;
   private final ResourceNames names;
   private final Cycles<Event> cycles = new Cycles<>();
-  private final Map<Edge, Element> constraints = new LinkedHashMap<>();
-  private final Set<Resource> drawn = new HashSet<>();
+
+  private final Set<Resource> expanded = new HashSet<>();
 
   OrderCycles(Cluster cluster, ResourceNames names) {
     this.cluster = cluster;
@@ -38,21 +35,20 @@ final class OrderCycles {
   void check(Element section) {
     for (Element order : section.children("rsc_order")) {
       boolean symmetrical = !order.has("symmetrical") || Booleans.isTrue(order.get("symmetrical"));
-      if (!mandatory(order) || !symmetrical) {
+      if (!isMandatory(cluster, order) || !symmetrical) {
         continue;
       }
       if (order.child("resource_set") == null) {
-        simple(order);
+        addSimple(order);
       } else {
-        sets(order);
+        addSets(order);
       }
     }
-    for (List<Event> circle : cycles.find()) {
-      report(new HashSet<>(circle));
-    }
+    cycles.find().forEach(this::report);
   }
 
-  private boolean mandatory(Element order) {
+  /** Returns whether an ordering is mandatory, by its kind or else by its score. */
+  static boolean isMandatory(Cluster cluster, Element order) {
     String kind = order.get("kind");
     if (kind != null) {
       return kind.equalsIgnoreCase("Mandatory");
@@ -61,28 +57,24 @@ final class OrderCycles {
     return score == null || cluster.options().score(score).orElse(0) != 0;
   }
 
-  private void simple(Element order) {
+  private void addSimple(Element order) {
     String firstAction = order.get("first-action", "start");
     String thenAction = order.get("then-action", firstAction);
     for (Resource first : names.resources(order.get("first"))) {
       for (Resource then : names.resources(order.get("then"))) {
-        ordering(order, first, firstAction, then, thenAction);
+        addOrdering(order, first, firstAction, then, thenAction);
       }
     }
   }
 
-  private void sets(Element order) {
+  private void addSets(Element order) {
     Element previous = null;
-    for (Element written : order.children("resource_set")) {
-      Element set = cluster.document.resolve(written);
-      if (set == null) {
-        continue;
-      }
+    for (Element set : names.sets(order)) {
       List<Resource> members = names.members(set);
       boolean sequential = !set.has("sequential") || Booleans.isTrue(set.get("sequential"));
       for (int i = 1; sequential && i < members.size(); i++) {
         String action = set.get("action", "start");
-        ordering(order, members.get(i - 1), action, members.get(i), action);
+        addOrdering(order, members.get(i - 1), action, members.get(i), action);
       }
       if (previous != null && !Booleans.isFalse(previous.get("require-all"))) {
         addAdjacentSetEdges(order, previous, set);
@@ -103,35 +95,26 @@ final class OrderCycles {
     // An intermediate event keeps the number of edges linear in the sizes of the sets.
     Event between = new Event(order.id() + "/" + previous.id(), "", false);
     for (Resource first : firsts) {
-      Event done = up(first, previous.get("action", "start"), true);
-      if (done != null) {
-        edge(order, done, between);
-      }
+      addEdge(order, event(first, previous.get("action", "start"), true), between);
     }
     for (Resource then : thens) {
-      Event begins = up(then, set.get("action", "start"), false);
-      if (begins != null) {
-        edge(order, between, begins);
-      }
+      addEdge(order, between, event(then, set.get("action", "start"), false));
     }
   }
 
-  private void ordering(
+  private void addOrdering(
       Element order, Resource first, String firstAction, Resource then, String thenAction) {
     if (isDown(firstAction) && isDown(thenAction)) {
-      ordering(order, then, inverse(thenAction), first, inverse(firstAction));
+      addOrdering(order, then, inverse(thenAction), first, inverse(firstAction));
       return;
     }
-    Event done = up(first, firstAction, true);
-    Event begins = up(then, thenAction, false);
-    if (done != null && begins != null) {
-      edge(order, done, begins);
-    }
+    addEdge(order, event(first, firstAction, true), event(then, thenAction, false));
   }
 
-  private void edge(Element order, Event first, Event then) {
-    cycles.add(first, then);
-    constraints.putIfAbsent(new Edge(first, then), order);
+  private void addEdge(Element order, Event first, Event then) {
+    if (first != null && then != null) {
+      cycles.add(first, then, order);
+    }
   }
 
   private static boolean isDown(String action) {
@@ -146,19 +129,11 @@ final class OrderCycles {
    * Returns the event for an action and adds the edges implied by the resource's structure. Returns
    * null for a stop or demote.
    */
-  private Event up(Resource resource, String action, boolean end) {
+  private Event event(Resource resource, String action, boolean end) {
     if (isDown(action)) {
       return null;
     }
-    Resource top = resource;
-    while (top.parent != null) {
-      top = top.parent;
-    }
-    draw(top);
-    return event(resource, action, end);
-  }
-
-  private static Event event(Resource resource, String action, boolean end) {
+    addStructuralEdges(resource.rootIncludingBundle());
     return new Event(resource.id, action, end);
   }
 
@@ -166,51 +141,44 @@ final class OrderCycles {
    * Adds the structural edges: a group, clone or bundle is up once all its children are, and a
    * start precedes a promotion.
    */
-  private void draw(Resource resource) {
-    if (!drawn.add(resource)) {
+  private void addStructuralEdges(Resource resource) {
+    if (!expanded.add(resource)) {
       return;
     }
-    cycles.add(event(resource, "start", true), event(resource, "promote", false));
+    cycles.add(new Event(resource.id, "start", true), new Event(resource.id, "promote", false));
     List<? extends Resource> parts =
         resource instanceof Clone clone ? clone.instances.subList(0, 1) : resource.children();
     boolean ordered = resource instanceof Group group && group.ordered;
     for (String action : List.of("start", "promote")) {
-      cycles.add(event(resource, action, false), event(resource, action, true));
+      Event begin = new Event(resource.id, action, false);
+      Event end = new Event(resource.id, action, true);
+      cycles.add(begin, end);
       Resource previous = null;
       for (Resource part : parts) {
-        cycles.add(event(resource, action, false), event(part, action, false));
-        cycles.add(event(part, action, true), event(resource, action, true));
+        cycles.add(begin, new Event(part.id, action, false));
+        cycles.add(new Event(part.id, action, true), end);
         if (ordered && previous != null) {
-          cycles.add(event(previous, action, true), event(part, action, false));
+          cycles.add(new Event(previous.id, action, true), new Event(part.id, action, false));
         }
         previous = part;
       }
     }
-    parts.forEach(this::draw);
+    parts.forEach(this::addStructuralEdges);
   }
 
-  private void report(Set<Event> circle) {
-    Set<String> ids = new LinkedHashSet<>();
-    Set<String> resources = new LinkedHashSet<>();
-    Element where = null;
-    for (Map.Entry<Edge, Element> entry : constraints.entrySet()) {
-      Edge edge = entry.getKey();
-      if (circle.contains(edge.first()) && circle.contains(edge.then())) {
-        where = where == null ? entry.getValue() : where;
-        ids.add(entry.getValue().id());
-        named(edge.first(), resources);
-        named(edge.then(), resources);
-      }
-    }
+  private void report(Set<Event> cycle) {
+    Map<Cycles.Edge<Event>, Element> constraints = cycles.constraintsWithin(cycle);
+    List<String> ids = constraints.values().stream().map(Element::id).distinct().toList();
+    List<String> resources =
+        constraints.keySet().stream()
+            .flatMap(edge -> Stream.of(edge.from(), edge.to()))
+            .filter(event -> !event.action().isEmpty())
+            .map(Event::resource)
+            .distinct()
+            .toList();
     cluster.error(
-        where,
+        constraints.values().stream().findFirst().orElse(null),
         "mandatory orderings " + ids + " form a cycle: none of " + resources + " can start",
         "remove one of them or make it kind=Optional");
-  }
-
-  private static void named(Event event, Set<String> resources) {
-    if (!event.action().isEmpty()) {
-      resources.add(event.resource());
-    }
   }
 }

@@ -1,7 +1,6 @@
 package io.rulemaker.analysis.verify;
 
 import io.rulemaker.cib.Element;
-import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Resource;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,77 +9,53 @@ import java.util.List;
  * Two resources related by a constraint: either the two that it names, or adjacent members of its
  * sets.
  *
- * @param constraint the constraint
- * @param left the first resource: {@code first} or {@code rsc}
+ * @param left the resource in {@code first} or {@code rsc}
  * @param leftRole its configured action or role; empty if there is none
- * @param right the second resource: {@code then} or {@code with-rsc}
+ * @param right the resource in {@code then} or {@code with-rsc}
  * @param rightRole its configured action or role; empty if there is none
  */
 record Pair(Element constraint, Resource left, String leftRole, Resource right, String rightRole) {
+  /** A resource, template or tag that a constraint names, with its action or role. */
+  private record Reference(String name, String role) {}
 
   /** Returns the pairs of all ordering constraints. */
-  static List<Pair> ordered(Cluster cluster, ResourceNames names, Element section) {
+  static List<Pair> ordered(ResourceNames names, Element section) {
     List<Pair> pairs = new ArrayList<>();
     for (Element order : section.children("rsc_order")) {
-      String first = order.get("first-action", "start");
-      Reader reader = new Reader(cluster, names, order, pairs);
-      reader.names(order.get("first"), first);
-      reader.names(order.get("then"), order.get("then-action", first));
-      reader.sets("action");
+      Reference first = new Reference(order.get("first"), order.get("first-action", "start"));
+      Reference then = new Reference(order.get("then"), order.get("then-action", first.role()));
+      pairs.addAll(of(names, order, List.of(first, then), "action"));
     }
     return pairs;
   }
 
   /** Returns the pairs of all colocation constraints. */
-  static List<Pair> colocated(Cluster cluster, ResourceNames names, Element section) {
+  static List<Pair> colocated(ResourceNames names, Element section) {
     List<Pair> pairs = new ArrayList<>();
-    for (Element colocation : section.children("rsc_colocation")) {
-      Reader reader = new Reader(cluster, names, colocation, pairs);
-      reader.names(colocation.get("rsc"), colocation.get("rsc-role", ""));
-      reader.names(colocation.get("with-rsc"), colocation.get("with-rsc-role", ""));
-      reader.sets("role");
+    for (Element xml : section.children("rsc_colocation")) {
+      Reference dependent = new Reference(xml.get("rsc"), xml.get("rsc-role", ""));
+      Reference primary = new Reference(xml.get("with-rsc"), xml.get("with-rsc-role", ""));
+      pairs.addAll(of(names, xml, List.of(dependent, primary), "role"));
     }
     return pairs;
   }
 
-  /** Returns whether the constraint names two resources directly, without sets. */
-  boolean isPlain() {
-    return constraint.child("resource_set") == null;
-  }
-
-  private static final class Reader {
-    private final Cluster cluster;
-    private final ResourceNames names;
-    private final Element constraint;
-    private final List<Pair> pairs;
-    private List<Resource> before = List.of();
-    private String previousRole = "";
-
-    Reader(Cluster cluster, ResourceNames names, Element constraint, List<Pair> pairs) {
-      this.cluster = cluster;
-      this.names = names;
-      this.constraint = constraint;
-      this.pairs = pairs;
+  private static List<Pair> of(
+      ResourceNames names, Element constraint, List<Reference> direct, String roleAttribute) {
+    List<Reference> chain = new ArrayList<>(direct);
+    for (Element set : names.sets(constraint)) {
+      String role = set.get(roleAttribute, "");
+      set.children("resource_ref").forEach(ref -> chain.add(new Reference(ref.id(), role)));
     }
-
-    void names(String name, String role) {
-      List<Resource> resources = name == null ? List.of() : names.resources(name);
-      for (Resource left : before) {
-        resources.forEach(
-            right -> pairs.add(new Pair(constraint, left, previousRole, right, role)));
-      }
-      before = resources;
-      previousRole = role;
-    }
-
-    void sets(String attribute) {
-      for (Element written : constraint.children("resource_set")) {
-        Element set = cluster.document.resolve(written);
-        if (set != null) {
-          String role = set.get(attribute, "");
-          set.children("resource_ref").forEach(reference -> names(reference.id(), role));
+    List<Pair> pairs = new ArrayList<>();
+    for (int i = 1; i < chain.size(); i++) {
+      for (Resource left : names.resources(chain.get(i - 1).name())) {
+        for (Resource right : names.resources(chain.get(i).name())) {
+          pairs.add(
+              new Pair(constraint, left, chain.get(i - 1).role(), right, chain.get(i).role()));
         }
       }
     }
+    return pairs;
   }
 }

@@ -20,7 +20,7 @@ import java.util.Set;
 final class PlacementCheck {
   private final Cluster cluster;
   private final ResourceNames names;
-  private final Map<Resource, Map<String, Element>> wanted = new HashMap<>();
+  private final Map<Resource, Map<String, Element>> required = new HashMap<>();
   private final Map<Resource, Map<String, Element>> banned = new HashMap<>();
   private final Set<Resource> allowed = new HashSet<>();
 
@@ -33,23 +33,23 @@ final class PlacementCheck {
     if (constraints != null) {
       constraints.children("rsc_location").forEach(this::read);
     }
-    checkContradictions();
+    banned.forEach(this::checkContradictions);
     for (Resource resource : cluster.resources) {
       if (!resource.config.internal()) {
-        nowhere(resource);
-        management(resource);
+        checkAllowedSomewhere(resource);
+        checkManagedChildren(resource);
       }
     }
     if (cluster.options().fencingEnabled) {
-      FenceDeviceCoverage reach = new FenceDeviceCoverage(cluster);
+      FenceDeviceCoverage coverage = new FenceDeviceCoverage(cluster);
       for (Node node : cluster.nodes) {
-        if (reach.isUnfenceable(node)) {
+        if (coverage.isUnfenceable(node)) {
           cluster.warn(
               cluster.document.section("nodes"),
-              "no fence device can fence node ["
-                  + node.name
-                  + "]: if the node is lost, its resources cannot be recovered",
-              reach.remedy(node));
+              "no fence device can fence node '%s': if the node is lost, its resources cannot be"
+                      .formatted(node.name)
+                  + " recovered",
+              coverage.remedy(node));
         }
       }
     }
@@ -57,15 +57,15 @@ final class PlacementCheck {
 
   private void read(Element location) {
     List<Resource> resources = named(location);
-    boolean ruled = location.child("rule") != null;
+    boolean hasRule = location.child("rule") != null;
     int score = cluster.options().score(location.get("score", "0")).orElse(0);
-    if (ruled || score >= 0) {
+    if (hasRule || score >= 0) {
       allowed.addAll(resources);
     }
     String node = location.get("node");
     boolean anyRole = !Role.parse(location.get("role")).orElse(Role.STARTED).above(Role.STARTED);
-    if (!ruled && node != null && anyRole && Math.abs(score) >= Score.INFINITY) {
-      Map<Resource, Map<String, Element>> strict = score > 0 ? wanted : banned;
+    if (!hasRule && node != null && anyRole && Math.abs(score) >= Score.INFINITY) {
+      Map<Resource, Map<String, Element>> strict = score > 0 ? required : banned;
       for (Resource resource : resources) {
         strict.computeIfAbsent(resource, r -> new HashMap<>()).put(node, location);
       }
@@ -74,12 +74,7 @@ final class PlacementCheck {
 
   private List<Resource> named(Element location) {
     List<Resource> resources = new ArrayList<>(names.resources(location.get("rsc", "")));
-    for (Element written : location.children("resource_set")) {
-      Element set = cluster.document.resolve(written);
-      if (set != null) {
-        set.children("resource_ref").forEach(r -> resources.addAll(names.resources(r.id())));
-      }
-    }
+    names.sets(location).forEach(set -> resources.addAll(names.members(set)));
     if (location.has("rsc-pattern")) {
       // ConstraintCheck reports an invalid pattern. Matching everything avoids follow-up warnings.
       ResourcePattern pattern = ResourcePattern.compile(location.get("rsc-pattern"));
@@ -90,44 +85,32 @@ final class PlacementCheck {
     return resources;
   }
 
-  private void checkContradictions() {
-    banned.forEach(
-        (resource, nodes) ->
-            nodes.forEach(
-                (node, ban) -> {
-                  Element preference = wanted.getOrDefault(resource, Map.of()).get(node);
-                  if (preference != null) {
-                    cluster.warn(
-                        ban,
-                        "the constraint bans ["
-                            + resource.id
-                            + "] from ["
-                            + node
-                            + "], which overrides the preference in ["
-                            + preference.id()
-                            + "]",
-                        "remove one of the constraints");
-                  }
-                }));
+  private void checkContradictions(Resource resource, Map<String, Element> bans) {
+    for (String node : bans.keySet()) {
+      Element preference = required.getOrDefault(resource, Map.of()).get(node);
+      if (preference != null) {
+        cluster.warn(
+            bans.get(node),
+            "the constraint bans '%s' from '%s', which overrides the preference in '%s'"
+                .formatted(resource.id, node, preference.id()),
+            "remove one of the constraints");
+      }
+    }
   }
 
-  private void nowhere(Resource resource) {
+  private void checkAllowedSomewhere(Resource resource) {
     Map<String, Element> bans = banned.getOrDefault(resource, Map.of());
-    boolean everywhere = cluster.nodes.size() > 0;
-    for (Node node : cluster.nodes) {
-      everywhere &= bans.containsKey(node.name);
-    }
-    if (everywhere) {
+    if (cluster.nodes.size() > 0
+        && cluster.nodes.stream().allMatch(node -> bans.containsKey(node.name))) {
       cluster.warn(
           resource.config.definition(),
-          "constraints ban [" + resource.id + "] from every node, so it cannot run",
+          "constraints ban '" + resource.id + "' from every node, so it cannot run",
           "remove one of them");
     } else if (!cluster.options().symmetric && !isAllowed(resource)) {
       cluster.warn(
           resource.config.definition(),
-          "symmetric-cluster is false, and no location constraint allows ["
-              + resource.id
-              + "] on any node",
+          "symmetric-cluster is false, and no location constraint allows '%s' on any node"
+              .formatted(resource.id),
           "add a location constraint with a score of at least 0, or set symmetric-cluster=true");
     }
   }
@@ -136,11 +119,8 @@ final class PlacementCheck {
     return allowed.contains(resource) || resource.children().stream().anyMatch(this::isAllowed);
   }
 
-  /**
-   * Warns about a managed child of an unmanaged parent, which is neither started nor fully
-   * unmanaged.
-   */
-  private void management(Resource resource) {
+  /** Warns about a managed child of an unmanaged parent, because the child is never started. */
+  private void checkManagedChildren(Resource resource) {
     if (resource.config.managed() || cluster.options().maintenanceMode) {
       return;
     }
@@ -150,9 +130,8 @@ final class PlacementCheck {
       if (part.config.managed()) {
         cluster.warn(
             part.config.definition(),
-            "the resource is managed but will not be started, because its parent ["
-                + resource.id
-                + "] is unmanaged",
+            "the resource is managed but will not be started, because its parent '%s' is unmanaged"
+                .formatted(resource.id),
             "manage " + resource.id);
       }
     }

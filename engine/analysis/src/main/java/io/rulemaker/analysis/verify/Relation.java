@@ -9,7 +9,6 @@ import java.util.List;
 /**
  * A relation between two resources that is defined by a constraint.
  *
- * @param kind the kind of relation
  * @param resource the id of the other resource
  * @param constraint the id of the constraint
  */
@@ -39,12 +38,12 @@ public record Relation(Kind kind, String resource, String constraint) {
       return relations;
     }
     ResourceNames names = new ResourceNames(cluster);
-    for (Pair pair : Pair.colocated(cluster, names, section)) {
+    for (Pair pair : Pair.colocated(names, section)) {
       boolean apart = pair.constraint().get("score", "").startsWith("-");
       Kind kind = apart ? Kind.APART : Kind.WITH;
       add(relations, resource, pair, kind, kind);
     }
-    for (Pair pair : Pair.ordered(cluster, names, section)) {
+    for (Pair pair : Pair.ordered(names, section)) {
       add(relations, resource, pair, Kind.BEFORE, Kind.AFTER);
     }
     return relations;
@@ -61,11 +60,6 @@ public record Relation(Kind kind, String resource, String constraint) {
   }
 
   private static boolean isPartOf(Resource resource, Resource whole) {
-    for (Resource ancestor = resource; ancestor != null; ancestor = ancestor.parent) {
-      if (ancestor == whole) {
-        return true;
-      }
-    }
-    return false;
+    return resource == whole || whole.isAncestorOf(resource);
   }
 }

@@ -38,26 +38,19 @@ final class RelationCheck {
 
   void check(Element section) {
     List<Pair> orders =
-        Pair.ordered(cluster, names, section).stream().filter(this::mandatory).toList();
-    List<Pair> colocations =
-        Pair.colocated(cluster, names, section).stream()
-            .filter(this::isPositiveColocation)
+        Pair.ordered(names, section).stream()
+            .filter(order -> OrderCycles.isMandatory(cluster, order.constraint()))
             .toList();
-    colocations.forEach(pair -> together.put(group(pair.left()), group(pair.right())));
+    List<Pair> colocations =
+        Pair.colocated(names, section).stream().filter(this::isPositiveColocation).toList();
+    colocations.forEach(
+        pair -> together.put(representative(pair.left()), representative(pair.right())));
     for (Pair order : orders) {
-      interleave(order);
+      checkInterleave(order);
       checkColocated(order);
     }
     checkStopOrderedFirst(orders);
-    colocations.forEach(colocation -> promotion(colocation, orders));
-  }
-
-  private boolean mandatory(Pair order) {
-    String kind = order.constraint().get("kind");
-    String score = order.constraint().get("score");
-    return kind != null
-        ? kind.equalsIgnoreCase("Mandatory")
-        : score == null || cluster.options().score(score).orElse(0) != 0;
+    colocations.forEach(colocation -> checkPromotion(colocation, orders));
   }
 
   private boolean isPositiveColocation(Pair colocation) {
@@ -66,7 +59,7 @@ final class RelationCheck {
   }
 
   /** Returns the representative of the set of resources that are colocated with the given one. */
-  private Resource group(Resource resource) {
+  private Resource representative(Resource resource) {
     Resource top = resource.rootIncludingBundle();
     while (together.containsKey(top) && together.get(top) != top) {
       top = together.get(top);
@@ -78,7 +71,7 @@ final class RelationCheck {
    * Warns about an ordering between clones without interleave, where each instance depends on all
    * instances of the other clone.
    */
-  private void interleave(Pair order) {
+  private void checkInterleave(Pair order) {
     if (order.left() instanceof Clone first
         && order.right() instanceof Clone then
         && order.leftRole().equals("start")
@@ -87,13 +80,9 @@ final class RelationCheck {
         && then.settings.max() > 1) {
       cluster.warn(
           then.config.definition(),
-          "clone ["
-              + then.id
-              + "] is ordered after clone ["
-              + first.id
-              + "] without interleave: it restarts on all nodes whenever ["
-              + first.id
-              + "] restarts on one",
+          ("clone '%1$s' is ordered after clone '%2$s' without interleave: it restarts on all"
+                  + " nodes whenever '%2$s' restarts on one")
+              .formatted(then.id, first.id),
           "set interleave=true for " + then.id);
     }
   }
@@ -103,24 +92,22 @@ final class RelationCheck {
    * only on the service's node.
    */
   private void checkColocated(Pair order) {
-    boolean serves = all(order.left(), ADDRESSES) || all(order.left(), STORAGE);
-    if ((serves || all(order.right(), ADDRESSES))
+    boolean firstIsAddressOrStorage =
+        usesOnly(order.left(), ADDRESSES) || usesOnly(order.left(), STORAGE);
+    if ((firstIsAddressOrStorage || usesOnly(order.right(), ADDRESSES))
         && !(order.left() instanceof Clone)
         && !(order.right() instanceof Clone)
         && order.leftRole().equals("start")
-        && group(order.left()) != group(order.right())) {
+        && representative(order.left()) != representative(order.right())) {
       cluster.warn(
           order.constraint(),
-          "["
-              + order.right().id
-              + "] starts after ["
-              + order.left().id
-              + "] but is not colocated with it, so they can run on different nodes",
+          "'%s' starts after '%s' but is not colocated with it, so they can run on different nodes"
+              .formatted(order.right().id, order.left().id),
           "colocate them, or put them into a group");
     }
   }
 
-  private static boolean all(Resource resource, Set<String> agents) {
+  private static boolean usesOnly(Resource resource, Set<String> agents) {
     List<Primitive> primitives = resource.primitives();
     return !primitives.isEmpty()
         && primitives.stream()
@@ -145,66 +132,56 @@ final class RelationCheck {
             && !Booleans.isFalse(down.constraint().get("symmetrical"))) {
           cluster.warn(
               down.constraint(),
-              "the constraint cancels the later constraint ["
-                  + up.constraint().id()
-                  + "]: ["
-                  + up.left().id
-                  + "] can restart while ["
-                  + up.right().id
-                  + "] is running",
-              "remove it: [" + up.constraint().id() + "] already orders the stops");
+              ("the constraint cancels the later constraint '%s': '%s' can restart while '%s' is"
+                      + " running")
+                  .formatted(up.constraint().id(), up.left().id, up.right().id),
+              "remove it: '" + up.constraint().id() + "' already orders the stops");
         }
       }
     }
   }
 
   /** Checks that a resource colocated with a promoted instance starts after the promotion. */
-  private void promotion(Pair colocation, List<Pair> orders) {
+  private void checkPromotion(Pair colocation, List<Pair> orders) {
     Resource dependent = colocation.left();
     Resource primary = colocation.right();
     if (Role.parse(colocation.leftRole()).orElse(Role.UNKNOWN) == Role.PROMOTED
-        && all(dependent, Set.of("drbd"))
-        && all(first(primary), STORAGE)) {
+        && usesOnly(dependent, Set.of("drbd"))
+        && usesOnly(first(primary), STORAGE)) {
       cluster.warn(
           colocation.constraint(),
-          "the colocation is reversed: ["
-              + primary.id
-              + "] is placed before ["
-              + dependent.id
-              + "] is promoted",
+          "the colocation is reversed: '%s' is placed before '%s' is promoted"
+              .formatted(primary.id, dependent.id),
           "reverse it: " + primary.id + " with " + dependent.id + ":Promoted");
       return;
     }
-    if (!colocation.isPlain()
+    if (colocation.constraint().child("resource_set") != null
         || !(primary instanceof Clone || primary instanceof Bundle)
         || Role.parse(colocation.rightRole()).orElse(Role.UNKNOWN) != Role.PROMOTED) {
       return;
     }
-    boolean before = false;
-    boolean after = false;
+    boolean orderedBefore = false;
+    boolean orderedAfter = false;
     for (Pair order : orders) {
-      before |=
+      orderedBefore |=
           order.left() == dependent
               && order.right() == primary
               && START_ACTIONS.contains(order.leftRole());
-      after |=
+      orderedAfter |=
           order.left() == primary
               && order.leftRole().equals("promote")
-              && group(order.right()) == group(dependent);
+              && representative(order.right()) == representative(dependent);
     }
-    if (before) {
+    if (orderedBefore) {
       cluster.error(
           colocation.constraint(),
-          "["
-              + dependent.id
-              + "] is colocated with the promoted ["
-              + primary.id
-              + "], but is ordered before it",
+          "'%s' is colocated with the promoted '%s', but is ordered before it"
+              .formatted(dependent.id, primary.id),
           "reverse the ordering: " + primary.id + ":promote first, then " + dependent.id);
-    } else if (!after && all(first(dependent), STORAGE)) {
+    } else if (!orderedAfter && usesOnly(first(dependent), STORAGE)) {
       cluster.warn(
           colocation.constraint(),
-          "[" + dependent.id + "] can start before [" + primary.id + "] is promoted",
+          "'" + dependent.id + "' can start before '" + primary.id + "' is promoted",
           "add an ordering: " + primary.id + ":promote first, then " + dependent.id + ":start");
     }
   }

@@ -1,6 +1,7 @@
 package io.rulemaker.analysis.verify;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.edit.NameValueBlocks;
 import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.scheduler.config.ConfiguredParameter;
 import io.rulemaker.scheduler.config.OperationSettings;
@@ -17,22 +18,21 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 
 /** Checks operations, meta-attributes and agents of resources. */
 final class ResourceCheck {
-  static final Set<String> ON_FAIL =
-      Set.of(
-          "ignore",
-          "nothing",
+  private static final List<String> ON_FAIL =
+      List.of(
           "block",
-          "standby",
-          "stop",
-          "restart",
           "demote",
           "fence",
+          "ignore",
           "migrate",
-          "restart-container");
+          "nothing",
+          "restart",
+          "restart-container",
+          "standby",
+          "stop");
 
   /** The operation names that the cluster runs or that tools read. */
   private static final List<String> OPERATIONS =
@@ -110,25 +110,23 @@ final class ResourceCheck {
   }
 
   void check() {
-    for (Resource resource : cluster.resources) {
-      check(resource);
-    }
+    cluster.resources.forEach(this::check);
   }
 
   private void check(Resource resource) {
     if (resource.config.internal()) {
       return;
     }
-    spelling(resource);
+    checkMetaNames(resource);
     if (resource instanceof Primitive primitive) {
-      operations(primitive);
-      parameters(primitive);
-      monitor(primitive);
+      checkOperations(primitive);
+      checkParameters(primitive);
+      checkMonitor(primitive);
     } else if (resource instanceof Clone clone) {
       // All instances have the same configuration.
       check(clone.instances.get(0));
       checkNotifications(clone);
-      mounts(clone);
+      checkMounts(clone);
     } else if (resource instanceof Bundle bundle) {
       if (bundle.inner() != null) {
         check(bundle.inner());
@@ -138,74 +136,62 @@ final class ResourceCheck {
     }
   }
 
-  private void spelling(Resource resource) {
-    for (Element block : resource.config.definition().children("meta_attributes")) {
-      for (Element pair : block.children("nvpair")) {
-        String name = pair.get("name");
-        String suggestion = name == null ? null : SpellingSuggester.nearest(name, META);
-        if (suggestion != null) {
-          cluster.warn(
-              resource.config.definition(),
-              "meta-attribute [" + name + "] is unknown and has no effect",
-              "did you mean " + suggestion + "?");
-        }
-      }
+  private void checkMetaNames(Resource resource) {
+    Element definition = resource.config.definition();
+    for (String name : NameValueBlocks.all(definition, "meta_attributes").keySet()) {
+      String message = "meta-attribute '" + name + "' is unknown and has no effect";
+      SpellingSuggester.suggest(name, META)
+          .ifPresent(remedy -> cluster.warn(definition, message, remedy));
     }
   }
 
-  private void operations(Primitive primitive) {
+  private void checkOperations(Primitive primitive) {
     Set<String> known = new HashSet<>();
     for (OperationDefinition operation : primitive.operations) {
-      if (!known.add(operation.name() + " every " + operation.intervalMs() + " ms")) {
+      Element xml = operation.xml();
+      String name = operation.name();
+      if (!known.add(name + " every " + operation.intervalMs() + " ms")) {
         cluster.error(
-            operation.xml(),
-            "duplicate operation ["
-                + operation.name()
-                + "] of "
-                + primitive.config.definition().id()
-                + " with interval ["
-                + operation.intervalMs()
-                + " ms]; only the first is used",
+            xml,
+            "duplicate operation '%s' of %s with interval %s ms; only the first is used"
+                .formatted(name, id(primitive), operation.intervalMs()),
             "use a different interval for each, even if their roles differ");
       }
       // Agents may define custom operations, so report only likely misspellings.
-      String suggestion = SpellingSuggester.nearest(operation.name(), OPERATIONS);
-      if (suggestion != null) {
-        cluster.warn(
-            operation.xml(),
-            "unknown operation name [" + operation.name() + "]",
-            "did you mean " + suggestion + "?");
-      }
+      SpellingSuggester.suggest(name, OPERATIONS)
+          .ifPresent(remedy -> cluster.warn(xml, "unknown operation name '" + name + "'", remedy));
       if (operation.role() != null && Role.parse(operation.role()).isEmpty()) {
         cluster.error(
-            operation.xml(),
-            "invalid role [" + operation.role() + "]",
+            xml,
+            "invalid role '" + operation.role() + "'",
             "use Started, Stopped, Promoted or Unpromoted");
       }
-      String onFail = operation.xml().get("on-fail");
-      if (onFail != null && !ON_FAIL.contains(onFail.toLowerCase(Locale.ROOT))) {
-        cluster.error(
-            operation.xml(),
-            "on-fail [" + onFail + "] is unknown; the default applies",
-            "use one of " + String.join(" ", new TreeSet<>(ON_FAIL)));
-      }
-      String enabled = operation.xml().get("enabled");
+      checkOnFail(cluster, xml, xml.get("on-fail"));
+      String enabled = xml.get("enabled");
       if (enabled != null && Booleans.parse(enabled).isEmpty()) {
-        cluster.error(
-            operation.xml(), "enabled [" + enabled + "] is not a boolean", "use true or false");
+        cluster.error(xml, "enabled '" + enabled + "' is not a boolean", "use true or false");
       }
-      // Called for its side effect of reporting invalid timeouts, delays and failure reactions.
-      OperationSettings.meta(
-          cluster, primitive, operation, operation.name(), operation.intervalMs());
+      // Called for its side effect of reporting invalid timeouts, delays and on-fail values.
+      OperationSettings.meta(cluster, primitive, operation, name, operation.intervalMs());
+    }
+  }
+
+  /** Reports an unknown {@code on-fail} value; null is valid. */
+  static void checkOnFail(Cluster cluster, Element where, String value) {
+    if (value != null && !ON_FAIL.contains(value.toLowerCase(Locale.ROOT))) {
+      cluster.error(
+          where,
+          "on-fail '" + value + "' is unknown; the default applies",
+          "use one of " + String.join(" ", ON_FAIL));
     }
   }
 
   /** Warns about a resource without a monitor, which would be shown as "Started" forever. */
-  private void monitor(Primitive primitive) {
-    boolean looked =
+  private void checkMonitor(Primitive primitive) {
+    boolean monitored =
         primitive.operations.stream()
             .anyMatch(o -> o.name().equals("monitor") && o.intervalMs() > 0);
-    if (!looked && !primitive.config.fenceDevice() && !primitive.config.remoteConnection()) {
+    if (!monitored && !primitive.config.fenceDevice() && !primitive.config.remoteConnection()) {
       cluster.warn(
           primitive.config.definition(),
           "no monitor operation: failures of this resource will not be detected",
@@ -217,7 +203,7 @@ final class ResourceCheck {
    * Checks for missing required parameters, duplicate addresses and missing netmasks. Without a
    * netmask, the agent uses that of the matching network, which may differ between nodes.
    */
-  private void parameters(Primitive primitive) {
+  private void checkParameters(Primitive primitive) {
     String type = primitive.config.agent().type();
     if (!"ocf".equalsIgnoreCase(primitive.config.agent().agentClass())) {
       return;
@@ -226,7 +212,7 @@ final class ResourceCheck {
       if (ConfiguredParameter.of(cluster, primitive, name).isEmpty()) {
         cluster.warn(
             primitive.config.definition(),
-            "required parameter [" + name + "] of [" + type + "] is missing",
+            "required parameter '" + name + "' of '" + type + "' is missing",
             "set it with 'rulemaker resource param " + id(primitive) + " " + name + "=…'");
       }
     }
@@ -236,13 +222,13 @@ final class ResourceCheck {
     if (other != null && !other.equals(id(primitive))) {
       cluster.warn(
           primitive.config.definition(),
-          "address [" + ip + "] is also used by [" + other + "]",
+          "address '" + ip + "' is also used by '" + other + "'",
           "choose another address, or remove one of the resources");
     }
     if (address && ConfiguredParameter.of(cluster, primitive, "cidr_netmask").isEmpty()) {
       cluster.warn(
           primitive.config.definition(),
-          "[" + type + "] has no cidr_netmask, so the agent guesses it on each node",
+          "'" + type + "' has no cidr_netmask, so the agent guesses it on each node",
           "set cidr_netmask, such as 24");
     }
   }
@@ -254,7 +240,7 @@ final class ResourceCheck {
   /**
    * Warns about a cloned single-host file system, which is corrupted if a second node mounts it.
    */
-  private void mounts(Clone clone) {
+  private void checkMounts(Clone clone) {
     if (clone.settings.max() < 2) {
       return;
     }
@@ -265,9 +251,9 @@ final class ResourceCheck {
           && !Booleans.isTrue(ConfiguredParameter.of(cluster, primitive, "force_clones"))) {
         cluster.warn(
             clone.config.definition(),
-            "the clone mounts ["
-                + type
-                + "] on several nodes at once, which corrupts the data on a shared disk",
+            "the clone mounts '%s' on several nodes at once, which corrupts the data on a"
+                    .formatted(type)
+                + " shared disk",
             "remove " + id(primitive) + " from the clone, or use gfs2 or ocfs2");
       }
     }
@@ -280,10 +266,8 @@ final class ResourceCheck {
   private void checkNotifications(Clone clone) {
     boolean drbd =
         clone.primitives().stream()
-            .anyMatch(
-                p ->
-                    "linbit".equals(p.config.agent().provider())
-                        && "drbd".equals(p.config.agent().type()));
+            .map(primitive -> primitive.config.agent())
+            .anyMatch(agent -> "linbit".equals(agent.provider()) && "drbd".equals(agent.type()));
     if (drbd && !clone.notifies()) {
       cluster.warn(
           clone.config.definition(),

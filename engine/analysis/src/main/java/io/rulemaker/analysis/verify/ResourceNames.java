@@ -6,10 +6,10 @@ import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** Resolves names in constraints: resources, templates and tags (CF-60, CL-13). */
 final class ResourceNames {
@@ -57,22 +57,23 @@ final class ResourceNames {
     if (resource != null) {
       return List.of(resource);
     }
-    List<String> ids = cluster.templates.getOrDefault(name, cluster.tags.get(name));
-    List<Resource> resources = new ArrayList<>();
-    if (ids != null) {
-      for (String id : ids) {
-        if (cluster.resource(id) != null) {
-          resources.add(cluster.resource(id));
-        }
-      }
-    }
-    return resources;
+    List<String> ids =
+        cluster.templates.getOrDefault(name, cluster.tags.getOrDefault(name, List.of()));
+    return ids.stream().map(cluster::resource).filter(Objects::nonNull).toList();
+  }
+
+  /** Returns the resource sets of a constraint, resolving references and skipping invalid ones. */
+  List<Element> sets(Element constraint) {
+    return constraint.children("resource_set").stream()
+        .map(cluster.document::resolve)
+        .filter(Objects::nonNull)
+        .toList();
   }
 
   /** Returns the resources that a set refers to. */
   List<Resource> members(Element set) {
-    List<Resource> members = new ArrayList<>();
-    set.children("resource_ref").forEach(each -> members.addAll(resources(each.id())));
-    return members;
+    return set.children("resource_ref").stream()
+        .flatMap(ref -> resources(ref.id()).stream())
+        .toList();
   }
 }

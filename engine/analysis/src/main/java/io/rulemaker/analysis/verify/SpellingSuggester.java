@@ -1,6 +1,9 @@
 package io.rulemaker.analysis.verify;
 
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Suggests corrections for misspelled names. */
 final class SpellingSuggester {
@@ -9,42 +12,25 @@ final class SpellingSuggester {
   private SpellingSuggester() {}
 
   /**
-   * Returns the closest known name within an edit distance of two. Returns null if there is none or
-   * the name itself is known.
+   * Returns "did you mean X?" for the closest known name within an edit distance of two. Returns
+   * empty if there is none, or if the name itself is known.
    */
-  static String nearest(String name, List<String> known) {
+  static Optional<String> suggest(String name, List<String> known) {
     if (known.contains(name)) {
-      return null;
+      return Optional.empty();
     }
-    String best = null;
-    int least = MAX_TYPOS + 1;
-    for (String candidate : known) {
-      int distance = distance(name, candidate, least);
-      if (distance < least) {
-        least = distance;
-        best = candidate;
-      }
-    }
-    return best;
+    return known.stream()
+        .filter(candidate -> distance(name, candidate) <= MAX_TYPOS)
+        .min(Comparator.comparingInt(candidate -> distance(name, candidate)))
+        .map(closest -> "did you mean " + closest + "?");
   }
 
-  /** Returns a suggestion for replacing an unknown name. */
-  static String proposal(String name, List<String> known) {
-    String suggestion = nearest(name, known);
-    return suggestion == null
-        ? "use one of " + String.join(" ", known)
-        : "did you mean " + suggestion + "?";
-  }
-
-  /** Returns the Levenshtein distance, capped at the given bound. */
-  private static int distance(String a, String b, int bound) {
-    if (Math.abs(a.length() - b.length()) >= bound) {
-      return bound;
+  /** Returns the Levenshtein distance, or a lower bound if it exceeds {@code MAX_TYPOS}. */
+  private static int distance(String a, String b) {
+    if (Math.abs(a.length() - b.length()) > MAX_TYPOS) {
+      return MAX_TYPOS + 1;
     }
-    int[] previous = new int[b.length() + 1];
-    for (int j = 0; j <= b.length(); j++) {
-      previous[j] = j;
-    }
+    int[] previous = IntStream.rangeClosed(0, b.length()).toArray();
     for (int i = 1; i <= a.length(); i++) {
       int[] current = new int[b.length() + 1];
       current[0] = i;
@@ -54,6 +40,6 @@ final class SpellingSuggester {
       }
       previous = current;
     }
-    return Math.min(previous[b.length()], bound);
+    return previous[b.length()];
   }
 }

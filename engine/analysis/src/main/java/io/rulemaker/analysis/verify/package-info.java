@@ -1,4 +1,2 @@
-/**
- * Finds errors and risks in a configuration, both while reading it and by checking the CIB itself.
- */
+/** Finds errors and risky settings in a configuration. */
 package io.rulemaker.analysis.verify;

@@ -134,7 +134,7 @@ class ConfigurationVerifierTest {
     assertOnly("without any fence device", problems(OPTIONS, dummy("a"), ""));
     assertOnly("fencing is disabled", problems(options("fencing-enabled", "no"), dummy("a"), ""));
     assertOnly(
-        "W <crm_config> option [stonith-enable] is unknown",
+        "W <crm_config> option 'stonith-enable' is unknown",
         problems(options("stonith-enable", "true"), FENCE, ""));
     assertEquals(List.of(), problems(options("my_REPL_INFO", "x"), FENCE, ""));
   }
@@ -142,9 +142,9 @@ class ConfigurationVerifierTest {
   @Test
   void reportsInvalidScoresAndOptionValues() {
     assertOnly(
-        "W <rsc_colocation id=\"co\"> only the leading digits of score [1e99] are used",
+        "W <rsc_colocation id=\"co\"> only the leading digits of score '1e99' are used",
         ofConstraints(colocation("co", "a", "b", "1e99")));
-    assertOnly("invalid score [much]", ofConstraints(colocation("co", "a", "b", "much")));
+    assertOnly("invalid score 'much'", ofConstraints(colocation("co", "a", "b", "much")));
     assertEquals(List.of(), ofConstraints(colocation("co", "a", "b", "-99999999999999999999")));
     assertOnly(
         "option stonith-enabled [perhaps] is invalid",
@@ -159,7 +159,7 @@ class ConfigurationVerifierTest {
         ConfigurationVerifier.verify(cib).stream()
             .anyMatch(
                 p ->
-                    p.message().contains("epoch [9999999999999999999999] is not a valid version")));
+                    p.message().contains("epoch '9999999999999999999999' is not a valid version")));
   }
 
   @Test
@@ -184,7 +184,7 @@ class ConfigurationVerifierTest {
     assertEquals(
         List.of(
             "E <primitive id=\"a\"> <op> has no id",
-            "E <op id=\"a\"> id [a] is already used by a <primitive>"),
+            "E <op id=\"a\"> id 'a' is already used by a <primitive>"),
         found);
   }
 
@@ -195,7 +195,7 @@ class ConfigurationVerifierTest {
             + " id='a'><nvpair id='a1' name='ip' value='10.0.0.1'/></instance_attributes>%s"
             + "</primitive>";
     assertOnly(
-        "W <primitive id=\"ip\"> [IPaddr2] has no cidr_netmask",
+        "W <primitive id=\"ip\"> 'IPaddr2' has no cidr_netmask",
         problems(OPTIONS, FENCE + String.format(ip, ""), ""));
     String mask =
         "<instance_attributes id='i'><nvpair id='i1' name='cidr_netmask' value='24'/>"
@@ -223,7 +223,7 @@ class ConfigurationVerifierTest {
   }
 
   @Test
-  void operations() {
+  void reportsInvalidOperations() {
     String ops =
         "<operations><op id='m1' name='monitor' interval='10s'/>"
             + "<op id='m2' name='monitor' interval='10' role='Boss'/>"
@@ -235,12 +235,12 @@ class ConfigurationVerifierTest {
             .toString();
     for (String expected :
         List.of(
-            "<op id=\"m2\"> duplicate operation [monitor] of a with interval [10000 ms]",
-            "<op id=\"m2\"> invalid role [Boss]",
-            "<op id=\"s1\"> on-fail [panic] is unknown",
+            "<op id=\"m2\"> duplicate operation 'monitor' of a with interval 10000 ms",
+            "<op id=\"m2\"> invalid role 'Boss'",
+            "<op id=\"s1\"> on-fail 'panic' is unknown",
             "<op id=\"s1\"> start: timeout [soon] is invalid",
             "<op id=\"s2\"> stop: on-fail [standby] is invalid",
-            "<op id=\"s2\"> enabled [perhaps] is not a boolean",
+            "<op id=\"s2\"> enabled 'perhaps' is not a boolean",
             "<op id=\"m3\"> invalid interval [often]")) {
       assertTrue(found.contains(expected), () -> expected + " not in " + found);
     }
@@ -252,28 +252,28 @@ class ConfigurationVerifierTest {
         "<meta_attributes id='m'><nvpair id='m1' name='target_role'"
             + " value='Stopped'/></meta_attributes>";
     assertOnly(
-        "meta-attribute [target_role] is unknown",
+        "meta-attribute 'target_role' is unknown",
         problems(OPTIONS, FENCE + dummy("a").replace("/>", ">" + meta + "</primitive>"), ""));
   }
 
   @Test
   void reportsReferencesToUnknownNames() {
     assertOnly(
-        "E <rsc_location id=\"l\"> resource [x] does not exist",
+        "E <rsc_location id=\"l\"> resource 'x' does not exist",
         ofConstraints("<rsc_location id='l' rsc='x' node='n1' score='1'/>"));
     assertOnly(
-        "W <rsc_location id=\"l\"> node [n9] does not exist",
+        "W <rsc_location id=\"l\"> node 'n9' does not exist",
         ofConstraints("<rsc_location id='l' rsc='a' node='n9' score='1'/>"));
-    assertOnly("resource [x] does not exist", ofConstraints(order("o", "a", "x")));
+    assertOnly("resource 'x' does not exist", ofConstraints(order("o", "a", "x")));
     assertOnly(
-        "resource [x] does not exist",
+        "resource 'x' does not exist",
         ofConstraints(
             "<rsc_colocation id='co' score='1'><resource_set id='s'><resource_ref id='a'/>"
                 + "<resource_ref id='x'/></resource_set></rsc_colocation>"));
     assertOnly(
-        "W <rsc_order id=\"o\"> resource [p] is inside [cl]", ofConstraints(order("o", "p", "a")));
+        "W <rsc_order id=\"o\"> resource 'p' is inside 'cl'", ofConstraints(order("o", "p", "a")));
     assertOnly(
-        "rsc-pattern [^zz] matches no resource",
+        "rsc-pattern '^zz' matches no resource",
         ofConstraints("<rsc_location id='l' rsc-pattern='^zz' node='n1' score='1'/>"));
   }
 
@@ -290,9 +290,9 @@ class ConfigurationVerifierTest {
         .set("rsc-role", "Boss");
     cib.add(new Element("status")).add(new Element("node_state"));
     String found = ConfigurationVerifier.verify(cib).toString();
-    assertTrue(found.contains("ticket [T] has never been granted"), found);
+    assertTrue(found.contains("ticket 'T' has never been granted"), found);
     assertTrue(found.contains("the attribute rsc is missing"), found);
-    assertTrue(found.contains("rsc-role [Boss] is not a valid role"), found);
+    assertTrue(found.contains("rsc-role 'Boss' is not a valid role"), found);
     assertEquals(List.of(), ofConstraints(ticket));
   }
 
@@ -322,23 +322,23 @@ class ConfigurationVerifierTest {
 
   @Test
   void reportsInvalidConstraintAttributeValues() {
-    assertOnly("unknown kind [foo]", ofConstraints(order("o", "a", "b", "kind='foo'")));
+    assertOnly("unknown kind 'foo'", ofConstraints(order("o", "a", "b", "kind='foo'")));
     assertOnly(
-        "unknown first-action [fly]",
+        "unknown first-action 'fly'",
         ofConstraints(order("o", "a", "b", "first-action='fly' then-action='start'")));
     assertOnly(
-        "symmetrical [maybe] is not a boolean",
+        "symmetrical 'maybe' is not a boolean",
         ofConstraints(order("o", "a", "b", "symmetrical='maybe'")));
     assertOnly(
         "cannot be symmetrical",
         ofConstraints(order("o", "a", "b", "kind='Serialize' symmetrical='true'")));
     assertOnly(
-        "first-action [promote] of [a], which is not promotable",
+        "first-action 'promote' of 'a', which is not promotable",
         ofConstraints(order("o", "a", "b", "first-action='promote' then-action='start'")));
-    assertOnly("invalid score [lots]", ofConstraints(colocation("co", "a", "b", "lots")));
+    assertOnly("invalid score 'lots'", ofConstraints(colocation("co", "a", "b", "lots")));
     assertOnly("colocated with itself", ofConstraints(colocation("co", "a", "a", "5")));
     assertOnly(
-        "rsc-pattern [(] is not a valid regular expression",
+        "rsc-pattern '(' is not a valid regular expression",
         ofConstraints("<rsc_location id='l' rsc-pattern='(' node='n1' score='1'/>"));
   }
 
@@ -404,7 +404,7 @@ class ConfigurationVerifierTest {
         List.of(),
         ofConstraints(colocation("c1", "a", "b", "INFINITY"), colocation("c2", "b", "a", "500")));
     assertOnly(
-        "[a] must run apart from [b], but [c2] requires them to run together",
+        "'a' must run apart from 'b', but 'c2' requires them to run together",
         ofConstraints(
             colocation("c1", "a", "b", "-INFINITY"), colocation("c2", "b", "a", "INFINITY")));
     assertOnly(
@@ -420,7 +420,7 @@ class ConfigurationVerifierTest {
         "<rsc_location id='not-%1$s' rsc-pattern='^[[:lower:]]r$' node='%1$s' score='-INFINITY'/>";
     List<String> found = ofConstraints(ban.formatted("n1"), ban.formatted("n2"));
     assertTrue(
-        found.stream().anyMatch(p -> p.contains("[pr]") && p.contains("every node")),
+        found.stream().anyMatch(p -> p.contains("'pr'") && p.contains("every node")),
         found::toString);
   }
 }

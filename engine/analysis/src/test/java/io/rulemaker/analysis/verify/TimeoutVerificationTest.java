@@ -24,7 +24,7 @@ class TimeoutVerificationTest {
     "stonith-watchdog-timeout=10s no-quorum-policy=demote, WARNING, without quorum is reset",
     "stonith-watchdog-timeout=10s, WARNING, unsafe on virtual machines: softdog"
   })
-  void reports(String properties, Problem.Severity severity, String text) {
+  void reportsInvalidOrUnsafeSetting(String properties, Problem.Severity severity, String text) {
     List<Problem> problems = ConfigurationVerifier.review(cib(properties));
 
     assertTrue(
@@ -40,7 +40,7 @@ class TimeoutVerificationTest {
   }
 
   @Test
-  void rejectsTimeoutThatIsTooShortForBus() {
+  void rejectsTimeoutThatIsTooShortForTransport() {
     assertEquals(
         List.of("invalid loss-detection [500ms]; specify a duration from 1s to 10min"),
         TimeoutCheck.errors(cib("loss-detection=500ms"), 1_000));
