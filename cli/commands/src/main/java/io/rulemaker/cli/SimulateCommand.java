@@ -3,7 +3,6 @@ package io.rulemaker.cli;
 import io.rulemaker.admin.common.EffectivePolicies;
 import io.rulemaker.analysis.report.StatusReport.Section;
 import io.rulemaker.analysis.simulate.Injections;
-import io.rulemaker.analysis.simulate.ListenerChain;
 import io.rulemaker.analysis.simulate.Simulation;
 import io.rulemaker.analysis.simulate.SimulationListener;
 import io.rulemaker.analysis.simulate.SimulationPrinter;
@@ -24,6 +23,7 @@ import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scheduler.Scheduler;
+import io.rulemaker.scheduler.SchedulerSession;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -176,9 +176,10 @@ final class SimulateCommand implements Callable<Integer> {
       throws CibException, CommandFailure {
     long clockSeconds = System.currentTimeMillis() / 1000;
     return new Simulation(
-            new Scheduler(EffectivePolicies.of(activePolicies, input.policies)),
+            new SchedulerSession(
+                new Scheduler(EffectivePolicies.of(activePolicies, input.policies))),
             request(),
-            new ListenerChain(new PolicyAdvice(console), outputs, listener),
+            List.of(new PolicyAdvice(console), outputs, listener),
             clockSeconds)
         .run(cib);
   }

@@ -12,18 +12,11 @@ import io.rulemaker.scheduler.model.Role;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Explains why actions run, are blocked, or are not needed. */
-final class ActionExplainer {
+record ActionExplainer(Cluster cluster, TransitionOutcome outcome) {
   private static final int MAX_LISTED = 12;
-
-  private final Cluster cluster;
-  private final TransitionOutcome outcome;
-
-  ActionExplainer(Cluster cluster, TransitionOutcome outcome) {
-    this.cluster = cluster;
-    this.outcome = outcome;
-  }
 
   /** Explains the required actions of the resource itself, in creation order. */
   List<ActionExplanation> of(Resource resource) {
@@ -42,9 +35,9 @@ final class ActionExplainer {
         action.resource == null ? "" : action.resource.id,
         action.node() == null ? "" : action.node().name,
         fate(action),
-        why(action),
-        others(action.inputs),
-        others(action.outputs));
+        reasons(action),
+        describeLinks(action.inputs),
+        describeLinks(action.outputs));
   }
 
   private String fate(Action action) {
@@ -55,38 +48,31 @@ final class ActionExplainer {
       return "blocked";
     }
     // The action is on an unmanaged resource, or follows a fencing that no device can perform.
-    boolean leftOut = action.resource instanceof Primitive && !outcome.has(action);
-    return leftOut ? "not executed" : "done";
+    return action.resource instanceof Primitive && !outcome.has(action) ? "not executed" : "done";
   }
 
-  private List<String> why(Action action) {
-    List<String> why = new ArrayList<>();
+  private List<String> reasons(Action action) {
+    List<String> reasons = new ArrayList<>();
     if (action.reason() != null) {
-      why.add(action.reason());
+      reasons.add(action.reason());
     }
     for (Link input : action.inputs) {
-      if (forces(input) && Explainer.done(input.other) && action.required()) {
-        why.add("triggered by " + input.other);
+      boolean forces = (input.kinds() & (Kind.FORCE | Kind.RESTART)) != 0;
+      boolean blocks = (input.kinds() & (Kind.BLOCK | Kind.REMOTE_PROBE)) != 0;
+      if (forces && isScheduled(input.other) && action.required()) {
+        reasons.add("triggered by " + input.other);
       }
-      if (blocks(input) && !input.other.runnable() && !action.runnable()) {
-        why.add("blocked by " + input.other + ", which cannot run");
+      if (blocks && !input.other.runnable() && !action.runnable()) {
+        reasons.add("blocked by " + input.other + ", which cannot run");
       }
     }
-    if (why.isEmpty() && action.resource != null && action.required()) {
-      why.add(ownReason(action));
+    if (reasons.isEmpty() && action.resource != null && action.required()) {
+      reasons.add(ownReason(action));
     }
-    if (why.isEmpty()) {
-      why.add(!action.required() ? "no other action requires it" : "it was requested");
+    if (reasons.isEmpty()) {
+      reasons.add(!action.required() ? "no other action requires it" : "it was requested");
     }
-    return why;
-  }
-
-  private static boolean forces(Link link) {
-    return (link.kinds() & (Kind.FORCE | Kind.RESTART)) != 0;
-  }
-
-  private static boolean blocks(Link link) {
-    return (link.kinds() & (Kind.BLOCK | Kind.REMOTE_PROBE)) != 0;
+    return reasons;
   }
 
   /** Returns the reason for an action based on the state of its own resource. */
@@ -135,19 +121,22 @@ final class ActionExplainer {
     return "";
   }
 
-  private static List<String> others(List<Link> links) {
-    List<String> names = new ArrayList<>();
-    for (Link link : links) {
-      if (link.kinds() != Kind.NONE && Explainer.done(link.other)) {
-        names.add(link.other.toString());
-      }
+  private static List<String> describeLinks(List<Link> links) {
+    List<String> names =
+        links.stream()
+            .filter(link -> link.kinds() != Kind.NONE && isScheduled(link.other))
+            .map(link -> link.other.toString())
+            .distinct()
+            .sorted()
+            .toList();
+    if (names.size() <= MAX_LISTED) {
+      return names;
     }
-    List<String> distinct = names.stream().distinct().sorted().toList();
-    if (distinct.size() <= MAX_LISTED) {
-      return distinct;
-    }
-    List<String> cut = new ArrayList<>(distinct.subList(0, MAX_LISTED));
-    cut.add("… and " + (distinct.size() - MAX_LISTED) + " more");
-    return cut;
+    String rest = "… and " + (names.size() - MAX_LISTED) + " more";
+    return Stream.concat(names.stream().limit(MAX_LISTED), Stream.of(rest)).toList();
+  }
+
+  private static boolean isScheduled(Action action) {
+    return action.required() && action.runnable();
   }
 }

@@ -15,22 +15,15 @@ import io.rulemaker.scheduler.status.FailCounts;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Explains why a resource has a score of -INFINITY on a node, and suggests a remedy. */
-final class BanExplainer {
+record BanExplainer(Cluster cluster) {
   private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss");
-
-  private final Cluster cluster;
-  private final FiredRules rules;
-
-  BanExplainer(Cluster cluster) {
-    this.cluster = cluster;
-    this.rules = new FiredRules(cluster);
-  }
 
   /**
    * Explains one ban.
@@ -44,17 +37,19 @@ final class BanExplainer {
       return failures(resource, node, remedy);
     }
     if (source.equals(ScoreSources.NO_CAPACITY)) {
-      return room(resource, node) + remedy;
+      return describeMissingCapacity(resource, node) + remedy;
     }
     String meaning = ScoreSources.meaning(source);
     if (ScoreSources.isInternal(source)) {
       return (meaning.matches("(its|the|no) .*") ? "" : resource.id + " ") + meaning + remedy;
     }
+    FiredRules rules = new FiredRules(cluster);
     if (!ScoreSources.isRule(source) && !rules.isConstraint(source)) {
-      String rule = rules.behind(resource, node, source).map(Justification::rule).orElse(source);
+      String rule =
+          rules.findScoreRule(resource, node, source).map(Justification::rule).orElse(source);
       return rule + remedy;
     }
-    String text = meaning.equals("constraint") ? end(source) : ", " + meaning;
+    String text = meaning.equals("constraint") ? describeLifetime(source) : ", " + meaning;
     return "it is banned by '" + ScoreSources.name(source) + "'" + text + remedy;
   }
 
@@ -72,50 +67,35 @@ final class BanExplainer {
       return resource.id + " reached its migration-threshold on this node" + remedy;
     }
     String threshold = failed.config.meta("migration-threshold");
-    String how =
+    String count =
         failures.count() >= Score.INFINITY
-            ? " reached its migration-threshold on this node (fail count INFINITY, as"
-                + " after a failed start)"
-            : " reached its migration-threshold on this node (fail count "
-                + failures.count()
-                + (threshold == null ? "" : ", threshold " + threshold)
-                + ")";
-    return failed.id + how + remedy + expiry(failed, failures);
+            ? "INFINITY, as after a failed start"
+            : failures.count() + (threshold == null ? "" : ", threshold " + threshold);
+    return "%s reached its migration-threshold on this node (fail count %s)%s%s"
+        .formatted(failed.id, count, remedy, expiry(failed, failures));
   }
 
   private String expiry(Resource failed, Failures failures) {
     long timeout = Durations.toSeconds(failed.seen.failureTimeoutMs());
-    return timeout <= 0 || failures.lastFailure() <= 0
-        ? ""
-        : ", or wait until "
-            + TIME.format(
-                Instant.ofEpochSecond(failures.lastFailure() + timeout).atZone(cluster.zone))
-            + " (failure-timeout)";
+    if (timeout <= 0 || failures.lastFailure() <= 0) {
+      return "";
+    }
+    Instant expiry = Instant.ofEpochSecond(failures.lastFailure() + timeout);
+    return ", or wait until " + TIME.format(expiry.atZone(cluster.zone)) + " (failure-timeout)";
   }
 
   /** Describes the utilization that the resource requires and the node lacks. */
-  private static String room(Resource resource, Node node) {
-    Map<String, Integer> lacking = new TreeMap<>(resource.config.utilization());
-    lacking
-        .entrySet()
-        .removeIf(need -> need.getValue() <= node.remaining.getOrDefault(need.getKey(), 0));
-    if (lacking.isEmpty()) {
-      return node.name
-          + " has insufficient capacity for "
-          + resource.id
-          + " and its colocated resources";
+  private static String describeMissingCapacity(Resource resource, Node node) {
+    for (Map.Entry<String, Integer> need :
+        new TreeMap<>(resource.config.utilization()).entrySet()) {
+      int free = node.remaining.getOrDefault(need.getKey(), 0);
+      if (need.getValue() > free) {
+        return "%s requires %s=%s, but %s has only %s available (utilization)"
+            .formatted(resource.id, need.getKey(), need.getValue(), node.name, Math.max(0, free));
+      }
     }
-    String name = lacking.keySet().iterator().next();
-    return resource.id
-        + " requires "
-        + name
-        + "="
-        + lacking.get(name)
-        + ", but "
-        + node.name
-        + " has only "
-        + Math.max(0, node.remaining.getOrDefault(name, 0))
-        + " available (utilization)";
+    return "%s has insufficient capacity for %s and its colocated resources"
+        .formatted(node.name, resource.id);
   }
 
   /** Returns the remedy for a ban source, including the ticket names if it concerns tickets. */
@@ -127,34 +107,29 @@ final class BanExplainer {
   /** Lists the tickets named in the constraints of a resource or of its ancestors. */
   private String tickets(Resource resource) {
     Set<String> names = new TreeSet<>();
-    Element constraints = cluster.document.configuration("constraints");
-    if (constraints != null) {
-      for (Element constraint : constraints.children("rsc_ticket")) {
-        Set<String> bound = new HashSet<>();
-        bound.add(constraint.get("rsc"));
-        constraint
-            .children("resource_set")
-            .forEach(set -> set.children("resource_ref").forEach(ref -> bound.add(ref.id())));
-        for (Resource r = resource; r != null; r = r.parent) {
-          if (bound.contains(r.id)) {
-            names.add("'" + constraint.get("ticket") + "'");
-          }
-        }
+    for (Element constraint : constraints("rsc_ticket")) {
+      Set<String> bound = new HashSet<>();
+      bound.add(constraint.get("rsc"));
+      constraint.descendants("resource_ref").forEach(ref -> bound.add(ref.id()));
+      if (bound.stream().anyMatch(id -> FiredRules.concerns(id, resource))) {
+        names.add("'" + constraint.get("ticket") + "'");
       }
     }
     return String.join(", ", names);
   }
 
-  private String end(String id) {
-    Element constraints = cluster.document.configuration("constraints");
-    if (constraints != null) {
-      for (Element location : constraints.children("rsc_location")) {
-        String end = id.equals(location.id()) ? Lifetime.end(location) : null;
-        if (end != null) {
-          return " until " + end;
-        }
+  private String describeLifetime(String id) {
+    for (Element location : constraints("rsc_location")) {
+      String end = id.equals(location.id()) ? Lifetime.end(location) : null;
+      if (end != null) {
+        return " until " + end;
       }
     }
     return "";
+  }
+
+  private List<Element> constraints(String tag) {
+    Element section = cluster.document.configuration("constraints");
+    return section == null ? List.of() : section.children(tag);
   }
 }

@@ -27,36 +27,29 @@ final class ChoiceExplainer {
 
   private static String because(Resource resource, Reason.Choice choice) {
     Node node = choice.node();
-    Node runnerUp = choice.over();
+    Node runnerUp = choice.runnerUp();
     return switch (choice.by()) {
       case ONLY_NODE -> "it is the only eligible node";
-      case SCORE -> score(resource, node, runnerUp);
+      case SCORE ->
+          runnerUp.available()
+              ? "its score %s is higher than %s on %s"
+                  .formatted(score(resource, node), score(resource, runnerUp), runnerUp.name)
+              : runnerUp.name + " is " + ConditionExplainer.nodeObstacle(runnerUp);
       case SPARE_CAPACITY -> "it has more free capacity than " + runnerUp.name;
       case FEWER_RESOURCES ->
           "tied with " + runnerUp.name + " on score, and has fewer resources assigned";
       case CURRENT_NODE ->
           "the resource already runs there, and " + runnerUp.name + " does not score higher";
       case NAME ->
-          "tied with "
-              + runnerUp.name
-              + " at score "
-              + Score.text(resource.placement.allowed().scoreOrBanned(node))
-              + "; tie broken by node name";
+          "tied with %s at score %s; tie broken by node name"
+              .formatted(runnerUp.name, score(resource, node));
       case PREFERRED -> "it is the preferred node, and no other node scores higher";
       case UNMANAGED -> "the resource is unmanaged and stays on its current node";
       case NONE_USABLE, NOT_WANTED -> "no alternative is available";
     };
   }
 
-  private static String score(Resource resource, Node node, Node runnerUp) {
-    if (!runnerUp.available()) {
-      return runnerUp.name + " is " + ConditionExplainer.nodeObstacle(runnerUp);
-    }
-    return "its score "
-        + Score.text(resource.placement.allowed().scoreOrBanned(node))
-        + " is higher than "
-        + Score.text(resource.placement.allowed().scoreOrBanned(runnerUp))
-        + " on "
-        + runnerUp.name;
+  private static String score(Resource resource, Node node) {
+    return Score.text(resource.placement.allowed().scoreOrBanned(node));
   }
 }

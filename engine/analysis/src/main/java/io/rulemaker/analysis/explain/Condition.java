@@ -5,7 +5,6 @@ package io.rulemaker.analysis.explain;
  *
  * @param ofCluster true if the text is a sentence about the cluster or a parent; false if it
  *     completes "the resource is …"
- * @param text the description of the condition
  * @param remedy how to let the resource run; empty if the condition does not prevent it from
  *     running
  */

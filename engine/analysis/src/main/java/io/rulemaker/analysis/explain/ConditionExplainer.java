@@ -23,19 +23,23 @@ final class ConditionExplainer {
   /** Returns the conditions that affect a resource, including those of its ancestors. */
   static List<Condition> of(Cluster cluster, Resource resource) {
     ConditionExplainer conditions = new ConditionExplainer(cluster);
-    conditions.ofCluster();
+    conditions.addClusterConditions();
     for (Resource r = resource; r != null; r = r.parent) {
-      conditions.management(r, r == resource ? "" : "its " + kind(r) + " " + r.id + " is ");
+      conditions.addManagement(r, r == resource ? "" : "its " + kind(r) + " " + r.id + " is ");
     }
-    conditions.ofResource(resource);
+    conditions.addResourceConditions(resource);
     return conditions.list;
   }
 
-  private void ofCluster() {
-    if (withoutDevice(cluster)) {
+  /** Returns the conditions that prevent a resource from running. */
+  static List<Condition> obstacles(Cluster cluster, Resource resource) {
+    return of(cluster, resource).stream().filter(Condition::isObstacle).toList();
+  }
+
+  private void addClusterConditions() {
+    if (lacksFenceDevice()) {
       addClusterCondition(
-          "fencing is enabled but no fence device is configured, so no resources can"
-              + " start or stop",
+          "fencing is enabled but no fence device is configured, so no resources can start or stop",
           "configure a fence device, or set fencing-enabled=false if no data is shared");
     }
     if (cluster.options().stopAllResources) {
@@ -45,12 +49,12 @@ final class ConditionExplainer {
     if (!cluster.quorate) {
       boolean matters = cluster.noQuorumPolicy() != QuorumPolicy.IGNORE;
       addClusterCondition(
-          "the partition has no quorum" + missing(),
+          "the partition has no quorum" + describeOfflineNodes(),
           matters ? "bring enough nodes online to restore quorum" : "");
     }
   }
 
-  private String missing() {
+  private String describeOfflineNodes() {
     List<String> names =
         cluster.nodes.stream()
             .filter(node -> !node.remote && !node.online())
@@ -61,17 +65,17 @@ final class ConditionExplainer {
         : ": " + String.join(" and ", names) + (names.size() == 1 ? " is offline" : " are offline");
   }
 
-  private static boolean withoutDevice(Cluster cluster) {
+  private boolean lacksFenceDevice() {
     return cluster.options().fencingEnabled && !cluster.fencingAvailable();
   }
 
-  private void management(Resource resource, String owner) {
+  private void addManagement(Resource resource, String owner) {
     if (resource.isBlocked()) {
       Condition blocked = blocked(resource);
       add(owner + blocked.text(), blocked.remedy());
     } else if (resource.seen.maintenance()) {
       add(owner + "in maintenance mode", "turn off maintenance mode");
-    } else if (!resource.isManaged() && !(resource.config.managed() && withoutDevice(cluster))) {
+    } else if (!resource.isManaged() && !(resource.config.managed() && lacksFenceDevice())) {
       add(
           owner + "unmanaged (is-managed=false)",
           "run 'rulemaker resource manage " + resource.id + "'");
@@ -86,7 +90,7 @@ final class ConditionExplainer {
         "fix the cause, then clean up the failures of " + resource.id);
   }
 
-  private void ofResource(Resource resource) {
+  private void addResourceConditions(Resource resource) {
     if (resource.seen.removed()) {
       add(
           "no longer configured but still has an operation history",

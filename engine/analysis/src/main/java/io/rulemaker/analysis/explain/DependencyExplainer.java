@@ -16,31 +16,22 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds what an action waits for. */
-final class DependencyExplainer {
+record DependencyExplainer(Cluster cluster, TransitionOutcome outcome) {
   private static final int BLOCKING = Kind.BLOCK | Kind.REMOTE_PROBE | Kind.MIN | Kind.NEED;
 
   private static final Pattern FINISHED = Pattern.compile("_(running|promoted|demoted|stopped)_0$");
 
-  private final Cluster cluster;
-  private final TransitionOutcome outcome;
-
-  DependencyExplainer(Cluster cluster, TransitionOutcome outcome) {
-    this.cluster = cluster;
-    this.outcome = outcome;
-  }
-
   /** Returns the causes that block an action, each with its remedy; empty if the action runs. */
   List<String> blockingCauses(Action action) {
     Set<String> found = new LinkedHashSet<>();
-    if (outcome.has(action)) {
-      return List.of();
+    if (!outcome.has(action)) {
+      follow(action, new HashSet<>(), found);
     }
-    follow(action, new HashSet<>(), found);
     return List.copyOf(found);
   }
 
-  private void follow(Action action, Set<Action> met, Set<String> found) {
-    if (!met.add(action)) {
+  private void follow(Action action, Set<Action> visited, Set<String> found) {
+    if (!visited.add(action)) {
       return;
     }
     for (Link input : action.inputs) {
@@ -53,15 +44,15 @@ final class DependencyExplainer {
       if (awaited && !outcome.has(other)) {
         String cause = cause(action.resource, other);
         if (cause == null) {
-          follow(other, met, found);
+          follow(other, visited, found);
         } else {
           found.add(cause);
         }
       }
     }
     if (action.resource != null && action.resource.parent != null) {
-      for (Action around : action.resource.parent.plan.actionsCreatedFor(action.task())) {
-        follow(around, met, found);
+      for (Action parentAction : action.resource.parent.plan.actionsCreatedFor(action.task())) {
+        follow(parentAction, visited, found);
       }
     }
   }
@@ -75,74 +66,53 @@ final class DependencyExplainer {
   /** Returns why another action does not run, if the cause is in that action; null otherwise. */
   private String cause(Resource waiting, Action other) {
     if (outcome.isUnreachableFencing(other)) {
-      return "it waits for the fencing of "
-          + other.node().name
-          + ", but no fence device can fence that node: "
-          + outcome.remedy(other.node());
+      return "it waits for the fencing of %s, but no fence device can fence that node: %s"
+          .formatted(other.node().name, outcome.remedy(other.node()));
     }
     Resource resource = other.resource;
     if (resource == null || resource == waiting || resource.isAncestorOf(waiting)) {
       return null;
     }
-    return ConditionExplainer.of(cluster, resource).stream()
-        .filter(Condition::isObstacle)
-        .findFirst()
-        .map(
-            why ->
-                "it waits for "
-                    + resource.id
-                    + " to "
-                    + other.operation()
-                    + "; "
-                    + why.sentence(resource.id))
-        .orElse(null);
+    String prefix = "it waits for " + resource.id + " to " + other.operation() + "; ";
+    List<Condition> obstacles = ConditionExplainer.obstacles(cluster, resource);
+    return obstacles.isEmpty() ? null : prefix + obstacles.get(0).sentence(resource.id);
   }
 
   /** Returns the nodes that must be fenced before an action runs. */
   Stream<Node> nodesToFenceBefore(Action action) {
-    return action.inputs.stream()
-        .filter(input -> input.inGraph() && outcome.has(input.other))
-        .map(input -> input.other)
-        .flatMap(
-            other ->
-                TransitionOutcome.isFencing(other)
-                    ? Stream.of(other.node())
-                    : other.resource != null && other.resource.isAncestorOf(action.resource)
-                        ? nodesToFenceBefore(other)
-                        : Stream.empty());
+    return predecessors(action).filter(TransitionOutcome::isFencing).map(Action::node);
   }
 
   /** Describes what runs before an action: fencings and actions of other resources. */
-  List<String> first(Action action) {
+  List<String> describePredecessors(Action action) {
     Set<String> found = new LinkedHashSet<>();
-    first(action, found);
-    return List.copyOf(found);
-  }
-
-  /**
-   * Describes a collective's completion event as the state reached, and any other action by its
-   * name.
-   */
-  private static String event(Action action) {
-    Matcher finished = FINISHED.matcher(action.key);
-    return finished.find() ? action.resource.id + " is " + finished.group(1) : action.toString();
-  }
-
-  private void first(Action action, Set<String> found) {
-    for (Link input : action.inputs) {
-      Action other = input.other;
-      if (!input.inGraph() || !outcome.has(other)) {
-        continue;
-      }
+    for (Action other : predecessors(action).toList()) {
       if (TransitionOutcome.isFencing(other)) {
         found.add("after the fencing of " + other.node().name);
-      } else if (other.resource != null && other.resource.isAncestorOf(action.resource)) {
-        first(other, found);
       } else if (other.resource != null
           && other.resource != action.resource
           && !other.is(Task.MONITOR)) {
         found.add("after " + event(other));
       }
     }
+    return List.copyOf(found);
+  }
+
+  /** Describes a collective's completion as the state reached, and any other action by name. */
+  private static String event(Action action) {
+    Matcher finished = FINISHED.matcher(action.key);
+    return finished.find() ? action.resource.id + " is " + finished.group(1) : action.toString();
+  }
+
+  /** Returns the executed actions that an action waits for, directly or through its parents. */
+  private Stream<Action> predecessors(Action action) {
+    return action.inputs.stream()
+        .filter(input -> input.inGraph() && outcome.has(input.other))
+        .map(input -> input.other)
+        .flatMap(other -> isOfParent(other, action) ? predecessors(other) : Stream.of(other));
+  }
+
+  private static boolean isOfParent(Action other, Action action) {
+    return other.resource != null && other.resource.isAncestorOf(action.resource);
   }
 }

@@ -37,11 +37,8 @@ public record ExplainedEffect(String subject, String what, String because) {
         because.add(decided);
       }
       because.addAll(explainer.describeAvoidableRestarts(row.resource()));
-      list.add(
-          new ExplainedEffect(
-              row.resource().id,
-              row.kind() + " ( " + row.details() + " )",
-              String.join("; ", because)));
+      String what = row.kind() + " ( " + row.details() + " )";
+      list.add(new ExplainedEffect(row.resource().id, what, String.join("; ", because)));
     }
     return list;
   }

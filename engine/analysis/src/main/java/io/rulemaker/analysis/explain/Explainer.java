@@ -8,7 +8,6 @@ import io.rulemaker.rules.BuiltInChange;
 import io.rulemaker.rules.Derivation;
 import io.rulemaker.rules.Justification;
 import io.rulemaker.scheduler.Decision;
-import io.rulemaker.scheduler.model.Action;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Group;
 import io.rulemaker.scheduler.model.Node;
@@ -20,6 +19,7 @@ import io.rulemaker.scheduler.summary.OutOfService;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -52,7 +52,7 @@ public final class Explainer {
         resource.config.agent().toString(),
         PlacementText.text(resource, PlacementText.now(resource)),
         PlacementText.text(resource, outcome().of(resource)),
-        obstacle.isEmpty() ? decided(resource, choice) : obstacle,
+        obstacle.isEmpty() ? describeChoice(resource, choice) : obstacle,
         !obstacle.isEmpty(),
         notes(resource, asked),
         nodes(resource),
@@ -70,7 +70,7 @@ public final class Explainer {
 
   /** Explains whether a resource runs on a node after the transition and, if not, why. */
   public Standing on(Resource resource, Node node) {
-    return standings().of(resource, node);
+    return placements().of(resource, node);
   }
 
   /** Explains the restarts that a configuration change could avoid; empty if there are none. */
@@ -90,8 +90,7 @@ public final class Explainer {
     if (!nowhere || !outcome().of(resource).isEmpty()) {
       return "";
     }
-    List<Condition> conditions =
-        ConditionExplainer.of(cluster, resource).stream().filter(Condition::isObstacle).toList();
+    List<Condition> conditions = ConditionExplainer.obstacles(cluster, resource);
     if (!conditions.isEmpty() && conditions.get(0).ofCluster()) {
       return conditions.get(0).text();
     }
@@ -104,12 +103,14 @@ public final class Explainer {
       return "it is " + conditions.get(0).text();
     }
     return resource.isCollective()
-        ? standings().everywhere(resource, cluster.nodes).stream().findFirst().orElse(unusable())
+        ? placements().everywhere(resource, cluster.nodes).stream()
+            .findFirst()
+            .orElse(describeUnavailableNodes())
         : "";
   }
 
   /** Describes why each node is unavailable; empty if any node is available. */
-  private String unusable() {
+  private String describeUnavailableNodes() {
     return cluster.nodes.stream().anyMatch(Node::available)
         ? ""
         : cluster.nodes.stream()
@@ -117,33 +118,29 @@ public final class Explainer {
             .collect(Collectors.joining(", "));
   }
 
-  /**
-   * Describes what decided the placement, and notes if the resource will not reach the chosen node.
-   */
-  private String decided(Resource resource, Reason.Choice choice) {
+  /** Describes what decided the placement, and whether the start on that node is blocked. */
+  private String describeChoice(Resource resource, Reason.Choice choice) {
     return ChoiceExplainer.sentence(resource, choice)
         + describeMainContribution(resource, choice)
         + (isBlockedOnChosenNode(resource, choice) ? "; the start is blocked" : "");
   }
 
-  /**
-   * Describes the largest contribution to the score difference, if scores decided the placement.
-   */
+  /** Describes the largest contribution to the score difference, if scores decided. */
   private String describeMainContribution(Resource resource, Reason.Choice choice) {
-    if (choice == null || choice.by() != Criterion.SCORE || !choice.over().available()) {
+    if (choice == null || choice.by() != Criterion.SCORE || !choice.runnerUp().available()) {
       return "";
     }
     Stream<Contribution> in =
         contributions(resource, choice.node()).stream().filter(each -> each.score() > 0);
     Stream<Contribution> against =
-        contributions(resource, choice.over()).stream().filter(each -> each.score() < 0);
+        contributions(resource, choice.runnerUp()).stream().filter(each -> each.score() < 0);
     return Stream.concat(in, against)
         .max(Comparator.comparingInt(each -> Math.abs(each.score())))
-        .map(each -> ", mainly because of " + who(each))
+        .map(each -> ", mainly because of " + describeSource(each))
         .orElse("");
   }
 
-  private static String who(Contribution contribution) {
+  private static String describeSource(Contribution contribution) {
     if (contribution.facts().isEmpty()) {
       return "'" + contribution.source() + "'";
     }
@@ -166,7 +163,7 @@ public final class Explainer {
     return new ActionExplainer(cluster, outcome());
   }
 
-  private PlacementOutcomes standings() {
+  private PlacementOutcomes placements() {
     return new PlacementOutcomes(cluster, recording, outcome());
   }
 
@@ -197,9 +194,10 @@ public final class Explainer {
   private List<String> notes(Resource resource, boolean asked) {
     List<String> notes = new ArrayList<>();
     ConditionExplainer.of(cluster, resource).forEach(condition -> notes.add(condition.text()));
-    boolean alone = resource.parent instanceof Group && !outcome().of(resource.parent).isEmpty();
-    if ((asked || alone) && resource.config.requestedRole() != Role.STOPPED) {
-      standings().everywhere(resource, cluster.nodes).stream()
+    boolean groupRuns =
+        resource.parent instanceof Group && !outcome().of(resource.parent).isEmpty();
+    if ((asked || groupRuns) && resource.config.requestedRole() != Role.STOPPED) {
+      placements().everywhere(resource, cluster.nodes).stream()
           .filter(point -> notes.stream().noneMatch(point::contains))
           .forEach(notes::add);
     }
@@ -210,61 +208,48 @@ public final class Explainer {
           .forEach(notes::add);
     }
     if (asked) {
-      DependencyExplainer waits = new DependencyExplainer(cluster, outcome());
-      cluster.actions.stream()
-          .filter(action -> action.is(Task.START) && outcome().has(action))
-          .filter(start -> start.resource == resource || resource.isAncestorOf(start.resource))
-          .flatMap(waits::nodesToFenceBefore)
-          .map(node -> node.name)
-          .distinct()
-          .map(
-              node ->
-                  "it starts only after the fencing of "
-                      + node
-                      + "; 'rulemaker fence history' shows the attempts")
-          .forEach(notes::add);
+      notes.addAll(describeAwaitedFencing(resource));
     }
     if (resource instanceof Primitive) {
       notes.addAll(describeAvoidableRestarts(resource));
     }
     if (asked) {
-      notes.addAll(changedRules());
+      cluster.policies.changes().forEach(change -> notes.add(describeRuleChange(change)));
     }
     return notes;
   }
 
-  /**
-   * Describes the built-in rules that operators changed, and whether they affected the decision.
-   */
-  private List<String> changedRules() {
-    List<String> notes = new ArrayList<>();
-    for (BuiltInChange change : cluster.policies.changes()) {
-      boolean concluded =
-          cluster.changedRules.values().stream()
-              .anyMatch(rule -> rule.rule().equals(change.change().rule()));
-      notes.add(
-          "%s \"%s\" is %s%s"
-              .formatted(
-                  change.change().replaces() ? "built-in rule" : "rule",
-                  change.change().rule(),
-                  change,
-                  change.change().on()
-                      ? concluded ? " and affected this decision" : " and did not fire"
-                      : ""));
+  private List<String> describeAwaitedFencing(Resource resource) {
+    String note =
+        "it starts only after the fencing of %s; 'rulemaker fence history' shows the attempts";
+    return cluster.actions.stream()
+        .filter(action -> action.is(Task.START) && outcome().has(action))
+        .filter(start -> start.resource == resource || resource.isAncestorOf(start.resource))
+        .flatMap(new DependencyExplainer(cluster, outcome())::nodesToFenceBefore)
+        .map(node -> note.formatted(node.name))
+        .distinct()
+        .toList();
+  }
+
+  /** Describes an operator's change to a built-in rule, and whether it affected the decision. */
+  private String describeRuleChange(BuiltInChange change) {
+    String name = change.change().rule();
+    String kind = change.change().replaces() ? "built-in rule" : "rule";
+    String text = "%s \"%s\" is %s".formatted(kind, name, change);
+    if (!change.change().on()) {
+      return text;
     }
-    return notes;
+    boolean fired =
+        cluster.changedRules.values().stream().anyMatch(rule -> rule.rule().equals(name));
+    return text + (fired ? " and affected this decision" : " and did not fire");
   }
 
   /** Returns the contributions to a node's score, oldest first, omitting those with no effect. */
-  List<Contribution> contributions(Resource resource, Node node) {
-    List<Contribution> list = new ArrayList<>();
-    for (Reason reason : recording.of(resource)) {
-      Contribution contribution = contribution(resource, reason, node);
-      if (contribution != null) {
-        list.add(contribution);
-      }
-    }
-    return list;
+  private List<Contribution> contributions(Resource resource, Node node) {
+    return recording.of(resource).stream()
+        .map(reason -> contribution(resource, reason, node))
+        .filter(Objects::nonNull)
+        .toList();
   }
 
   private Contribution contribution(Resource resource, Reason reason, Node node) {
@@ -275,11 +260,12 @@ public final class Explainer {
       return contribution(resource, node, r.score(), true, r.source());
     }
     if (reason instanceof Reason.Colocated c && c.node() == node && c.before() != c.after()) {
+      String preference = c.after() > c.before() ? " prefers this node" : " avoids this node";
       String text =
-          c.wish()
-              ? "dependent resource " + c.other() + " " + describePreference(c)
+          c.fromDependent()
+              ? "dependent resource " + c.other() + preference
               : "colocation with " + c.other();
-      int delta = difference(c.before(), c.after());
+      int delta = Math.abs(c.after()) >= Score.INFINITY ? c.after() : c.after() - c.before();
       return new Contribution(delta, false, c.by().id(), text, List.of());
     }
     return null;
@@ -287,30 +273,15 @@ public final class Explainer {
 
   private Contribution contribution(
       Resource resource, Node node, int score, boolean set, String source) {
-    Justification rule = rules.behind(resource, node, source).orElse(null);
-    if (rule == null) {
+    Justification rule = rules.findScoreRule(resource, node, source).orElse(null);
+    if (rule == null || ScoreSources.isRule(source)) {
+      List<String> facts = rule == null ? List.of() : rule.facts();
       return new Contribution(
-          score, set, ScoreSources.name(source), ScoreSources.meaning(source), List.of());
+          score, set, ScoreSources.name(source), ScoreSources.meaning(source), facts);
     }
-    if (ScoreSources.isRule(source)) {
-      return new Contribution(
-          score, set, ScoreSources.name(source), ScoreSources.meaning(source), rule.facts());
-    }
-    boolean constraint = rules.isConstraint(source);
-    return new Contribution(
-        score,
-        set,
-        constraint ? source : rule.file(),
-        rule.rule(),
-        constraint ? List.of() : rule.facts());
-  }
-
-  private static String describePreference(Reason.Colocated c) {
-    return c.after() > c.before() ? "prefers this node" : "avoids this node";
-  }
-
-  private static int difference(int before, int after) {
-    return Math.abs(after) >= Score.INFINITY ? after : after - before;
+    return rules.isConstraint(source)
+        ? new Contribution(score, set, source, rule.rule(), List.of())
+        : new Contribution(score, set, rule.file(), rule.rule(), rule.facts());
   }
 
   private List<NodeExplanation> nodes(Resource resource) {
@@ -333,18 +304,9 @@ public final class Explainer {
     return list;
   }
 
+  /** Returns the final choice of a node for a resource, or null if there was none. */
   private Reason.Choice choice(Resource resource) {
-    Reason.Choice last = null;
-    for (Reason reason : recording.of(resource)) {
-      if (reason instanceof Reason.Choice choice) {
-        last = choice;
-      }
-    }
-    return last;
-  }
-
-  /** Returns whether an action is both required and runnable. */
-  static boolean done(Action action) {
-    return action.required() && action.runnable();
+    List<Reason.Choice> choices = recording.of(resource, Reason.Choice.class);
+    return choices.isEmpty() ? null : choices.get(choices.size() - 1);
   }
 }

@@ -34,7 +34,8 @@ public final class ExplanationText {
     if (e.prevented() && e.then().equals(e.now())) {
       lines.add(indent + e.resource() + agent + " is " + e.now() + " because " + e.decision());
     } else {
-      String then = e.then().equals(e.now()) ? unchanged(e) : "will be " + e.then();
+      String inPlace = restarts(e) ? "will be restarted" : "no change";
+      String then = e.then().equals(e.now()) ? inPlace : "will be " + e.then();
       lines.add(indent + e.resource() + agent + ": now " + e.now() + ", " + then);
       lines.add(inner + "Why: " + e.decision());
     }
@@ -46,10 +47,6 @@ public final class ExplanationText {
     e.parts().forEach(part -> resource(part, inner));
   }
 
-  private static String unchanged(ResourceExplanation e) {
-    return restarts(e) ? "will be restarted" : "no change";
-  }
-
   private static boolean restarts(ResourceExplanation e) {
     return e.parts().isEmpty()
         ? e.actions().stream().anyMatch(a -> a.task().equals("start") && a.fate().equals("done"))
@@ -57,12 +54,9 @@ public final class ExplanationText {
   }
 
   private void node(NodeExplanation node, String indent) {
-    StringBuilder line = new StringBuilder(indent).append(node.chosen() ? "> " : "  ");
-    line.append(node.node()).append(": score ").append(Score.text(node.score()));
-    if (!node.obstacle().isEmpty()) {
-      line.append(", ").append(node.obstacle());
-    }
-    lines.add(line.toString());
+    String marker = node.chosen() ? "> " : "  ";
+    String obstacle = node.obstacle().isEmpty() ? "" : ", " + node.obstacle();
+    lines.add(indent + marker + node.node() + ": score " + Score.text(node.score()) + obstacle);
     for (Contribution contribution : node.contributions()) {
       lines.add(indent + INDENT + INDENT + contribution(contribution));
       contribution.facts().forEach(fact -> lines.add(indent + " ".repeat(18) + "for " + fact));
@@ -77,16 +71,8 @@ public final class ExplanationText {
 
   private void action(ActionExplanation a, String indent, boolean full) {
     String node = a.node().isEmpty() ? "" : " on " + a.node();
-    lines.add(
-        indent
-            + a.task()
-            + node
-            + " ["
-            + a.key()
-            + "]: "
-            + a.fate()
-            + ", "
-            + String.join("; ", a.why()));
+    String why = String.join("; ", a.why());
+    lines.add(indent + a.task() + node + " [" + a.key() + "]: " + a.fate() + ", " + why);
     if (full) {
       a.waitsFor().forEach(other -> lines.add(indent + INDENT + "after  " + other));
       a.holdsUp().forEach(other -> lines.add(indent + INDENT + "before " + other));

@@ -17,12 +17,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds the built-in or user-defined rules that produced scores, bans and vetoes. */
-final class FiredRules {
-  private final Cluster cluster;
-
-  FiredRules(Cluster cluster) {
-    this.cluster = cluster;
-  }
+record FiredRules(Cluster cluster) {
 
   /**
    * Returns the rule that gave a resource a score on a node.
@@ -30,32 +25,33 @@ final class FiredRules {
    * @param source the origin of the score, as recorded during placement
    * @return the rule; empty if the placement algorithm itself produced the score
    */
-  Optional<Justification> behind(Resource resource, Node node, String source) {
+  Optional<Justification> findScoreRule(Resource resource, Node node, String source) {
     return find(
-        demand ->
-            demand instanceof Stickiness stays
-                    && concerns(stays.resource(), resource)
-                    && stays.node().equals(node.name)
-                    && matchesSource(source, stays.source())
-                || demand instanceof NodeBan ban
+        conclusion ->
+            conclusion instanceof Stickiness stickiness
+                    && concerns(stickiness.resource(), resource)
+                    && stickiness.node().equals(node.name)
+                    && matchesSource(source, stickiness.source())
+                || conclusion instanceof NodeBan ban
                     && concerns(ban.resource(), resource)
                     && (ban.node().isEmpty() || ban.node().equals(node.name))
                     && matchesSource(source, ban.source())
-                || demand instanceof LocationScore location
+                || conclusion instanceof LocationScore location
                     && concerns(location.resource(), resource)
                     && location.scores().containsKey(node.name)
                     && matchesSource(source, location.source())
-                || demand instanceof HealthScore health
+                || conclusion instanceof HealthScore health
                     && health.node().equals(node.name)
                     && matchesSource(source, health.source())
-                || demand instanceof ShutdownLock lock
+                || conclusion instanceof ShutdownLock lock
                     && concerns(lock.resource(), resource)
                     && source.equals(ShutdownLock.SOURCE));
   }
 
   /** Returns the rule that forbids promoting a clone's instances. */
   Optional<Justification> findVetoRule(Resource clone) {
-    return find(demand -> demand instanceof PromotionVeto veto && veto.resource().equals(clone.id));
+    return find(
+        conclusion -> conclusion instanceof PromotionVeto veto && veto.resource().equals(clone.id));
   }
 
   /** Returns whether a source is a constraint id, in which case the matched facts are redundant. */
@@ -82,7 +78,7 @@ final class FiredRules {
         .flatMap(type -> conclusions.of(type).stream())
         .filter(wanted)
         .findFirst()
-        .flatMap(demand -> cluster.policies.justify(conclusions, demand));
+        .flatMap(conclusion -> cluster.policies.justify(conclusions, conclusion));
   }
 
   /** Matches a source. For a user policy, the recorded source is prefixed with the rule. */
@@ -90,7 +86,8 @@ final class FiredRules {
     return source.equals(given) || ScoreSources.isRule(source) && source.endsWith(given);
   }
 
-  private static boolean concerns(String id, Resource resource) {
+  /** Returns whether an id names the resource or one of its ancestors. */
+  static boolean concerns(String id, Resource resource) {
     for (Resource ancestor = resource; ancestor != null; ancestor = ancestor.parent) {
       if (ancestor.id.equals(id)) {
         return true;

@@ -12,6 +12,7 @@ import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,70 +20,48 @@ import java.util.Map;
 import java.util.Set;
 
 /** Finds what would have to change for a resource to run on a node where it will not run. */
-final class ObstacleFinder {
-  private final Cluster cluster;
-  private final PlacementReasons recording;
-  private final TransitionOutcome outcome;
-  private final DependencyExplainer waits;
-  private final PromotionExplainer promotions;
-  private final BanExplainer bans;
-
-  ObstacleFinder(
-      Cluster cluster,
-      PlacementReasons recording,
-      TransitionOutcome outcome,
-      DependencyExplainer waits,
-      PromotionExplainer promotions) {
-    this.cluster = cluster;
-    this.recording = recording;
-    this.outcome = outcome;
-    this.waits = waits;
-    this.promotions = promotions;
-    this.bans = new BanExplainer(cluster);
-  }
+record ObstacleFinder(Cluster cluster, PlacementReasons recording, TransitionOutcome outcome) {
 
   /** Returns the obstacles with their remedies, strongest first; never empty. */
   List<String> of(Resource resource, Node node) {
-    Set<String> list = new LinkedHashSet<>();
-    collect(resource, node, new HashSet<>(), list);
-    if (list.isEmpty()) {
-      list.add(
+    Set<String> obstacles = new LinkedHashSet<>();
+    collect(resource, node, new HashSet<>(), obstacles);
+    if (obstacles.isEmpty()) {
+      obstacles.add(
           "another node has the same score: add a location constraint that prefers " + node.name);
     }
-    return List.copyOf(list);
+    return List.copyOf(obstacles);
   }
 
-  private void collect(Resource resource, Node node, Set<Resource> met, Set<String> list) {
+  private void collect(Resource resource, Node node, Set<Resource> visited, Set<String> obstacles) {
     String obstacle = ConditionExplainer.nodeObstacle(node);
     if (!obstacle.isEmpty()) {
-      list.add(node.name + " is " + obstacle + ": " + nodeRemedy(node));
+      obstacles.add(node.name + " is " + obstacle + ": " + nodeRemedy(node));
     }
     Resource part = part(resource, node);
     if (part == null) {
       String number = resource instanceof Bundle ? "replicas" : "clone-max";
       if (obstacle.isEmpty()) {
-        list.add("all instances run on other nodes: increase " + number + " of " + resource.id);
+        obstacles.add(
+            "all instances run on other nodes: increase " + number + " of " + resource.id);
       }
       return;
     }
-    if (!met.add(part)) {
+    if (!visited.add(part)) {
       return;
     }
-    for (Condition condition : ConditionExplainer.of(cluster, part)) {
-      if (condition.isObstacle()) {
-        list.add(condition.sentence(part.id));
-      }
-    }
+    ConditionExplainer.obstacles(cluster, part)
+        .forEach(each -> obstacles.add(each.sentence(part.id)));
     if (part.placement.assigned() != node && part.placement.unassignedFrom() != node) {
-      addScores(part, node, met, list);
+      addScores(part, node, visited, obstacles);
     }
     if (outcome.of(part).isEmpty() || part.placement.assigned() == node) {
       // The start is blocked regardless of the node.
       for (Action start : part.plan.actionsCreatedFor(Task.START)) {
-        addBlockingReasons(start, list);
-        part.plan.actionsCreatedFor(Task.STOP).forEach(stop -> addBlockingReasons(stop, list));
-        if (list.isEmpty() && start.reason() != null) {
-          list.add("its start is blocked: " + start.reason());
+        addBlockingReasons(start, obstacles);
+        part.plan.actionsCreatedFor(Task.STOP).forEach(stop -> addBlockingReasons(stop, obstacles));
+        if (obstacles.isEmpty() && start.reason() != null) {
+          obstacles.add("its start is blocked: " + start.reason());
         }
       }
     }
@@ -94,12 +73,11 @@ final class ObstacleFinder {
     }
     if (node.connection() != null && !node.online()) {
       // A remote node comes online when its connection resource starts.
-      for (Condition condition : ConditionExplainer.of(cluster, node.connection())) {
-        if (condition.isObstacle()) {
-          return condition.sentence(node.connection().id);
-        }
-      }
-      return "it comes online when its connection resource " + node.connection().id + " starts";
+      String id = node.connection().id;
+      return ConditionExplainer.obstacles(cluster, node.connection()).stream()
+          .findFirst()
+          .map(condition -> condition.sentence(id))
+          .orElse("it comes online when its connection resource " + id + " starts");
     }
     return ConditionExplainer.nodeRemedy(node);
   }
@@ -129,56 +107,51 @@ final class ObstacleFinder {
     return ((Clone) resource)
         .instances.stream()
             .filter(instance -> outcome.of(instance).isEmpty() && !instance.seen.removed())
-            .min((a, b) -> Boolean.compare(!isFor(a, node), !isFor(b, node)))
+            .min(Comparator.comparing(each -> !PlacementText.assigned(each).contains(node)))
             .map(instance -> part(instance, node))
             .orElse(null);
   }
 
   /** Adds the reasons an action is blocked, except those already covered by other obstacles. */
-  private void addBlockingReasons(Action action, Set<String> list) {
-    for (String wait : waits.blockingCauses(action)) {
-      if (list.stream().noneMatch(wait::endsWith)) {
-        list.add(wait);
+  private void addBlockingReasons(Action action, Set<String> obstacles) {
+    for (String wait : new DependencyExplainer(cluster, outcome).blockingCauses(action)) {
+      if (obstacles.stream().noneMatch(wait::endsWith)) {
+        obstacles.add(wait);
       }
     }
   }
 
-  private static boolean isFor(Resource instance, Node node) {
-    return PlacementText.assigned(instance).contains(node);
-  }
-
-  private void addScores(Resource resource, Node node, Set<Resource> met, Set<String> list) {
+  private void addScores(
+      Resource resource, Node node, Set<Resource> visited, Set<String> obstacles) {
     if (resource.placement.allowed() == null || !resource.placement.allowed().contains(node)) {
-      list.add(
-          "no constraint allows "
-              + resource.id
-              + " to run on "
-              + node.name
-              + ": add a location constraint"
-              + (cluster.options().symmetric ? "" : " (symmetric-cluster is false)"));
+      String hint = cluster.options().symmetric ? "" : " (symmetric-cluster is false)";
+      obstacles.add(
+          "no constraint allows %s to run on %s: add a location constraint%s"
+              .formatted(resource.id, node.name, hint));
       return;
     }
     if (resource.placement.allowed().score(node) > -Score.INFINITY) {
-      addShortfall(resource, node, list);
+      addShortfall(resource, node, obstacles);
       return;
     }
     for (Reason reason : recording.of(resource)) {
       if (reason instanceof Reason.Colocated c && c.node() == node && c.vetoes()) {
-        addColocation(c, node, met, list);
+        addColocation(c, node, visited, obstacles);
       } else if (reason instanceof Reason.Contribution c && c.node() == node) {
-        addBan(resource, node, c.score(), c.source(), list);
+        addBan(resource, node, c.score(), c.source(), obstacles);
       } else if (reason instanceof Reason.Replacement r && r.node() == node) {
-        addBan(resource, node, r.score(), r.source(), list);
+        addBan(resource, node, r.score(), r.source(), obstacles);
       }
     }
   }
 
-  private void addBan(Resource resource, Node node, int score, String source, Set<String> list) {
+  private void addBan(
+      Resource resource, Node node, int score, String source, Set<String> obstacles) {
     // A request to stop is reported as a condition.
     if (score <= -Score.INFINITY
         && !source.equals("target-role")
         && !ScoreSources.isConsequence(source)) {
-      list.add(bans.sentence(resource, node, source));
+      obstacles.add(new BanExplainer(cluster).sentence(resource, node, source));
     }
   }
 
@@ -187,47 +160,42 @@ final class ObstacleFinder {
    * node.
    */
   private void addColocation(
-      Reason.Colocated reason, Node node, Set<Resource> met, Set<String> list) {
+      Reason.Colocated reason, Node node, Set<Resource> visited, Set<String> obstacles) {
     Colocation by = reason.by();
-    if (reason.wish()) {
-      String what =
-          "its dependent resource "
-              + by.dependent().id
-              + " (constraint "
-              + by.id()
-              + ") cannot run";
-      list.add(what + " on " + node.name);
-      collect(by.dependent(), node, met, list);
+    if (reason.fromDependent()) {
+      obstacles.add(
+          "its dependent resource %s (constraint %s) cannot run on %s"
+              .formatted(by.dependent().id, by.id(), node.name));
+      collect(by.dependent(), node, visited, obstacles);
       return;
     }
     Resource primary = by.primary();
     Map<Node, Role> places = outcome.of(primary);
     String where = " " + primary.id + (by.explicit() ? " (" + by.id() + ")" : "");
     if (by.score() < 0) {
-      list.add(
+      obstacles.add(
           "it must not run with" + where + ", which is on " + node.name + ": move that resource");
       return;
     }
     if (by.primaryRole() == Role.PROMOTED && places.containsKey(node)) {
       Clone clone = PlacementOutcomes.promotable(primary);
-      list.add("it requires" + where + " to be promoted on " + node.name);
-      list.addAll(
-          clone == null
-              ? List.of(
-                  primary.id
-                      + " is not promotable: set "
-                      + (primary instanceof Bundle
-                          ? "promoted-max of its container"
-                          : "promotable=true"))
-              : promotions.whyNot(clone, node));
+      obstacles.add("it requires" + where + " to be promoted on " + node.name);
+      if (clone == null) {
+        String setting =
+            primary instanceof Bundle ? "promoted-max of its container" : "promotable=true";
+        obstacles.add(primary.id + " is not promotable: set " + setting);
+      } else {
+        obstacles.addAll(new PromotionExplainer(cluster, recording, outcome).whyNot(clone, node));
+      }
       return;
     }
-    list.add("it is colocated with" + where + ", which is " + PlacementText.text(primary, places));
-    collect(primary, node, met, list);
+    obstacles.add(
+        "it is colocated with" + where + ", which is " + PlacementText.text(primary, places));
+    collect(primary, node, visited, obstacles);
   }
 
-  /** Adds the contributions that lowered the node's score. */
-  private String addNegativeContributions(Resource resource, Node node) {
+  /** Names the sources that lowered the node's score, as a suffix; empty if there are none. */
+  private String describeNegativeContributions(Resource resource, Node node) {
     Set<String> names = new LinkedHashSet<>();
     for (Reason reason : recording.of(resource)) {
       if (reason instanceof Reason.Colocated c && c.node() == node && c.after() < c.before()) {
@@ -240,34 +208,25 @@ final class ObstacleFinder {
   }
 
   /** Adds constraints that force a resource to another node; returns false if there are none. */
-  private boolean addForcingConstraints(Resource resource, Node other, Set<String> list) {
+  private boolean addForcingConstraints(Resource resource, Node other, Set<String> obstacles) {
     boolean found = false;
-    for (Reason reason : recording.of(resource)) {
-      if (reason instanceof Reason.Contribution c
-          && c.node() == other
-          && c.score() >= Score.INFINITY) {
-        list.add(
-            "'"
-                + ScoreSources.name(c.source())
-                + "' forces it onto "
-                + other.name
-                + ": "
-                + bans.remedy(resource, c.source()));
+    for (Reason.Contribution c : recording.of(resource, Reason.Contribution.class)) {
+      if (c.node() == other && c.score() >= Score.INFINITY) {
+        String remedy = new BanExplainer(cluster).remedy(resource, c.source());
+        obstacles.add(
+            "'" + ScoreSources.name(c.source()) + "' forces it onto " + other.name + ": " + remedy);
         found = true;
       }
     }
     return found;
   }
 
-  private void addShortfall(Resource resource, Node node, Set<String> list) {
+  private void addShortfall(Resource resource, Node node, Set<String> obstacles) {
     int score = resource.placement.allowed().score(node);
     if (score < 0) {
-      list.add(
-          "its score on this node is "
-              + Score.text(score)
-              + addNegativeContributions(resource, node)
-              + ", but must be at least 0: increase its preference by "
-              + -score);
+      obstacles.add(
+          "its score on this node is %s%s, but must be at least 0: increase its preference by %s"
+              .formatted(Score.text(score), describeNegativeContributions(resource, node), -score));
       return;
     }
     if (!ConditionExplainer.nodeObstacle(node).isEmpty() || !resource.isManaged()) {
@@ -275,14 +234,13 @@ final class ObstacleFinder {
     }
     for (Node other : PlacementText.assigned(resource)) {
       int lead = resource.placement.allowed().scoreOrBanned(other) - score;
-      if (other != node && lead >= 0 && !addForcingConstraints(resource, other, list)) {
-        list.add(
-            other.name
-                + (lead == 0 ? " has the same score" : " scores " + lead + " higher")
-                + ": increase the preference for "
-                + node.name
-                + (lead == 0 ? "" : " by more than that")
-                + ", or move the resource manually");
+      if (other != node && lead >= 0 && !addForcingConstraints(resource, other, obstacles)) {
+        String text =
+            lead == 0
+                ? "%1$s has the same score: increase the preference for %2$s"
+                : "%1$s scores %3$s higher: increase the preference for %2$s by more than that";
+        obstacles.add(
+            text.formatted(other.name, node.name, lead) + ", or move the resource manually");
       }
     }
   }

@@ -20,16 +20,16 @@ import java.util.Set;
 final class PlacementOutcomes {
   private final TransitionOutcome outcome;
   private final RestartExplainer restarts;
-  private final DependencyExplainer waits;
+  private final DependencyExplainer dependencies;
   private final PromotionExplainer promotions;
   private final ObstacleFinder obstacles;
 
   PlacementOutcomes(Cluster cluster, PlacementReasons recording, TransitionOutcome outcome) {
     this.outcome = outcome;
     this.restarts = new RestartExplainer(outcome);
-    this.waits = new DependencyExplainer(cluster, outcome);
+    this.dependencies = new DependencyExplainer(cluster, outcome);
     this.promotions = new PromotionExplainer(cluster, recording, outcome);
-    this.obstacles = new ObstacleFinder(cluster, recording, outcome, waits, promotions);
+    this.obstacles = new ObstacleFinder(cluster, recording, outcome);
   }
 
   Standing of(Resource resource, Node node) {
@@ -44,29 +44,23 @@ final class PlacementOutcomes {
     }
     List<String> blocked = blocked(resource, node);
     if (!blocked.isEmpty()) {
-      return new Standing(
-          true,
-          resource.id + " is considered active on " + node.name + " and is blocked:",
-          blocked);
+      String answer = resource.id + " is considered active on " + node.name + " and is blocked:";
+      return new Standing(true, answer, blocked);
     }
     List<String> missing = missingMemberObstacles(resource, node);
     if (!missing.isEmpty()) {
-      return new Standing(
-          true,
-          resource.id
-              + " is only partially active on "
-              + node.name
-              + ". To run all of its members:",
-          missing);
+      String answer = resource.id + " is only partially active on " + node.name;
+      return new Standing(true, answer + ". To run all of its members:", missing);
     }
     Clone clone = promotable(resource);
-    boolean unpromoted = clone != null && then != Role.PROMOTED;
-    String answer = resource.id + verb(resource, node, now != null) + node.name + role(clone, then);
-    if (unpromoted) {
+
+    String role = clone == null ? "" : then == Role.PROMOTED ? ", promoted" : ", unpromoted";
+    String answer = resource.id + verb(resource, node, now != null) + node.name + role;
+    if (clone != null && then != Role.PROMOTED) {
       return new Standing(true, answer + ". To promote it there:", promotions.whyNot(clone, node));
     }
-    List<String> first = now == null ? first(resource, node) : restarts.of(resource, node);
-    return new Standing(true, answer + (first.isEmpty() ? "." : ":"), first);
+    List<String> details = now == null ? predecessors(resource, node) : restarts.of(resource, node);
+    return new Standing(true, answer + (details.isEmpty() ? "." : ":"), details);
   }
 
   /**
@@ -81,21 +75,21 @@ final class PlacementOutcomes {
     }
     Set<Node> assigned = PlacementText.assigned(resource);
     Set<String> all = new LinkedHashSet<>();
-    Set<String> same = null;
+    Set<String> common = null;
     for (Node node : nodes) {
-      boolean counts =
+      boolean relevant =
           !then.isEmpty()
               ? then.containsKey(node)
               : assigned.isEmpty() ? node.available() && !node.remote : assigned.contains(node);
-      if (counts) {
+      if (relevant) {
         List<String> points =
             then.isEmpty() ? obstacles.of(resource, node) : promotions.whyNot(clone, node);
         all.addAll(points);
-        same = same == null ? new LinkedHashSet<>(points) : same;
-        same.retainAll(points);
+        common = common == null ? new LinkedHashSet<>(points) : common;
+        common.retainAll(points);
       }
     }
-    return List.copyOf(same == null || same.isEmpty() ? all : same);
+    return List.copyOf(common == null || common.isEmpty() ? all : common);
   }
 
   /** Returns the failures that block a resource on a node until an operator cleans them up. */
@@ -106,10 +100,6 @@ final class PlacementOutcomes {
         .toList();
   }
 
-  private static String role(Clone clone, Role role) {
-    return clone == null ? "" : role == Role.PROMOTED ? ", promoted" : ", unpromoted";
-  }
-
   private String verb(Resource resource, Node node, boolean now) {
     if (!now) {
       return " will run on ";
@@ -117,25 +107,17 @@ final class PlacementOutcomes {
     if (node.unclean() || !node.online()) {
       return " was last seen on ";
     }
-    return started(resource, node).isEmpty() ? " runs on " : " will be restarted on ";
+    return startsOn(resource, node).isEmpty() ? " runs on " : " will be restarted on ";
   }
 
   /** Returns the resource's start actions that will run on a node. */
-  private List<Action> started(Resource resource, Node node) {
-    List<Action> starts = new ArrayList<>();
-    for (Primitive primitive : resource.primitives()) {
-      for (Action action : primitive.plan.actionsCreatedFor(Task.START)) {
-        if (action.node() == node && outcome.has(action)) {
-          starts.add(action);
-        }
-      }
-    }
-    return starts;
+  private List<Action> startsOn(Resource resource, Node node) {
+    return outcome.executed(resource, Task.START).filter(start -> start.node() == node).toList();
   }
 
-  private List<String> first(Resource resource, Node node) {
-    List<Action> starts = started(resource, node);
-    return starts.isEmpty() ? List.of() : waits.first(starts.get(0));
+  private List<String> predecessors(Resource resource, Node node) {
+    List<Action> starts = startsOn(resource, node);
+    return starts.isEmpty() ? List.of() : dependencies.describePredecessors(starts.get(0));
   }
 
   /** Returns the obstacles for each group member that will not run on the node. */

@@ -22,6 +22,11 @@ public final class PlacementReasons implements PlacementRecorder {
     return journal.stream().filter(entry -> entry.resource == resource).map(Entry::reason).toList();
   }
 
+  /** Returns the reasons of one type for a resource, oldest first. */
+  <T extends Reason> List<T> of(Resource resource, Class<T> type) {
+    return of(resource).stream().filter(type::isInstance).map(type::cast).toList();
+  }
+
   @Override
   public void contributed(Resource resource, Node node, int score, String source) {
     add(resource, new Reason.Contribution(node, score, source));
@@ -36,12 +41,6 @@ public final class PlacementReasons implements PlacementRecorder {
   public void colocated(
       Resource resource, Colocation by, Node node, int before, int after, boolean fromDependent) {
     add(resource, new Reason.Colocated(node, by, before, after, fromDependent));
-  }
-
-  @Override
-  public void setAside(Resource resource, Colocation by) {
-    Resource other = by.dependent() == resource ? by.primary() : by.dependent();
-    add(resource, new Reason.SetAside(other.id, by.id()));
   }
 
   @Override

@@ -12,17 +12,18 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Describes the nodes on which a resource runs and its role on each. */
 final class PlacementText {
   private PlacementText() {}
 
   /**
-   * Returns the nodes where a resource or any of its children is active, with the highest role on
-   * each.
+   * Returns the nodes where a resource or its children are active, with the highest role on each.
    */
   static Map<Node, Role> now(Resource resource) {
     return merged(resource, PlacementText::seen);
@@ -88,12 +89,9 @@ final class PlacementText {
 
   /** Returns the nodes to which a resource or its children are assigned. */
   static Set<Node> assigned(Resource resource) {
-    Set<Node> nodes = new LinkedHashSet<>();
-    for (Primitive primitive : resource.primitives()) {
-      if (primitive.placement.assigned() != null) {
-        nodes.add(primitive.placement.assigned());
-      }
-    }
-    return nodes;
+    return resource.primitives().stream()
+        .map(primitive -> primitive.placement.assigned())
+        .filter(Objects::nonNull)
+        .collect(Collectors.toCollection(LinkedHashSet::new));
   }
 }

@@ -14,37 +14,22 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** Explains why an instance of a promotable clone is not promoted. */
-final class PromotionExplainer {
-  private final Cluster cluster;
-  private final PlacementReasons recording;
-  private final TransitionOutcome outcome;
-
-  PromotionExplainer(Cluster cluster, PlacementReasons recording, TransitionOutcome outcome) {
-    this.cluster = cluster;
-    this.recording = recording;
-    this.outcome = outcome;
-  }
+record PromotionExplainer(Cluster cluster, PlacementReasons recording, TransitionOutcome outcome) {
 
   /** Returns why the instance that runs or will run on a node is not promoted; never empty. */
   List<String> whyNot(Clone clone, Node place) {
-    Node node = inside(clone, place);
+    Node node = instanceNode(clone, place);
     List<String> why = new ArrayList<>();
-    ConditionExplainer.of(cluster, clone).stream()
-        .filter(Condition::isObstacle)
-        .forEach(condition -> why.add(condition.sentence(clone.id)));
+    ConditionExplainer.obstacles(cluster, clone).forEach(each -> why.add(each.sentence(clone.id)));
     if (clone.config.requestedRole() == Role.UNPROMOTED) {
       why.add(
-          "it is excluded from promotion (target-role=Unpromoted): set target-role to"
-              + " Promoted");
+          "it is excluded from promotion (target-role=Unpromoted): set target-role to Promoted");
     }
-    if (clone.placement.promotionVeto() != null) {
-      why.add(
-          new FiredRules(cluster)
-                  .findVetoRule(clone)
-                  .map(Justification::rule)
-                  .orElse(clone.placement.promotionVeto())
-              + ": "
-              + new BanExplainer(cluster).remedy(clone, clone.placement.promotionVeto()));
+    String veto = clone.placement.promotionVeto();
+    if (veto != null) {
+      String rule =
+          new FiredRules(cluster).findVetoRule(clone).map(Justification::rule).orElse(veto);
+      why.add(rule + ": " + new BanExplainer(cluster).remedy(clone, veto));
     }
     for (Resource instance : clone.instances) {
       if (outcome.of(instance).containsKey(node)) {
@@ -61,7 +46,7 @@ final class PromotionExplainer {
    * For a clone in a bundle, returns the guest node of the container on the given host; otherwise
    * returns the given node.
    */
-  private Node inside(Clone clone, Node place) {
+  private Node instanceNode(Clone clone, Node place) {
     if (clone.parent instanceof Bundle bundle) {
       for (Bundle.Replica replica : bundle.replicas) {
         if (outcome.of(replica.container()).containsKey(place)) {
@@ -77,24 +62,15 @@ final class PromotionExplainer {
     locations.addAll(instance.placement.locations);
     for (LocationPreference location : locations) {
       if (location.scores().getOrDefault(node, 0) <= -Score.INFINITY) {
-        why.add(
-            "'"
-                + location.id()
-                + "' prevents promotion on "
-                + node.name
-                + ": "
-                + remedy(location.id()));
+        String remedy = ScoreSources.remedy(location.id());
+        why.add("'" + location.id() + "' prevents promotion on " + node.name + ": " + remedy);
       }
     }
     for (Reason reason : recording.of(instance)) {
       if (reason instanceof Reason.PromotionChanged c && c.score() <= -Score.INFINITY) {
         why.add(
-            "its promoted role is colocated with "
-                + c.other()
-                + " ("
-                + c.constraint()
-                + "), which rules out "
-                + node.name);
+            "its promoted role is colocated with %s (%s), which rules out %s"
+                .formatted(c.other(), c.constraint(), node.name));
       }
     }
   }
@@ -107,17 +83,13 @@ final class PromotionExplainer {
             .collect(Collectors.joining(", "));
     if (!promoted.isEmpty()) {
       why.add(
-          "it is promoted on "
-              + promoted
-              + ", and promoted-max is "
-              + clone.settings.promotedMax()
+          "it is promoted on %s, and promoted-max is %s"
+                  .formatted(promoted, clone.settings.promotedMax())
               + ": move the promoted role manually, or increase promoted-max");
     }
-    for (Reason reason : recording.of(instance)) {
-      if (reason instanceof Reason.Contribution c
-          && c.node() == node
-          && c.source().equals(ScoreSources.NO_PROMOTION_SCORE)) {
-        why.add(ScoreSources.meaning(c.source()) + ": " + remedy(c.source()));
+    for (Reason.Contribution c : recording.of(instance, Reason.Contribution.class)) {
+      if (c.node() == node && c.source().equals(ScoreSources.NO_PROMOTION_SCORE)) {
+        why.add(ScoreSources.meaning(c.source()) + ": " + ScoreSources.remedy(c.source()));
       }
     }
     if (why.isEmpty()) {
@@ -126,16 +98,10 @@ final class PromotionExplainer {
   }
 
   private String veto(Resource instance) {
-    String veto = "it is deferred to the next transition";
-    for (Reason reason : recording.of(instance)) {
-      if (reason instanceof Reason.Promotion p && !p.promoted()) {
-        veto = p.why();
-      }
-    }
-    return veto;
-  }
-
-  private static String remedy(String source) {
-    return ScoreSources.remedy(source);
+    return recording.of(instance, Reason.Promotion.class).stream()
+        .filter(promotion -> !promotion.promoted())
+        .reduce((first, last) -> last)
+        .map(Reason.Promotion::why)
+        .orElse("it is deferred to the next transition");
   }
 }

@@ -21,15 +21,14 @@ public sealed interface Reason {
   /**
    * A colocation changed the score of a node.
    *
-   * @param by the colocation
-   * @param wish true if the change comes from the dependent's preferences, false if it comes from
-   *     the primary's assignment
+   * @param fromDependent true if the change comes from the dependent's preferences, false if it
+   *     comes from the primary's assignment
    */
-  record Colocated(Node node, Colocation by, int before, int after, boolean wish)
+  record Colocated(Node node, Colocation by, int before, int after, boolean fromDependent)
       implements Reason {
     /** Returns the id of the other resource in the colocation. */
     String other() {
-      return wish ? by.dependent().id : by.primary().id;
+      return fromDependent ? by.dependent().id : by.primary().id;
     }
 
     /** Returns whether the colocation excluded the node. */
@@ -38,19 +37,16 @@ public sealed interface Reason {
     }
   }
 
-  /** A colocation was ignored because it would have left no usable node. */
-  record SetAside(String other, String constraint) implements Reason {}
-
   /** A colocation changed the promotion priority of an instance. */
   record PromotionChanged(String other, String constraint, int score) implements Reason {}
 
   /**
    * A node was chosen.
    *
-   * @param node null if the resource gets none
-   * @param over the next best node; null if there is none
+   * @param node null if the resource is not assigned to any node
+   * @param runnerUp the next best node; null if there is none
    */
-  record Choice(Node node, Node over, Criterion by) implements Reason {}
+  record Choice(Node node, Node runnerUp, Criterion by) implements Reason {}
 
   /** An instance was or was not chosen for promotion. */
   record Promotion(boolean promoted, int score, String why) implements Reason {}

@@ -5,15 +5,13 @@ import java.util.List;
 /**
  * Explains why a resource runs, or will run, on its nodes.
  *
- * @param resource the resource id
- * @param agent its agent; empty for collectives
+ * @param agent empty for collectives
  * @param now its current nodes and roles, as a phrase
  * @param then its nodes and roles after the transition, as a phrase
  * @param decision the deciding factor, as a sentence
  * @param prevented whether the deciding factor is an obstacle that keeps the resource from running
  * @param conditions other conditions, such as unmanaged, target role, failed or blocked
  * @param nodes every node in its score table, the chosen one first
- * @param actions the planned actions and their reasons
  * @param parts the explanations of its children, for collectives
  */
 public record ResourceExplanation(
@@ -31,11 +29,9 @@ public record ResourceExplanation(
   /**
    * How a node scored during placement.
    *
-   * @param node the node name
    * @param score its score at the time of the choice
    * @param chosen whether the resource is assigned to it
    * @param obstacle why it cannot run resources, such as {@code standby}; empty if it can
-   * @param contributions the contributions to the score
    */
   public record NodeExplanation(
       String node, int score, boolean chosen, String obstacle, List<Contribution> contributions) {}
@@ -43,7 +39,6 @@ public record ResourceExplanation(
   /**
    * One contribution to a score.
    *
-   * @param score the value that was added or set
    * @param set true if the score was set, false if it was added
    * @param source a constraint id, a rule's file, or an internal name
    * @param text a short description; for a rule, its name

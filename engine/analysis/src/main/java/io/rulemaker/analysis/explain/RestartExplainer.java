@@ -5,30 +5,24 @@ import io.rulemaker.scheduler.model.Action;
 import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Link;
 import io.rulemaker.scheduler.model.Node;
-import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Explains why running resources restart on their node. */
-final class RestartExplainer {
-  private final TransitionOutcome outcome;
-
-  RestartExplainer(TransitionOutcome outcome) {
-    this.outcome = outcome;
-  }
+record RestartExplainer(TransitionOutcome outcome) {
 
   /** Returns why each primitive of a resource restarts on a node; empty if none does. */
   List<String> of(Resource resource, Node node) {
     Set<String> why = new LinkedHashSet<>();
-    for (Primitive primitive : resource.primitives()) {
-      for (Action start : primitive.plan.actionsCreatedFor(Task.START)) {
-        if (start.node() == node && isAgain(primitive, start)) {
-          why.add(primitive.id + " " + reason(primitive, start));
-          addNonInterleavedNote(primitive, node, why);
-        }
+    for (Action start : restarts(resource)) {
+      if (start.node() == node) {
+        why.add(start.resource.id + " " + reason(start));
+        addNonInterleavedNote(start.resource, node, why);
       }
     }
     return List.copyOf(why);
@@ -37,26 +31,24 @@ final class RestartExplainer {
   /** Describes the restarts that would not happen if the clone were interleaved. */
   List<String> describeAvoidableRestarts(Resource resource) {
     Set<String> why = new LinkedHashSet<>();
-    for (Primitive primitive : resource.primitives()) {
-      for (Action start : primitive.plan.actionsCreatedFor(Task.START)) {
-        if (isAgain(primitive, start)) {
-          addNonInterleavedNote(primitive, start.node(), why);
-        }
-      }
-    }
+    restarts(resource).forEach(start -> addNonInterleavedNote(start.resource, start.node(), why));
     return List.copyOf(why);
   }
 
-  private boolean isAgain(Primitive primitive, Action start) {
-    return outcome.has(start) && primitive.seen.activeOn.contains(start.node());
+  /** Returns the starts on nodes where the resource is already active. */
+  private List<Action> restarts(Resource resource) {
+    return outcome
+        .executed(resource, Task.START)
+        .filter(start -> start.resource.seen.activeOn.contains(start.node()))
+        .toList();
   }
 
-  private static String reason(Primitive primitive, Action start) {
-    if (primitive.hasFailed()) {
+  private static String reason(Action start) {
+    if (start.resource.hasFailed()) {
       return "failed and is being recovered";
     }
     String reason = start.reason();
-    for (Action stop : primitive.plan.actionsCreatedFor(Task.STOP)) {
+    for (Action stop : start.resource.plan.actionsCreatedFor(Task.STOP)) {
       reason = reason == null ? stop.reason() : reason;
     }
     return "must restart" + (reason == null ? "" : ": " + reason);
@@ -66,7 +58,7 @@ final class RestartExplainer {
    * Adds a note if a non-interleaved clone restarts only because another clone changes on other
    * nodes.
    */
-  private void addNonInterleavedNote(Primitive primitive, Node node, Set<String> why) {
+  private void addNonInterleavedNote(Resource primitive, Node node, Set<String> why) {
     Clone clone = primitive.enclosingClone();
     if (clone == null || clone.settings.interleave()) {
       return;
@@ -79,12 +71,8 @@ final class RestartExplainer {
           Set<String> changed = changed(first);
           if (!changed.isEmpty() && !changed.contains(node.name)) {
             why.add(
-                first.id
-                    + " changes only on "
-                    + String.join(", ", changed)
-                    + ": with interleave=true, "
-                    + clone.id
-                    + " would not restart on other nodes");
+                "%s changes only on %s: with interleave=true, %s would not restart on other nodes"
+                    .formatted(first.id, String.join(", ", changed), clone.id));
           }
         }
       }
@@ -93,16 +81,10 @@ final class RestartExplainer {
 
   /** Returns the nodes where an instance of a clone is started, stopped, promoted or demoted. */
   private Set<String> changed(Clone clone) {
-    Set<String> nodes = new TreeSet<>();
-    for (Primitive primitive : clone.primitives()) {
-      for (Task task : List.of(Task.START, Task.STOP, Task.PROMOTE, Task.DEMOTE)) {
-        for (Action action : primitive.plan.actionsCreatedFor(task)) {
-          if (outcome.has(action) && action.node() != null) {
-            nodes.add(action.node().name);
-          }
-        }
-      }
-    }
-    return nodes;
+    return Stream.of(Task.START, Task.STOP, Task.PROMOTE, Task.DEMOTE)
+        .flatMap(task -> outcome.executed(clone, task))
+        .filter(action -> action.node() != null)
+        .map(action -> action.node().name)
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 }

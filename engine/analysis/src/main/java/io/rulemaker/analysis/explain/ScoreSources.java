@@ -11,15 +11,14 @@ final class ScoreSources {
   /** The source of a ban for lack of capacity. */
   static final String NO_CAPACITY = "__limit_utilization__";
 
-  /**
-   * Matches sources that are merely a consequence of a node's state or of a ban on the whole clone.
-   */
+  /** Matches sources that only reflect a node's state or a ban on the whole clone. */
   private static final Pattern CONSEQUENCE =
       Pattern.compile("node not available|removed instance|not allowed for .*");
 
-  /**
-   * Descriptions of internal sources, i.e. those that are neither constraints nor user policies.
-   */
+  private static final String CLEAN_UP = "fix the cause, then clean up its failures on this node";
+  private static final String RESET_HEALTH = "fix the node, then reset its health attribute";
+
+  /** Descriptions of internal sources, which are neither constraints nor user policies. */
   private static final Map<String, String> SOURCE_DESCRIPTIONS =
       Map.ofEntries(
           Map.entry(NO_PROMOTION_SCORE, "its agent has not set a promotion score on this node"),
@@ -47,11 +46,9 @@ final class ScoreSources {
   /** Remedies for sources that ban a resource, by source name. */
   private static final Map<String, String> REMEDY =
       Map.ofEntries(
-          Map.entry("__fail_limit__", "fix the cause, then clean up its failures on this node"),
-          Map.entry("__stop_fail__", "fix the cause, then clean up its failures on this node"),
-          Map.entry(
-              "__action_migration_auto__",
-              "fix the cause, then clean up its failures on this node"),
+          Map.entry("__fail_limit__", CLEAN_UP),
+          Map.entry("__stop_fail__", CLEAN_UP),
+          Map.entry("__action_migration_auto__", CLEAN_UP),
           Map.entry(
               "hard-error", "install or fix the agent on this node, then clean up its failures"),
           Map.entry("fatal-error", "fix the configuration, then clean up its failures"),
@@ -72,22 +69,10 @@ final class ScoreSources {
           Map.entry("structure", "use another node"),
           Map.entry("shutdown-lock", "start the locked node again, or clear the lock"),
           Map.entry("target-role", "set target-role to Started"),
-          Map.entry("migrate-on-red", "fix the node, then reset its health attribute"),
-          Map.entry("progressive", "fix the node, then reset its health attribute"),
-          Map.entry("custom", "fix the node, then reset its health attribute"),
-          Map.entry("only-green", "fix the node, then reset its health attribute"));
-
-  /** Remedies for tool-generated constraints, by id prefix. */
-  private static final Map<String, String> REMEDY_BY_PREFIX =
-      Map.of(
-          "drbd-fence-by-handler-",
-          "DRBD removes the constraint once the data is in sync; do not remove it manually",
-          "cli-ban-",
-          "a move or ban command created the constraint; remove it with 'rulemaker"
-              + " resource clear'",
-          "cli-prefer-",
-          "a move or ban command created the constraint; remove it with 'rulemaker"
-              + " resource clear'");
+          Map.entry("migrate-on-red", RESET_HEALTH),
+          Map.entry("progressive", RESET_HEALTH),
+          Map.entry("custom", RESET_HEALTH),
+          Map.entry("only-green", RESET_HEALTH));
 
   private ScoreSources() {}
 
@@ -137,10 +122,12 @@ final class ScoreSources {
     if (known != null) {
       return known;
     }
-    for (Map.Entry<String, String> entry : REMEDY_BY_PREFIX.entrySet()) {
-      if (source.startsWith(entry.getKey())) {
-        return entry.getValue();
-      }
+    if (source.startsWith("drbd-fence-by-handler-")) {
+      return "DRBD removes the constraint once the data is in sync; do not remove it manually";
+    }
+    if (source.startsWith("cli-ban-") || source.startsWith("cli-prefer-")) {
+      return "a move or ban command created the constraint; remove it with"
+          + " 'rulemaker resource clear'";
     }
     return isRule(source) ? "change that policy" : "remove or change that constraint";
   }

@@ -14,9 +14,9 @@ import io.rulemaker.scheduler.transition.TransitionGraph;
 import io.rulemaker.scheduler.transition.TransitionRun;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Calculates where resources run after a decision's transition. This may differ from their
@@ -25,20 +25,16 @@ import java.util.Set;
  */
 final class TransitionOutcome {
   private final Cluster cluster;
-  private final FenceDeviceCoverage reach;
+  private final FenceDeviceCoverage coverage;
   private final Map<Primitive, Map<Node, Role>> places = new HashMap<>();
   private final Set<Action> executed = new HashSet<>();
 
   TransitionOutcome(Decision decision) {
     this.cluster = decision.cluster();
-    this.reach = new FenceDeviceCoverage(cluster);
-    for (Resource resource : cluster.resources) {
-      for (Primitive primitive : resource.primitives()) {
-        places.put(primitive, new LinkedHashMap<>(PlacementText.now(primitive)));
-      }
-    }
+    this.coverage = new FenceDeviceCoverage(cluster);
+    cluster.primitives().forEach(primitive -> places.put(primitive, PlacementText.now(primitive)));
     TransitionRun.walk(
-        possible(decision.graph()),
+        withoutUnreachableFencing(decision.graph()),
         step -> {
           applyAction(action(step));
           return true;
@@ -55,9 +51,16 @@ final class TransitionOutcome {
     return executed.contains(action);
   }
 
+  /** Returns the actions of one task that run for the primitives of a resource. */
+  Stream<Action> executed(Resource resource, Task task) {
+    return resource.primitives().stream()
+        .flatMap(primitive -> primitive.plan.actionsCreatedFor(task).stream())
+        .filter(this::has);
+  }
+
   /** Returns the configuration change that would let a device fence a node. */
   String remedy(Node node) {
-    return reach.remedy(node);
+    return coverage.remedy(node);
   }
 
   /** Returns whether the transition fences a node. */
@@ -67,7 +70,7 @@ final class TransitionOutcome {
 
   /** Returns whether an action fences a node that no device can reach. */
   boolean isUnreachableFencing(Action action) {
-    return isFencing(action) && reach.isUnfenceable(action.node());
+    return isFencing(action) && coverage.isUnfenceable(action.node());
   }
 
   static boolean isFencing(Action action) {
@@ -76,7 +79,7 @@ final class TransitionOutcome {
         && !"on".equals(action.meta.get("stonith_action"));
   }
 
-  private TransitionGraph possible(TransitionGraph graph) {
+  private TransitionGraph withoutUnreachableFencing(TransitionGraph graph) {
     if (cluster.actions.stream().noneMatch(this::isUnreachableFencing)) {
       return graph;
     }
@@ -104,9 +107,7 @@ final class TransitionOutcome {
         case STOP -> nodes.remove(action.node());
         case PROMOTE -> nodes.put(action.node(), Role.PROMOTED);
         case DEMOTE -> nodes.put(action.node(), Role.UNPROMOTED);
-        default -> {
-          // Other tasks change neither node nor role.
-        }
+        default -> {} // Other tasks change neither node nor role.
       }
     }
   }

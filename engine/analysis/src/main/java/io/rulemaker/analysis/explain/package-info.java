@@ -1,2 +1,2 @@
-/** Explains decisions. */
+/** Explains why the scheduler placed each resource and scheduled each action. */
 package io.rulemaker.analysis.explain;

@@ -5,6 +5,7 @@ import io.rulemaker.analysis.simulate.SimulationListener;
 import io.rulemaker.analysis.simulate.SimulationRequest;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.rules.Conclusions;
 import io.rulemaker.rules.Derivation;
 import io.rulemaker.rules.PolicyFailure;
@@ -20,7 +21,6 @@ import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
-import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,35 +70,26 @@ public final class OscillationDetector {
     Map<String, Set<String>> last = placements.get(placements.size() - 1);
     Map<String, Set<String>> before = placements.get(placements.size() - 2);
     Derivation rule = rule(cluster, moved, policies.user().get());
+    String problem =
+        ": %s would move back and forth between %s and %s at every decision"
+                .formatted(moved, places(before.get(moved)), places(last.get(moved)))
+            + "; base the rule on configuration or measurements, not on current placement";
     throw new PolicyFailure(
-        rule.policy(),
-        policies.user().get().line(rule),
-        rule.rule(),
-        ": "
-            + moved
-            + " would move back and forth between "
-            + places(before.get(moved))
-            + " and "
-            + places(last.get(moved))
-            + " at every decision; base the rule on configuration or measurements, not on"
-            + " current placement",
-        null);
+        rule.policy(), policies.user().get().line(rule), rule.rule(), problem, null);
   }
 
   /** Returns whether a healthy service on an available node is about to be moved or demoted. */
   private static boolean moves(Cluster cluster) {
-    return cluster.resources.stream()
-        .flatMap(top -> top.primitives().stream())
-        .filter(each -> !each.config.fenceDevice() && !each.seen.removed() && !each.hasFailed())
-        .anyMatch(
-            each ->
-                each.seen.activeOn.stream()
-                    .anyMatch(
-                        node ->
-                            node.available()
-                                && (node != each.placement.assigned()
-                                    || each.role() == Role.PROMOTED
-                                        && each.nextRole() != Role.PROMOTED)));
+    for (Primitive each : cluster.primitives()) {
+      boolean healthy = !each.config.fenceDevice() && !each.seen.removed() && !each.hasFailed();
+      boolean demoted = each.role() == Role.PROMOTED && each.nextRole() != Role.PROMOTED;
+      for (Node node : each.seen.activeOn) {
+        if (healthy && node.available() && (demoted || node != each.placement.assigned())) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   /** Returns the placement of all services, initially and after each decision, until none moves. */
@@ -106,13 +97,10 @@ public final class OscillationDetector {
       ClusterSnapshot snapshot, PolicySet policies) {
     List<Map<String, Set<String>>> all = new ArrayList<>();
     Element cib = snapshot.cib().copy();
-    Scheduler scheduler = new Scheduler(policies);
+    SimulationRequest request = new SimulationRequest(SimulationRequest.Stage.STATUS, null);
     Simulation simulation =
         new Simulation(
-            scheduler,
-            new SimulationRequest(SimulationRequest.Stage.STATUS, null),
-            new SimulationListener() {},
-            snapshot.now());
+            new Scheduler(policies), request, new SimulationListener() {}, snapshot.now());
     try {
       Optional<Cluster> cluster = Optional.of(simulation.begin(cib));
       all.add(placement(cluster.get()));
@@ -134,16 +122,12 @@ public final class OscillationDetector {
 
   private static Map<String, Set<String>> placement(Cluster cluster) {
     Map<String, Set<String>> placement = new TreeMap<>();
-    for (Resource top : cluster.resources) {
-      for (Primitive primitive : top.primitives()) {
-        if (!primitive.config.fenceDevice()) {
-          Set<String> nodes =
-              placement.computeIfAbsent(
-                  primitive.id.replaceFirst(":\\d+$", ""), k -> new TreeSet<>());
-          for (Node node : primitive.seen.activeOn) {
-            nodes.add(node.name + (primitive.role() == Role.PROMOTED ? " (promoted)" : ""));
-          }
-        }
+    for (Primitive primitive : cluster.primitives()) {
+      if (!primitive.config.fenceDevice()) {
+        String service = InstanceIds.stripInstanceNumber(primitive.id);
+        String role = primitive.role() == Role.PROMOTED ? " (promoted)" : "";
+        Set<String> nodes = placement.computeIfAbsent(service, name -> new TreeSet<>());
+        primitive.seen.activeOn.forEach(node -> nodes.add(node.name + role));
       }
     }
     return placement;
@@ -159,13 +143,13 @@ public final class OscillationDetector {
     if (last < 1) {
       return Set.of();
     }
-    boolean returns = placements.subList(0, last - 1).contains(placements.get(last));
+    boolean recurs = placements.subList(0, last - 1).contains(placements.get(last));
     Set<String> oscillating = new TreeSet<>();
     for (String resource : placements.get(last).keySet()) {
       boolean moved = moved(placements, resource, last);
       long moves =
           IntStream.rangeClosed(1, last).filter(i -> moved(placements, resource, i)).count();
-      if (returns && moved || last == MAX_SCHEDULER_RUNS && moves >= MAX_SCHEDULER_RUNS / 2) {
+      if (recurs && moved || last == MAX_SCHEDULER_RUNS && moves >= MAX_SCHEDULER_RUNS / 2) {
         oscillating.add(resource);
       }
     }
@@ -182,24 +166,23 @@ public final class OscillationDetector {
     return nodes.isEmpty() ? "nowhere" : String.join(", ", nodes);
   }
 
-  /**
-   * Returns the rule that affects a resource's placement, or an arbitrary rule if none refers to
-   * it.
-   */
+  /** Returns a rule that affects a resource's placement, or any rule if none refers to it. */
   static Derivation rule(Cluster cluster, String resource, UserPolicies user) {
     Conclusions conclusions = cluster.userConclusions;
     List<Object> named = new ArrayList<>();
     conclusions.of(Stickiness.class).stream()
-        .filter(each -> is(each.resource(), resource))
+        .filter(each -> isInstanceOf(each.resource(), resource))
         .forEach(named::add);
     conclusions.of(LocationScore.class).stream()
-        .filter(each -> is(each.resource(), resource))
+        .filter(each -> isInstanceOf(each.resource(), resource))
         .forEach(named::add);
     conclusions.of(NodeBan.class).stream()
-        .filter(each -> is(each.resource(), resource))
+        .filter(each -> isInstanceOf(each.resource(), resource))
         .forEach(named::add);
     conclusions.of(ColocationPreference.class).stream()
-        .filter(each -> is(each.dependent(), resource) || is(each.primary(), resource))
+        .filter(
+            each ->
+                isInstanceOf(each.dependent(), resource) || isInstanceOf(each.primary(), resource))
         .forEach(named::add);
     return named.stream()
         .map(conclusions::derivationOf)
@@ -208,7 +191,7 @@ public final class OscillationDetector {
         .orElseGet(() -> user.rules().iterator().next());
   }
 
-  private static boolean is(String named, String resource) {
-    return named.replaceFirst(":\\d+$", "").equals(resource);
+  private static boolean isInstanceOf(String named, String resource) {
+    return InstanceIds.stripInstanceNumber(named).equals(resource);
   }
 }

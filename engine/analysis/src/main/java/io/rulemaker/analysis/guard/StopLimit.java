@@ -18,14 +18,11 @@ import java.util.TreeSet;
  * than a set percentage of services only if the operator raises {@code policy-stop-limit}.
  */
 final class StopLimit {
-  static final String OPTION = "policy-stop-limit";
+  private static final String OPTION = "policy-stop-limit";
 
   private static final int DEFAULT_PERCENT = 50;
 
-  /**
-   * The number of services that may always be stopped, because the percentage is quickly reached in
-   * a small cluster.
-   */
+  /** The number of services that may always stop; a small cluster soon reaches any percentage. */
   private static final int MIN_LIMIT = 3;
 
   private StopLimit() {}
@@ -57,19 +54,13 @@ final class StopLimit {
     }
     UserPolicies user = policies.user().get();
     Derivation rule = OscillationDetector.rule(decision.cluster(), stopped.iterator().next(), user);
-    throw new PolicyFailure(
-        rule.policy(),
-        user.line(rule),
-        rule.rule(),
-        ": "
-            + stopped.size()
-            + " of "
-            + running
-            + " services would stop; correct the rule, or allow this with 'rulemaker"
-            + " property set "
+    String problem =
+        ": %s of %s services would stop; correct the rule, or allow this with"
+                .formatted(stopped.size(), running)
+            + " 'rulemaker property set "
             + OPTION
-            + "=100%'",
-        null);
+            + "=100%'";
+    throw new PolicyFailure(rule.policy(), user.line(rule), rule.rule(), problem, null);
   }
 
   private static int percent(ClusterSnapshot snapshot) {

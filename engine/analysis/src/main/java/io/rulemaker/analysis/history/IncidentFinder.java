@@ -10,11 +10,15 @@ import io.rulemaker.controller.report.Timeline.Kind;
 import io.rulemaker.controller.report.Timeline.RunPeriod;
 import io.rulemaker.controller.report.Timeline.TimelineEvent;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds the incidents in a timeline. An incident starts in a busy period and lasts until the
@@ -23,7 +27,7 @@ import java.util.TreeMap;
  */
 public final class IncidentFinder {
   private final Timeline timeline;
-  private final List<OutagePeriod> gaps;
+  private final List<OutagePeriod> outages;
   private final List<Draft> drafts = new ArrayList<>();
 
   /**
@@ -36,7 +40,7 @@ public final class IncidentFinder {
 
   private IncidentFinder(Timeline timeline) {
     this.timeline = timeline;
-    this.gaps = gaps(timeline);
+    this.outages = findOutages(timeline);
   }
 
   /** A period during which a service should have been running but was not. */
@@ -47,35 +51,29 @@ public final class IncidentFinder {
   }
 
   /** A period of continuous cluster activity. */
-  private record BusyPeriod(long fromMs, long toMs, List<TimelineEvent> happenings) {
-    public List<TimelineEvent> of(Kind kind) {
-      return happenings.stream().filter(each -> each.kind() == kind).toList();
-    }
-  }
+  private record BusyPeriod(long fromMs, long toMs) {}
 
   /** An incident under construction, which later busy periods may extend. */
-  private static final class Draft {
+  private final class Draft {
     final TimelineEvent cause;
-    final List<OutagePeriod> gaps;
-    final List<TimelineEvent> happenings = new ArrayList<>();
-    public long toMs;
+    final List<OutagePeriod> outages;
+    final List<TimelineEvent> events = new ArrayList<>();
+    long toMs;
 
-    Draft(TimelineEvent cause, List<OutagePeriod> gaps, BusyPeriod busy) {
+    Draft(TimelineEvent cause, List<OutagePeriod> outages, BusyPeriod busy) {
       this.cause = cause;
-      this.gaps = gaps;
-      this.toMs = gaps.stream().mapToLong(OutagePeriod::endMs).max().orElse(0);
+      this.outages = outages;
+      this.toMs = outages.stream().mapToLong(OutagePeriod::endMs).max().orElse(0);
       add(busy);
     }
 
     void add(BusyPeriod busy) {
       toMs = Math.max(toMs, busy.toMs());
-      busy.happenings().stream()
-          .filter(each -> each.atMs() >= cause.atMs())
-          .forEach(happenings::add);
+      eventsIn(busy).filter(each -> each.atMs() >= cause.atMs()).forEach(events::add);
     }
   }
 
-  List<Incident> find() {
+  private List<Incident> find() {
     for (BusyPeriod busy : busyPeriods()) {
       Draft draft = draft(busy);
       Draft before =
@@ -83,7 +81,7 @@ public final class IncidentFinder {
               .filter(each -> each.toMs >= busy.fromMs())
               .reduce((first, second) -> second)
               .orElse(null);
-      if (draft != null && (before == null || !draft.gaps.isEmpty())) {
+      if (draft != null && (before == null || !draft.outages.isEmpty())) {
         drafts.add(draft);
       } else if (before != null) {
         before.add(busy);
@@ -92,109 +90,108 @@ public final class IncidentFinder {
     return drafts.stream().map(this::incident).toList();
   }
 
+  /** Merges the events and actions that are at most {@code QUIET_MS} apart into periods. */
   private List<BusyPeriod> busyPeriods() {
-    List<long[]> all = new ArrayList<>();
+    List<BusyPeriod> all = new ArrayList<>();
     timeline.events().stream()
         .filter(each -> each.kind() != Kind.NEWS)
-        .forEach(each -> all.add(new long[] {each.atMs(), each.atMs()}));
-    timeline.actions().forEach(each -> all.add(new long[] {each.fromMs(), each.toMs()}));
-    all.sort(Comparator.comparingLong(span -> span[0]));
-    List<long[]> spans = new ArrayList<>();
-    for (long[] next : all) {
-      long[] last = spans.isEmpty() ? null : spans.get(spans.size() - 1);
-      if (last != null && next[0] <= last[1] + QUIET_MS) {
-        last[1] = Math.max(last[1], next[1]);
+        .forEach(each -> all.add(new BusyPeriod(each.atMs(), each.atMs())));
+    timeline.actions().forEach(each -> all.add(new BusyPeriod(each.fromMs(), each.toMs())));
+    all.sort(Comparator.comparingLong(BusyPeriod::fromMs));
+    Deque<BusyPeriod> merged = new ArrayDeque<>();
+    for (BusyPeriod next : all) {
+      BusyPeriod last = merged.peekLast();
+      if (last != null && next.fromMs <= last.toMs + QUIET_MS) {
+        merged.removeLast();
+        merged.add(new BusyPeriod(last.fromMs, Math.max(last.toMs, next.toMs)));
       } else {
-        spans.add(next);
+        merged.add(next);
       }
     }
-    return spans.stream().map(span -> busy(span[0], span[1])).toList();
+    return List.copyOf(merged);
   }
 
-  private BusyPeriod busy(long fromMs, long toMs) {
-    return new BusyPeriod(
-        fromMs,
-        toMs,
-        timeline.events().stream()
-            .filter(each -> each.atMs() >= fromMs && each.atMs() <= toMs)
-            .toList());
+  private Stream<TimelineEvent> eventsIn(BusyPeriod busy) {
+    return timeline.events().stream()
+        .filter(each -> each.atMs() >= busy.fromMs && each.atMs() <= busy.toMs);
   }
 
   /** Returns the incident that begins in a busy period; null if none does. */
   private Draft draft(BusyPeriod busy) {
-    List<TimelineEvent> failures = busy.of(Kind.FAILURE);
+    List<TimelineEvent> failures =
+        eventsIn(busy).filter(each -> each.kind() == Kind.FAILURE).toList();
     if (!failures.isEmpty()) {
-      return new Draft(failures.get(0), gapsSince(failures.get(0).atMs(), busy.toMs()), busy);
+      return new Draft(failures.get(0), outagesSince(failures.get(0).atMs(), busy.toMs()), busy);
     }
     // A move also interrupts a service, but restores it before the cluster becomes idle.
     List<OutagePeriod> lost =
-        gapsSince(busy.fromMs(), busy.toMs()).stream()
-            .filter(gap -> gap.endMs() > busy.toMs() && gap.outage().durationMs() > QUIET_MS)
+        outagesSince(busy.fromMs(), busy.toMs()).stream()
+            .filter(
+                period -> period.endMs() > busy.toMs() && period.outage().durationMs() > QUIET_MS)
             .toList();
-    long beganMs = lost.stream().mapToLong(gap -> gap.last().toMs()).min().orElse(0);
-    return busy.of(Kind.DECISION).stream()
-        .filter(decision -> decision.atMs() <= beganMs)
+    long beganMs = lost.stream().mapToLong(period -> period.last().toMs()).min().orElse(0);
+    return eventsIn(busy)
+        .filter(each -> each.kind() == Kind.DECISION && each.atMs() <= beganMs)
         .reduce((first, second) -> second)
         .map(decision -> new Draft(decision, lost, busy))
         .orElse(null);
   }
 
-  /**
-   * Returns the gaps caused by a failure. A gap may start shortly before the failure is detected.
-   */
-  private List<OutagePeriod> gapsSince(long fromMs, long toMs) {
-    return gaps.stream()
-        .filter(gap -> gap.last().toMs() >= fromMs - QUIET_MS && gap.last().toMs() <= toMs)
-        .filter(gap -> gap.endMs() >= fromMs)
+  /** Returns the outages that a failure caused. One may begin before the failure is detected. */
+  private List<OutagePeriod> outagesSince(long fromMs, long toMs) {
+    return outages.stream()
+        .filter(period -> period.last().toMs() >= fromMs - QUIET_MS && period.last().toMs() <= toMs)
+        .filter(period -> period.endMs() >= fromMs)
         .toList();
   }
 
-  private static List<OutagePeriod> gaps(Timeline timeline) {
-    Map<String, List<RunPeriod>> services = new TreeMap<>();
-    for (RunPeriod stay : timeline.runPeriods()) {
-      services.computeIfAbsent(stay.service(), each -> new ArrayList<>()).add(stay);
-    }
-    List<OutagePeriod> gaps = new ArrayList<>();
-    for (List<RunPeriod> stays : services.values()) {
-      stays.sort(Comparator.comparingLong(RunPeriod::fromMs));
-      RunPeriod last = stays.get(0);
-      for (RunPeriod next : stays.subList(1, stays.size())) {
-        add(gaps, last, next.node(), next.fromMs());
+  private static List<OutagePeriod> findOutages(Timeline timeline) {
+    Map<String, List<RunPeriod>> services =
+        timeline.runPeriods().stream()
+            .collect(Collectors.groupingBy(RunPeriod::service, TreeMap::new, Collectors.toList()));
+    List<OutagePeriod> outages = new ArrayList<>();
+    for (List<RunPeriod> periods : services.values()) {
+      periods.sort(Comparator.comparingLong(RunPeriod::fromMs));
+      RunPeriod last = periods.get(0);
+      for (RunPeriod next : periods.subList(1, periods.size())) {
+        addOutage(outages, last, next.node(), next.fromMs());
         last = next.toMs() > last.toMs() ? next : last;
       }
       if (last.toMs() != Timeline.ONGOING) {
-        add(gaps, last, "", timeline.toMs());
+        addOutage(outages, last, "", timeline.toMs());
       }
     }
-    gaps.sort(Comparator.comparingLong((OutagePeriod gap) -> gap.outage().durationMs()).reversed());
-    return gaps;
+    outages.sort(
+        Comparator.comparingLong((OutagePeriod period) -> period.outage().durationMs()).reversed());
+    return outages;
   }
 
-  private static void add(List<OutagePeriod> gaps, RunPeriod last, String to, long backMs) {
-    boolean needed = last.neededMs() >= backMs;
-    long endMs = needed ? backMs : last.neededMs();
+  private static void addOutage(
+      List<OutagePeriod> outages, RunPeriod last, String to, long restoredMs) {
+    boolean needed = last.neededMs() >= restoredMs;
+    long endMs = needed ? restoredMs : last.neededMs();
     if (endMs > last.toMs()) {
-      gaps.add(new OutagePeriod(last, needed ? to : Incident.ON_REQUEST, endMs));
+      outages.add(new OutagePeriod(last, needed ? to : Incident.ON_REQUEST, endMs));
     }
   }
 
   private Incident incident(Draft draft) {
     long fromMs = draft.cause.atMs();
-    List<Outage> outages = draft.gaps.stream().map(OutagePeriod::outage).toList();
-    boolean ongoing = outages.stream().anyMatch(outage -> outage.to().isEmpty());
+    List<Outage> summaries = draft.outages.stream().map(OutagePeriod::outage).toList();
+    boolean ongoing = summaries.stream().anyMatch(outage -> outage.to().isEmpty());
     return new Incident(
         Instant.ofEpochSecond(Math.floorDiv(fromMs, 1000L)).toString(),
         fromMs,
         draft.toMs,
         draft.cause.subject(),
         draft.cause.text(),
-        draft.happenings.stream()
+        draft.events.stream()
             .filter(each -> each.kind() == Kind.FAILURE)
             .map(TimelineEvent::text)
             .distinct()
             .toList(),
-        outages,
-        draft.happenings.stream().filter(each -> each.kind() == Kind.DECISION).toList(),
+        summaries,
+        draft.events.stream().filter(each -> each.kind() == Kind.DECISION).toList(),
         longest(fromMs, draft.toMs),
         ongoing && !TimelineBuilder.hasQuorum(timeline.events()) ? TimelineBuilder.NO_QUORUM : "",
         null);
@@ -204,11 +201,11 @@ public final class IncidentFinder {
     return timeline.actions().stream()
         .filter(act -> act.fromMs() >= fromMs && act.toMs() <= toMs && act.toMs() > act.fromMs())
         .max(Comparator.comparingLong(act -> act.toMs() - act.fromMs()))
-        .map(IncidentFinder::words)
+        .map(IncidentFinder::describe)
         .orElse("");
   }
 
-  private static String words(ExecutedAction act) {
+  private static String describe(ExecutedAction act) {
     String what = act.resource().isEmpty() ? act.task() : act.task() + " of " + act.resource();
     return what + " on " + act.node() + " took " + Incident.seconds(act.toMs() - act.fromMs());
   }

@@ -6,6 +6,7 @@ import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.cib.value.ExecutionStatus;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.ExitText;
+import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
@@ -26,6 +27,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /** Builds a timeline from controller messages. Not thread-safe. */
@@ -34,14 +36,14 @@ public final class TimelineBuilder {
   public static final String BECAME_LEADER = " became the leader";
 
   static final String NO_QUORUM = "no quorum";
-  private static final String QUORUM = "quorum regained";
+  private static final String QUORUM_REGAINED = "quorum regained";
 
   private volatile long detectionMs;
-  private final List<TimelineEvent> timelineEvents = new ArrayList<>();
-  private final List<ExecutedAction> timelineActions = new ArrayList<>();
+  private final List<TimelineEvent> events = new ArrayList<>();
+  private final List<ExecutedAction> actions = new ArrayList<>();
   private final List<RunPeriod> finishedPeriods = new ArrayList<>();
   private final Map<String, RunPeriod> running = new LinkedHashMap<>();
-  private final Map<String, Long> fencings = new LinkedHashMap<>();
+  private final Map<String, Long> fencingStartsMs = new LinkedHashMap<>();
   private long fromMs = -1;
   private long toMs;
   private boolean quorate = true;
@@ -49,22 +51,18 @@ public final class TimelineBuilder {
   /** The services that should be running; null, meaning all, until a configuration is known. */
   private Set<String> wanted;
 
-  /**
-   * Creates a builder with an empty timeline.
-   *
-   * @param detectionMs the time it takes to detect a node failure, in milliseconds
-   */
+  /** Creates an empty timeline, given the time it takes to detect a node failure, in ms. */
   public TimelineBuilder(long detectionMs) {
     this.detectionMs = detectionMs;
   }
 
   /** Resumes from a saved timeline, such as that of an ongoing incident. */
   public void resume(Timeline saved) {
-    passed(saved.fromMs());
-    passed(saved.toMs());
-    timelineEvents.addAll(saved.events());
-    quorate = hasQuorum(timelineEvents);
-    timelineActions.addAll(saved.actions());
+    extendTo(saved.fromMs());
+    extendTo(saved.toMs());
+    events.addAll(saved.events());
+    quorate = hasQuorum(events);
+    actions.addAll(saved.actions());
     for (RunPeriod period : saved.runPeriods()) {
       if (period.toMs() == Timeline.ONGOING) {
         running.put(key(period.service(), period.node()), period);
@@ -76,12 +74,7 @@ public final class TimelineBuilder {
 
   /** Adds the next line of a recording and returns the resulting timeline events. */
   public List<TimelineEvent> take(Recording line) {
-    int before = timelineEvents.size();
-    read(line);
-    return List.copyOf(timelineEvents.subList(before, timelineEvents.size()));
-  }
-
-  private void read(Recording line) {
+    int before = events.size();
     if (line instanceof Recording.SegmentBegun beginning) {
       begin(beginning);
     } else if (line instanceof Recording.StepTaken step) {
@@ -90,9 +83,10 @@ public final class TimelineBuilder {
         decided(step.atMs(), decision.causes(), decision.summary());
         GraphXml.read(decision.graph()).actions().stream()
             .filter(action -> action.is(Task.STONITH))
-            .forEach(action -> fencing(step.atMs(), action.node()));
+            .forEach(action -> fencingStartsMs.putIfAbsent(action.node(), step.atMs()));
       }
     }
+    return List.copyOf(events.subList(before, events.size()));
   }
 
   /** Adds a message to or from a controller. */
@@ -102,7 +96,7 @@ public final class TimelineBuilder {
     } else if (message instanceof Effect.Decided decision) {
       decided(atMs, decision.causes(), decision.summary());
     } else if (message instanceof Effect.FenceNode fenceRequest) {
-      fencing(atMs, fenceRequest.request().target());
+      fencingStartsMs.putIfAbsent(fenceRequest.request().target(), atMs);
     } else if (message instanceof Effect.Note note) {
       addClusterEvent(atMs, note.text());
     }
@@ -111,7 +105,7 @@ public final class TimelineBuilder {
   /** Starts a segment from a new leader's CIB, which shows where each service is running. */
   private void begin(Recording.SegmentBegun beginning) {
     long atMs = beginning.atMs();
-    passed(atMs);
+    extendTo(atMs);
     addClusterEvent(atMs, beginning.controller().node() + BECAME_LEADER);
     quorum(atMs, Booleans.isTrue(beginning.cib().get("have-quorum")));
     configured(atMs, beginning.cib().child("configuration"));
@@ -131,76 +125,71 @@ public final class TimelineBuilder {
   }
 
   /** Returns whether the cluster has quorum after the given events. */
-  static boolean hasQuorum(List<TimelineEvent> timelineEvents) {
-    return timelineEvents.stream()
+  static boolean hasQuorum(List<TimelineEvent> events) {
+    return events.stream()
         .map(TimelineEvent::text)
-        .filter(text -> text.equals(NO_QUORUM) || text.equals(QUORUM))
+        .filter(text -> text.equals(NO_QUORUM) || text.equals(QUORUM_REGAINED))
         .reduce((first, second) -> second)
-        .orElse(QUORUM)
-        .equals(QUORUM);
+        .orElse(QUORUM_REGAINED)
+        .equals(QUORUM_REGAINED);
   }
 
   private void quorum(long atMs, boolean now) {
     if (now != quorate) {
       quorate = now;
-      addClusterEvent(atMs, now ? QUORUM : NO_QUORUM);
+      addClusterEvent(atMs, now ? QUORUM_REGAINED : NO_QUORUM);
     }
   }
 
-  /**
-   * Replaces the set of running services as of the given time.
-   *
-   * @param places the nodes of each service
-   */
+  /** Replaces the running services as of the given time; {@code places} has the nodes of each. */
   public void runs(long atMs, Map<String, Set<String>> places) {
     Map<String, RunPeriod> before = new LinkedHashMap<>(running);
-    places.forEach(
-        (service, nodes) ->
-            nodes.forEach(
-                node -> {
-                  before.remove(key(service, node));
-                  runs(atMs, service, node);
-                }));
-    before.values().forEach(period -> ends(atMs, period.service(), period.node()));
+    for (String service : places.keySet()) {
+      for (String node : places.get(service)) {
+        before.remove(key(service, node));
+        runs(atMs, service, node);
+      }
+    }
+    before.values().forEach(period -> closePeriod(atMs, period.service(), period.node()));
   }
 
   private void take(long atMs, Event event) {
-    passed(atMs);
+    extendTo(atMs);
     if (event instanceof Event.MembershipChanged change) {
       for (String node : change.lost()) {
-        happened(atMs, Kind.FAILURE, node, node + " was lost");
+        addEvent(atMs, Kind.FAILURE, node, node + " was lost");
         closeAllPeriods(atMs - detectionMs, node);
       }
-      change.joined().forEach(node -> happened(atMs, Kind.NEWS, node, node + " joined"));
-      change.left().forEach(node -> happened(atMs, Kind.NEWS, node, node + " left"));
+      change.joined().forEach(node -> addEvent(atMs, Kind.NEWS, node, node + " joined"));
+      change.left().forEach(node -> addEvent(atMs, Kind.NEWS, node, node + " left"));
       quorum(atMs, change.quorate());
     } else if (event instanceof Event.ConfigurationChanged change) {
       configured(atMs, change.configuration());
     } else if (event instanceof Event.RemoteLost lost) {
-      happened(atMs, Kind.FAILURE, lost.node(), lost.node() + " was lost");
+      addEvent(atMs, Kind.FAILURE, lost.node(), lost.node() + " was lost");
       closeAllPeriods(atMs, lost.node());
     } else if (event instanceof Event.RemoteJoined joined) {
-      happened(atMs, Kind.NEWS, joined.node(), joined.node() + " joined");
+      addEvent(atMs, Kind.NEWS, joined.node(), joined.node() + " joined");
     } else if (event instanceof Event.OperationFinished end) {
       operation(atMs, end);
     } else if (event instanceof Event.FencingFinished end) {
-      String node = end.request().target();
-      boolean on = end.request().unfences();
-      long beganMs = fencings.getOrDefault(node, atMs);
-      fencings.remove(node);
-      String failure = end.result().succeeded() ? "" : "failed: " + end.result().reason();
-      timelineActions.add(
-          new ExecutedAction(beganMs, atMs, node, "", on ? "unfence" : "fence", failure));
-      if (!on) {
-        happened(
-            atMs,
-            Kind.FAILURE,
-            node,
-            "fencing of " + node + " " + (failure.isEmpty() ? "succeeded" : failure));
-      }
-      if (end.confirmsTargetDown()) {
-        closeAllPeriods(atMs, node);
-      }
+      fencingFinished(atMs, end);
+    }
+  }
+
+  private void fencingFinished(long atMs, Event.FencingFinished end) {
+    String node = end.request().target();
+    boolean unfences = end.request().unfences();
+    long beganMs = Objects.requireNonNullElse(fencingStartsMs.remove(node), atMs);
+    String failure = end.result().succeeded() ? "" : "failed: " + end.result().reason();
+    actions.add(
+        new ExecutedAction(beganMs, atMs, node, "", unfences ? "unfence" : "fence", failure));
+    if (!unfences) {
+      String outcome = failure.isEmpty() ? "succeeded" : failure;
+      addEvent(atMs, Kind.FAILURE, node, "fencing of " + node + " " + outcome);
+    }
+    if (end.confirmsTargetDown()) {
+      closeAllPeriods(atMs, node);
     }
   }
 
@@ -210,7 +199,7 @@ public final class TimelineBuilder {
     if (result.status() == ExecutionStatus.CANCELLED || result.wasUndelivered()) {
       return;
     }
-    String service = ServiceLocations.name(request.resource());
+    String service = InstanceIds.stripInstanceNumber(request.resource());
     String node = request.node();
     long beganMs = atMs - result.execTimeMs();
     if (request.is(Task.MONITOR)) {
@@ -229,51 +218,43 @@ public final class TimelineBuilder {
           recordRunningIfServing(atMs, request, ServiceLocations.promoted(service));
         }
       }
-      case DEMOTE -> ends(beganMs, ServiceLocations.promoted(service), node);
+      case DEMOTE -> closePeriod(beganMs, ServiceLocations.promoted(service), node);
       case STOP -> {
-        ends(beganMs, service, node);
-        ends(beganMs, ServiceLocations.promoted(service), node);
+        closePeriod(beganMs, service, node);
+        closePeriod(beganMs, ServiceLocations.promoted(service), node);
       }
-      case MIGRATE_TO -> {
-        // The service keeps running until the target node takes over.
-      }
+      case MIGRATE_TO -> {} // The service keeps running until the target node takes over.
       default -> {
         return; // does not affect which services run
       }
     }
-    timelineActions.add(
+    actions.add(
         new ExecutedAction(beganMs, atMs, node, request.resource(), request.task(), failure));
     if (!failure.isEmpty()) {
-      happened(atMs, Kind.FAILURE, service, words(request, failure));
+      addEvent(atMs, Kind.FAILURE, service, describeFailure(request, failure));
     }
   }
 
-  /**
-   * Handles a probe or monitor result: success records the service as running, and failure ends its
-   * {@code RunPeriod}.
-   */
+  /** Handles a probe or monitor result, which starts or ends the service's run period. */
   private void monitored(long atMs, Event.OperationFinished end, String service) {
     OperationRequest request = end.request();
     int exitCode = end.result().exitCode();
-    boolean runs =
-        end.result().status() == ExecutionStatus.DONE
-            && (exitCode == ExitCode.OK
-                || exitCode == ExitCode.PROMOTED
-                || exitCode == ExitCode.DEGRADED
-                || exitCode == ExitCode.DEGRADED_PROMOTED);
-    if (runs) {
+    boolean promoted = exitCode == ExitCode.PROMOTED || exitCode == ExitCode.DEGRADED_PROMOTED;
+    boolean active = promoted || exitCode == ExitCode.OK || exitCode == ExitCode.DEGRADED;
+    if (active && end.result().status() == ExecutionStatus.DONE) {
       recordRunningIfServing(atMs, request, service);
-      if (exitCode == ExitCode.PROMOTED || exitCode == ExitCode.DEGRADED_PROMOTED) {
+      if (promoted) {
         recordRunningIfServing(atMs, request, ServiceLocations.promoted(service));
       }
     } else if (running.containsKey(key(service, request.node()))) {
-      happened(atMs, Kind.FAILURE, service, words(request, failure(request, end.result())));
-      ends(atMs, service, request.node());
-      ends(atMs, ServiceLocations.promoted(service), request.node());
+      addEvent(
+          atMs, Kind.FAILURE, service, describeFailure(request, failure(request, end.result())));
+      closePeriod(atMs, service, request.node());
+      closePeriod(atMs, ServiceLocations.promoted(service), request.node());
     }
   }
 
-  private static String words(OperationRequest request, String failure) {
+  private static String describeFailure(OperationRequest request, String failure) {
     return request.resource() + ": " + request.task() + " on " + request.node() + " " + failure;
   }
 
@@ -290,27 +271,22 @@ public final class TimelineBuilder {
   }
 
   private void decided(long atMs, List<String> causes, List<String> summary) {
-    passed(atMs);
+    extendTo(atMs);
     if (!summary.isEmpty()) {
       List<String> lines =
           summary.stream().map(line -> line.strip().replaceAll(" +", " ")).toList();
-      timelineEvents.add(
-          new TimelineEvent(atMs, Kind.DECISION, "", String.join("; ", causes), lines));
+      events.add(new TimelineEvent(atMs, Kind.DECISION, "", String.join("; ", causes), lines));
     }
   }
 
-  private void fencing(long atMs, String node) {
-    fencings.putIfAbsent(node, atMs);
-  }
-
-  /** Adds a notice. */
+  /** Adds an informational event about the whole cluster. */
   public void addClusterEvent(long atMs, String text) {
-    happened(atMs, Kind.NEWS, "", text);
+    addEvent(atMs, Kind.NEWS, "", text);
   }
 
-  private void happened(long atMs, Kind kind, String subject, String text) {
-    passed(atMs);
-    timelineEvents.add(new TimelineEvent(atMs, kind, subject, text, List.of()));
+  private void addEvent(long atMs, Kind kind, String subject, String text) {
+    extendTo(atMs);
+    events.add(new TimelineEvent(atMs, kind, subject, text, List.of()));
   }
 
   private void recordRunningIfServing(long atMs, OperationRequest request, String service) {
@@ -320,12 +296,12 @@ public final class TimelineBuilder {
   }
 
   private void runs(long atMs, String service, String node) {
-    passed(atMs);
+    extendTo(atMs);
     running.putIfAbsent(
         key(service, node), new RunPeriod(service, node, atMs, Timeline.ONGOING, Timeline.ONGOING));
   }
 
-  private void ends(long atMs, String service, String node) {
+  private void closePeriod(long atMs, String service, String node) {
     RunPeriod period = running.remove(key(service, node));
     if (period != null) {
       boolean needed = wanted == null || wanted.contains(service);
@@ -336,14 +312,14 @@ public final class TimelineBuilder {
   private void closeAllPeriods(long atMs, String node) {
     List.copyOf(running.values()).stream()
         .filter(period -> period.node().equals(node))
-        .forEach(period -> ends(atMs, period.service(), node));
+        .forEach(period -> closePeriod(atMs, period.service(), node));
   }
 
   private static String key(String service, String node) {
     return service + "@" + node;
   }
 
-  private void passed(long atMs) {
+  private void extendTo(long atMs) {
     fromMs = fromMs < 0 ? atMs : Math.min(fromMs, atMs);
     toMs = Math.max(toMs, atMs);
   }
@@ -352,8 +328,8 @@ public final class TimelineBuilder {
   public void forget(long beforeMs) {
     if (fromMs < beforeMs) {
       fromMs = beforeMs;
-      timelineEvents.removeIf(each -> each.atMs() < beforeMs);
-      timelineActions.removeIf(each -> each.toMs() < beforeMs);
+      events.removeIf(each -> each.atMs() < beforeMs);
+      actions.removeIf(each -> each.toMs() < beforeMs);
       finishedPeriods.removeIf(each -> each.toMs() < beforeMs);
     }
   }
@@ -362,7 +338,7 @@ public final class TimelineBuilder {
   public Timeline build() {
     List<RunPeriod> periods = new ArrayList<>(finishedPeriods);
     periods.addAll(running.values());
-    return new Timeline(fromMs, toMs, timelineEvents, timelineActions, periods);
+    return new Timeline(fromMs, toMs, events, actions, periods);
   }
 
   /** Sets the node failure detection time, in milliseconds, for subsequent steps. */

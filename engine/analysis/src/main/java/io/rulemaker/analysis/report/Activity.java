@@ -1,6 +1,5 @@
 package io.rulemaker.analysis.report;
 
-import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 
@@ -10,36 +9,21 @@ final class Activity {
 
   /** Returns whether any part of the resource is active. */
   static boolean isActive(Resource resource) {
-    if (resource instanceof Primitive primitive) {
-      return isActive(primitive);
-    }
-    for (Resource child : resource.children()) {
-      if (isActive(child)) {
-        return true;
-      }
-    }
-    return false;
+    return resource.primitives().stream().anyMatch(Activity::runs);
   }
 
   /** Returns whether every part of the resource is active. */
   static boolean isFullyActive(Resource resource) {
-    if (resource instanceof Primitive primitive) {
-      return isActive(primitive);
-    }
-    for (Resource child : resource.children()) {
-      if (!isFullyActive(child)) {
-        return false;
-      }
-    }
-    return true;
+    return resource.primitives().stream().allMatch(Activity::runs);
   }
 
-  private static boolean isActive(Primitive primitive) {
-    for (Node node : primitive.seen.activeOn) {
-      if (node.unclean() || node.online() || !primitive.isManaged()) {
-        return true;
-      }
-    }
-    return false;
+  /** Returns whether a resource is hidden, because it was removed and is no longer active. */
+  static boolean isGone(Resource resource) {
+    return resource.seen.removed() && !isActive(resource);
+  }
+
+  private static boolean runs(Primitive primitive) {
+    return primitive.seen.activeOn.stream()
+        .anyMatch(node -> node.unclean() || node.online() || !primitive.isManaged());
   }
 }

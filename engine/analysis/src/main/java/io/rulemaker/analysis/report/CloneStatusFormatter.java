@@ -14,31 +14,21 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
-import java.util.function.Predicate;
 
 /**
  * Formats the status of a clone: instances in an unusual state get their own line, and the others
  * are summarized as node lists (SO-17 to SO-19).
  */
-final class CloneStatusFormatter {
-  private final MaskedProbes maskedProbes;
-  private final boolean showPending;
-  private final BiConsumer<Resource, OutlineWriter> writer;
+record CloneStatusFormatter(
+    MaskedProbes maskedProbes, boolean showPending, BiConsumer<Resource, OutlineWriter> writer) {
 
   /** How an instance is shown. */
-  private enum InstanceDisplayMode {
-    BY_ITSELF,
+  private enum Display {
+    OWN_LINE,
     STOPPED,
     PROMOTED,
     STARTED,
     HIDDEN
-  }
-
-  CloneStatusFormatter(
-      MaskedProbes maskedProbes, boolean showPending, BiConsumer<Resource, OutlineWriter> writer) {
-    this.maskedProbes = maskedProbes;
-    this.showPending = showPending;
-    this.writer = writer;
   }
 
   void write(Clone clone, OutlineWriter out) {
@@ -47,12 +37,10 @@ final class CloneStatusFormatter {
     List<String> started = new ArrayList<>();
     for (Resource instance : clone.instances) {
       switch (displayMode(clone, instance)) {
-        case BY_ITSELF -> writer.accept(instance, out);
+        case OWN_LINE -> writer.accept(instance, out);
         case PROMOTED -> promoted.add(activeNodes(instance).iterator().next().name);
         case STARTED -> started.add(activeNodes(instance).iterator().next().name);
-        case STOPPED, HIDDEN -> {
-          // Stopped instances have no node, so the stopped lists are built from the clone's nodes.
-        }
+        case STOPPED, HIDDEN -> {} // The stopped lists are built from the clone's nodes.
       }
     }
     writeList(out, "Promoted", promoted);
@@ -94,72 +82,48 @@ final class CloneStatusFormatter {
     }
   }
 
-  private InstanceDisplayMode displayMode(Clone clone, Resource instance) {
+  private Display displayMode(Clone clone, Resource instance) {
     if (clone.isUnique()) {
       return clone.seen.removed() && !Activity.isActive(instance)
-          ? InstanceDisplayMode.HIDDEN
-          : InstanceDisplayMode.BY_ITSELF;
+          ? Display.HIDDEN
+          : Display.OWN_LINE;
     }
     if (showPending && instance.seen.pendingTask() != null) {
-      return InstanceDisplayMode.BY_ITSELF;
+      return Display.OWN_LINE;
     }
     List<Primitive> parts = instance.primitives();
     if (!Activity.isActive(instance)) {
-      return any(parts, part -> part.seen.removed())
-          ? InstanceDisplayMode.HIDDEN
-          : InstanceDisplayMode.STOPPED;
+      return parts.stream().anyMatch(part -> part.seen.removed())
+          ? Display.HIDDEN
+          : Display.STOPPED;
     }
-    if (any(parts, part -> part.seen.removed() || part.hasFailed() || !part.isManaged())) {
-      return InstanceDisplayMode.BY_ITSELF;
+    if (parts.stream()
+        .anyMatch(part -> part.seen.removed() || part.hasFailed() || !part.isManaged())) {
+      return Display.OWN_LINE;
     }
     Collection<Node> nodes = activeNodes(instance);
     if (!Activity.isFullyActive(instance) || nodes.size() != 1) {
-      return InstanceDisplayMode.BY_ITSELF;
+      return Display.OWN_LINE;
     }
     Node node = nodes.iterator().next();
     if (!node.online() && node.unclean()) {
-      return InstanceDisplayMode.BY_ITSELF;
+      return Display.OWN_LINE;
     }
-    return highestRole(parts).above(Role.UNPROMOTED)
-        ? InstanceDisplayMode.PROMOTED
-        : InstanceDisplayMode.STARTED;
+    return parts.stream().anyMatch(part -> part.role().above(Role.UNPROMOTED))
+        ? Display.PROMOTED
+        : Display.STARTED;
   }
 
-  private static boolean any(List<Primitive> parts, Predicate<Primitive> test) {
-    for (Primitive part : parts) {
-      if (test.test(part)) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  private static Role highestRole(List<Primitive> parts) {
-    Role highest = Role.UNKNOWN;
-    for (Primitive part : parts) {
-      highest = part.role().above(highest) ? part.role() : highest;
-    }
-    return highest;
-  }
-
-  private static Collection<Node> activeNodes(Resource instance) {
+  private static Collection<Node> activeNodes(Resource resource) {
     Set<Node> nodes = new HashSet<>();
-    for (Primitive part : instance.primitives()) {
-      nodes.addAll(part.seen.activeOn);
-    }
+    resource.primitives().forEach(part -> nodes.addAll(part.seen.activeOn));
     return nodes;
   }
 
-  /**
-   * Returns the names of the nodes without an active instance, grouped by status text in byte
-   * order.
-   */
+  /** Returns the names of the nodes without an active instance, by status text in byte order. */
   private Map<String, List<String>> stoppedLists(Clone clone) {
-    Set<Node> occupied = new HashSet<>();
-    for (Resource instance : clone.instances) {
-      occupied.addAll(activeNodes(instance));
-    }
-    String plain = isTargetStopped(clone) ? "Stopped (disabled)" : "Stopped";
+    Collection<Node> occupied = activeNodes(clone);
+    String plain = targetRole(clone) == Role.STOPPED ? "Stopped (disabled)" : "Stopped";
     Map<String, List<String>> lists = new TreeMap<>();
     for (Node node : candidates(clone)) {
       if (!occupied.contains(node)) {
@@ -171,10 +135,7 @@ final class CloneStatusFormatter {
     return lists;
   }
 
-  /**
-   * Returns all nodes in the clone's table regardless of score or, if there are none, the nodes on
-   * which its state is known.
-   */
+  /** Returns the clone's eligible nodes or, if it has none, the nodes where its state is known. */
   private Collection<Node> candidates(Clone clone) {
     List<Node> eligible = clone.eligibleNodes();
     return eligible.isEmpty() ? clone.seen.knownOn : eligible;
@@ -190,13 +151,7 @@ final class CloneStatusFormatter {
         : null;
   }
 
-  private static boolean isTargetStopped(Clone clone) {
-    return targetRole(clone) == Role.STOPPED;
-  }
-
-  /**
-   * Returns the target role configured on the clone, falling back to that of its first instance.
-   */
+  /** Returns the target role of the clone, falling back to that of its first instance. */
   private static Role targetRole(Clone clone) {
     String role = clone.config.meta("target-role");
     if (role == null && !clone.instances.isEmpty()) {

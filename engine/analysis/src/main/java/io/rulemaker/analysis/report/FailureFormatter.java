@@ -2,11 +2,11 @@ package io.rulemaker.analysis.report;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.ExitText;
+import io.rulemaker.cib.value.Integers;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.FailedOperationEntry;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
-import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.status.FailCounts;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -24,7 +24,7 @@ final class FailureFormatter {
   private FailureFormatter() {}
 
   /** Formats a timestamp in UTC. */
-  static String time(long epochSeconds) {
+  private static String time(long epochSeconds) {
     return TIME.format(Instant.ofEpochSecond(epochSeconds));
   }
 
@@ -48,25 +48,21 @@ final class FailureFormatter {
     if (node.attributes.keySet().stream().noneMatch(name -> name.startsWith("fail-count-"))) {
       return lines;
     }
-    for (Resource top : cluster.resources) {
-      for (Primitive primitive : top.primitives()) {
-        int count = FailCounts.of(cluster, primitive, node, false, false);
-        if (count > 0) {
-          lines.add(failCount(cluster, primitive, node, count));
-        }
+    for (Primitive primitive : cluster.primitives()) {
+      int count = FailCounts.of(cluster, primitive, node, false, false);
+      if (count > 0) {
+        lines.add(failCount(cluster, primitive, node, count));
       }
     }
     return lines;
   }
 
   private static String failCount(Cluster cluster, Primitive primitive, Node node, int count) {
+    String name = DisplayNames.shown(primitive);
     String line =
-        DisplayNames.shown(primitive)
-            + ": migration-threshold="
-            + cluster.migrationThreshold(primitive)
-            + " fail-count="
-            + count;
-    long last = lastFailure(node, DisplayNames.shown(primitive));
+        "%s: migration-threshold=%s fail-count=%s"
+            .formatted(name, cluster.migrationThreshold(primitive), count);
+    long last = lastFailure(node, name);
     return last > 0 ? line + " last-failure='" + time(last) + "'" : line;
   }
 
@@ -75,55 +71,51 @@ final class FailureFormatter {
     long last = 0;
     for (Map.Entry<String, String> attribute : node.attributes.entrySet()) {
       if (attribute.getKey().startsWith(prefix)) {
-        last = Math.max(last, number(attribute.getValue()));
+        last = Math.max(last, Integers.parse(attribute.getValue()).orElse(0));
       }
     }
     return last;
   }
 
-  /**
-   * Returns the formatted time of the operation's last result change, or null if it is not
-   * recorded.
-   */
+  /** Returns the time of the operation's last result change, or null if it is not recorded. */
   static String changed(Element entry) {
-    long changed = number(entry.get("last-rc-change", "0"));
+    long changed = Integers.parse(entry.get("last-rc-change")).orElse(0);
     return changed > 0 ? time(changed) : null;
   }
 
+  /** Returns the failed operations, except for masked probes. */
+  static List<FailedOperationEntry> failures(Cluster cluster) {
+    return cluster.failedOperations.stream()
+        .filter(failed -> !MaskedProbes.isMasked(failed.xml()))
+        .toList();
+  }
+
   static void writeFailedActions(Cluster cluster, OutlineWriter out) {
-    boolean open = false;
-    for (FailedOperationEntry failed : cluster.failedOperations) {
-      if (MaskedProbes.isMasked(failed.xml())) {
-        continue;
-      }
-      if (!open) {
-        out.spacer();
-        out.begin("Failed Resource Actions");
-        open = true;
-      }
-      out.item(failedAction(failed));
-    }
-    if (open) {
+    List<FailedOperationEntry> failures = failures(cluster);
+    if (!failures.isEmpty()) {
+      out.spacer();
+      out.begin("Failed Resource Actions");
+      failures.forEach(failed -> out.item(failedAction(failed)));
       out.end();
     }
   }
 
   private static String failedAction(FailedOperationEntry failed) {
     Element entry = failed.xml();
-    int exitCode = MaskedProbes.number(entry, "rc-code", -1);
+    int exitCode = Integers.parse(entry.get("rc-code"), -1);
     StringBuilder line = new StringBuilder();
     line.append(failed.key()).append(" on ").append(failed.node());
     line.append(" '").append(ExitText.of(exitCode)).append("' (").append(exitCode).append(')');
     line.append(": call=").append(entry.get("call-id", "-1"));
-    int state = MaskedProbes.number(entry, "op-status", -1);
+    int state = Integers.parse(entry.get("op-status"), -1);
     line.append(", status='").append(ExitText.ofState(state)).append('\'');
     String reason = entry.get("exit-reason", "");
     if (!reason.isEmpty()) {
       line.append(", exitreason='").append(reason).append('\'');
     }
-    long changed = number(entry.get("last-rc-change", "0"));
-    if (changed > 0) {
-      line.append(", last-rc-change='").append(time(changed)).append('\'');
+    String changed = changed(entry);
+    if (changed != null) {
+      line.append(", last-rc-change='").append(changed).append('\'');
       appendDuration(line, "queued", entry.get("queue-time"));
       appendDuration(line, "exec", entry.get("exec-time"));
     }
@@ -133,14 +125,6 @@ final class FailureFormatter {
   private static void appendDuration(StringBuilder line, String name, String milliseconds) {
     if (milliseconds != null) {
       line.append(", ").append(name).append('=').append(milliseconds).append("ms");
-    }
-  }
-
-  private static long number(String text) {
-    try {
-      return Long.parseLong(text.trim());
-    } catch (NumberFormatException e) {
-      return 0; // an invalid timestamp is not shown
     }
   }
 }

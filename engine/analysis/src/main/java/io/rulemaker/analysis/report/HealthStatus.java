@@ -1,11 +1,12 @@
 package io.rulemaker.analysis.report;
 
+import io.rulemaker.cib.value.HealthScores;
 import io.rulemaker.cib.value.Score;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
-import io.rulemaker.scheduler.model.Options;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalInt;
 
 /** The displayed health of a node: the worst value among its {@code #health} attributes (SO-9). */
 public enum HealthStatus {
@@ -21,51 +22,29 @@ public enum HealthStatus {
     }
     for (Map.Entry<String, String> attribute : node.attributes.entrySet()) {
       if (attribute.getKey().startsWith("#health")) {
-        HealthStatus health = of(cluster.options(), attribute.getValue());
+        HealthStatus health = of(cluster.options().healthColours, attribute.getValue());
         worst = health.compareTo(worst) > 0 ? health : worst;
       }
     }
     return worst;
   }
 
-  private static HealthStatus of(Options options, String value) {
-    switch (value.toLowerCase(Locale.ROOT)) {
-      case "red":
-        return RED;
-      case "yellow":
-        return YELLOW;
-      case "green":
-        return GREEN;
-      default:
-        break;
+  private static HealthStatus of(HealthScores colours, String value) {
+    for (HealthStatus status : values()) {
+      if (status.name().equalsIgnoreCase(value)) {
+        return status;
+      }
     }
-    Integer score = number(value);
-    if (score == null) {
-      return GREEN;
+    OptionalInt score = Score.parse(value.toUpperCase(Locale.ROOT));
+    if (score.isEmpty()) {
+      return GREEN; // An attribute with an invalid score is ignored.
     }
-    if (score <= options.healthColours.red()) {
+    if (score.getAsInt() <= colours.red()) {
       return RED;
     }
-    return options.healthColours.yellow() != options.healthColours.green()
-            && score <= options.healthColours.yellow()
+    return colours.yellow() != colours.green() && score.getAsInt() <= colours.yellow()
         ? YELLOW
         : GREEN;
-  }
-
-  private static Integer number(String value) {
-    switch (value.toUpperCase(Locale.ROOT)) {
-      case "INFINITY", "+INFINITY":
-        return Score.INFINITY;
-      case "-INFINITY":
-        return -Score.INFINITY;
-      default:
-        break;
-    }
-    try {
-      return Score.clamp(Long.parseLong(value.trim()));
-    } catch (NumberFormatException e) {
-      return null; // not a valid score, so the attribute is ignored
-    }
   }
 
   /** Returns the suffix for the node's status line; empty if the node is healthy. */

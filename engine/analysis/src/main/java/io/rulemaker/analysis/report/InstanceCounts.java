@@ -2,8 +2,8 @@ package io.rulemaker.analysis.report;
 
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Primitive;
-import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
+import java.util.List;
 
 /**
  * Counts of resource instances (SO-5, ST-58).
@@ -17,38 +17,24 @@ public record InstanceCounts(int total, int disabled, int blocked) {
 
   /** Counts a cluster's instances. */
   public static InstanceCounts of(Cluster cluster) {
-    int total = 0;
-    int disabled = 0;
-    int blocked = 0;
-    for (Resource resource : cluster.resources) {
-      for (Primitive primitive : resource.primitives()) {
-        if (primitive.seen.removed() && !primitive.role().above(Role.STOPPED)) {
-          continue;
-        }
-        total++;
-        if (primitive.config.disabled()) {
-          disabled++;
-        }
-        if (primitive.isBlocked()) {
-          blocked++;
-        }
-      }
-    }
-    return new InstanceCounts(total, disabled, blocked);
+    List<Primitive> counted =
+        cluster.primitives().stream()
+            .filter(each -> !each.seen.removed() || each.role().above(Role.STOPPED))
+            .toList();
+    return new InstanceCounts(
+        counted.size(),
+        (int) counted.stream().filter(each -> each.config.disabled()).count(),
+        (int) counted.stream().filter(Primitive::isBlocked).count());
   }
 
-  /** Returns whether any are disabled or blocked. */
+  /** Returns whether any instance is disabled or blocked. */
   public boolean hasDisabledOrBlocked() {
     return disabled > 0 || blocked > 0;
   }
 
   @Override
   public String toString() {
-    return disabled
-        + " of "
-        + total
-        + " resource instances DISABLED and "
-        + blocked
-        + " BLOCKED from further action due to failure";
+    return "%s of %s resource instances DISABLED and %s BLOCKED from further action due to failure"
+        .formatted(disabled, total, blocked);
   }
 }

@@ -1,7 +1,9 @@
 package io.rulemaker.analysis.report;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.ExitText;
+import io.rulemaker.cib.value.Integers;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.FailedOperationEntry;
 import io.rulemaker.scheduler.model.Group;
@@ -19,7 +21,6 @@ import java.util.Map;
  */
 final class MaskedProbes {
   private static final int INVALID_PARAMETER = 2;
-  private static final int NOT_INSTALLED = 5;
   private static final int STATE_NOT_INSTALLED = 7;
 
   private final Map<String, List<Element>> byResource = new HashMap<>();
@@ -35,13 +36,14 @@ final class MaskedProbes {
 
   /** Returns whether a failed operation is a masked probe. */
   static boolean isMasked(Element entry) {
-    if (!"monitor".equals(entry.get("operation")) || number(entry, "interval", 0) != 0) {
+    if (!"monitor".equals(entry.get("operation"))
+        || Integers.parse(entry.get("interval"), 0) != 0) {
       return false;
     }
-    int exitCode = number(entry, "rc-code", -1);
-    return exitCode == NOT_INSTALLED
+    int exitCode = Integers.parse(entry.get("rc-code"), -1);
+    return exitCode == ExitCode.NOT_INSTALLED
         || exitCode == INVALID_PARAMETER
-        || number(entry, "op-status", -1) == STATE_NOT_INSTALLED;
+        || Integers.parse(entry.get("op-status"), -1) == STATE_NOT_INSTALLED;
   }
 
   /**
@@ -57,7 +59,7 @@ final class MaskedProbes {
     for (Element entry : byResource.getOrDefault(DisplayNames.base(resource), List.of())) {
       String where = entry.get("on_node");
       if (where != null && (node == null || where.equalsIgnoreCase(node.name))) {
-        return ExitText.of(number(entry, "rc-code", -1));
+        return ExitText.of(Integers.parse(entry.get("rc-code"), -1));
       }
     }
     return null;
@@ -68,17 +70,5 @@ final class MaskedProbes {
     int interval = key.lastIndexOf('_');
     int task = interval < 0 ? -1 : key.lastIndexOf('_', interval - 1);
     return task < 0 ? key : key.substring(0, task);
-  }
-
-  static int number(Element entry, String attribute, int absent) {
-    String value = entry.get(attribute);
-    if (value == null) {
-      return absent;
-    }
-    try {
-      return Integer.parseInt(value.trim());
-    } catch (NumberFormatException e) {
-      return absent; // such an entry was not read as an operation
-    }
   }
 }

@@ -1,14 +1,15 @@
 package io.rulemaker.analysis.report;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Integers;
 import io.rulemaker.scheduler.config.Parameters;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
-import io.rulemaker.scheduler.model.Resource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /** Formats the attributes of online nodes, omitting the cluster's internal attributes (SO-46). */
@@ -21,24 +22,19 @@ final class NodeAttributeFormatter {
 
   static void write(Cluster cluster, OutlineWriter out) {
     Map<String, Integer> expectedConnectivity = expectedConnectivity(cluster);
-    boolean open = false;
-    for (Node node : cluster.nodes) {
-      Map<String, String> shown = shown(node);
-      if (shown.isEmpty()) {
-        continue;
-      }
-      if (!open) {
-        out.spacer();
-        out.begin("Node Attributes");
-        open = true;
-      }
+    List<Node> nodes = cluster.nodes.stream().filter(node -> !shown(node).isEmpty()).toList();
+    if (nodes.isEmpty()) {
+      return;
+    }
+    out.spacer();
+    out.begin("Node Attributes");
+    for (Node node : nodes) {
       out.begin("Node: " + node.name);
-      shown.forEach((name, value) -> out.item(text(name, value, expectedConnectivity.get(name))));
+      shown(node)
+          .forEach((name, value) -> out.item(text(name, value, expectedConnectivity.get(name))));
       out.end();
     }
-    if (open) {
-      out.end();
-    }
+    out.end();
   }
 
   /** Builds the {@code node_attributes} element of the {@code crm_mon} XML format. */
@@ -49,13 +45,11 @@ final class NodeAttributeFormatter {
       Map<String, String> shown = shown(node);
       if (!shown.isEmpty()) {
         Element entry = list.add(new Element("node").set("name", node.name));
-        shown.forEach(
-            (name, value) -> {
-              Integer expected = expectedConnectivity.get(name);
-              entry
-                  .add(new Element("attribute").set("name", name).set("value", value))
-                  .set("expected", expected == null ? null : expected.toString());
-            });
+        for (String name : shown.keySet()) {
+          entry
+              .add(new Element("attribute").set("name", name).set("value", shown.get(name)))
+              .set("expected", Objects.toString(expectedConnectivity.get(name), null));
+        }
       }
     }
     return list;
@@ -65,13 +59,8 @@ final class NodeAttributeFormatter {
     if (!node.online()) {
       return Map.of();
     }
-    Map<String, String> shown = new TreeMap<>();
-    node.attributes.forEach(
-        (name, value) -> {
-          if (HIDDEN.stream().noneMatch(name::startsWith)) {
-            shown.put(name, value);
-          }
-        });
+    Map<String, String> shown = new TreeMap<>(node.attributes);
+    shown.keySet().removeIf(name -> HIDDEN.stream().anyMatch(name::startsWith));
     return shown;
   }
 
@@ -80,7 +69,7 @@ final class NodeAttributeFormatter {
     if (expected == null) {
       return line;
     }
-    int reached = number(value);
+    int reached = Integers.parse(value, 0);
     if (reached <= 0) {
       return line + "\t: Connectivity is lost";
     }
@@ -89,31 +78,18 @@ final class NodeAttributeFormatter {
         : line;
   }
 
-  /**
-   * Returns, for each attribute written by a ping resource, its expected value when all hosts are
-   * reachable.
-   */
+  /** Returns the value of each ping attribute when all of its hosts are reachable. */
   private static Map<String, Integer> expectedConnectivity(Cluster cluster) {
     Map<String, Integer> expected = new HashMap<>();
-    for (Resource top : cluster.resources) {
-      for (Primitive primitive : top.primitives()) {
-        String type = primitive.config.agent().type();
-        if ("ping".equals(type) || "pingd".equals(type)) {
-          Map<String, String> parameters = Parameters.of(cluster, primitive, null);
-          int hosts = parameters.getOrDefault("host_list", "").trim().split("[\\s,]+").length;
-          int multiplier = Math.max(1, number(parameters.getOrDefault("multiplier", "1")));
-          expected.put(parameters.getOrDefault("name", "pingd"), hosts * multiplier);
-        }
+    for (Primitive primitive : cluster.primitives()) {
+      String type = primitive.config.agent().type();
+      if ("ping".equals(type) || "pingd".equals(type)) {
+        Map<String, String> parameters = Parameters.of(cluster, primitive, null);
+        int hosts = parameters.getOrDefault("host_list", "").trim().split("[\\s,]+").length;
+        int multiplier = Math.max(1, Integers.parse(parameters.get("multiplier"), 1));
+        expected.put(parameters.getOrDefault("name", "pingd"), hosts * multiplier);
       }
     }
     return expected;
-  }
-
-  private static int number(String text) {
-    try {
-      return Integer.parseInt(text.trim());
-    } catch (NumberFormatException e) {
-      return 0; // a non-numeric value counts as 0
-    }
   }
 }

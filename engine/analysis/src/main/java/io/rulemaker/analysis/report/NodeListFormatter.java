@@ -34,16 +34,24 @@ public final class NodeListFormatter {
     List<String> lines = new ArrayList<>();
     Map<Label, List<String>> lists = new EnumMap<>(Label.class);
     for (Node node : cluster.nodes) {
-      HealthStatus health = HealthStatus.of(cluster, node);
-      Label label;
-      if (hasOwnLine(node) || health != HealthStatus.GREEN) {
-        lines.add(kind(node) + " " + node.name + ": " + state(node) + health.suffix());
-      } else if ((label = label(node)) != null) {
-        lists.computeIfAbsent(label, l -> new ArrayList<>()).add(node.name);
+      if (hasOwnLine(node) || HealthStatus.of(cluster, node) != HealthStatus.GREEN) {
+        lines.add(line(cluster, node));
+      } else if (label(node) != null) {
+        lists.computeIfAbsent(label(node), label -> new ArrayList<>()).add(node.name);
       }
     }
     lists.forEach((label, names) -> lines.add(label.text + ": " + bracketed(names)));
     return lines;
+  }
+
+  /** Returns the line of a single node: its kind, name, state and health. */
+  static String line(Cluster cluster, Node node) {
+    return kind(node)
+        + " "
+        + node.name
+        + ": "
+        + state(node)
+        + HealthStatus.of(cluster, node).suffix();
   }
 
   /** Formats names as {@code [ a b c ]}. */
@@ -92,10 +100,7 @@ public final class NodeListFormatter {
     return node.online() ? "online" : "OFFLINE";
   }
 
-  /**
-   * Returns the label under which a node is listed, or null for an offline guest node, which is not
-   * shown.
-   */
+  /** Returns the label under which a node is listed; null for an offline guest, which is hidden. */
   private static Label label(Node node) {
     if (node.isGuest()) {
       return node.online() ? Label.GUEST_ONLINE : null;

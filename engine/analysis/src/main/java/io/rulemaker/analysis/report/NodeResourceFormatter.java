@@ -3,44 +3,15 @@ package io.rulemaker.analysis.report;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
-import io.rulemaker.scheduler.model.Resource;
-import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Formats each node with its active resources, followed by the inactive resources, like {@code
- * crm_mon -n -r}.
- */
-final class NodeResourceFormatter {
-  private final Cluster cluster;
-  private final PrimitiveStatusFormatter line;
-  private final List<Primitive> primitives = new ArrayList<>();
-
-  /**
-   * Creates a formatter for a cluster.
-   *
-   * @param showPending whether to show pending operations instead of roles; only for the current
-   *     status
-   */
-  NodeResourceFormatter(Cluster cluster, boolean showPending) {
-    this.cluster = cluster;
-    this.line = new PrimitiveStatusFormatter(new MaskedProbes(cluster), showPending);
-    for (Resource resource : cluster.resources) {
-      primitives.addAll(resource.primitives());
-    }
-  }
-
+/** Formats the resources by node, then the inactive ones, like {@code crm_mon -n -r}. */
+record NodeResourceFormatter(Cluster cluster, PrimitiveStatusFormatter line) {
   void write(OutlineWriter out) {
+    List<Primitive> primitives = cluster.primitives();
     out.begin("Node List");
     for (Node node : cluster.nodes) {
-      String health = HealthStatus.of(cluster, node).suffix();
-      out.begin(
-          NodeListFormatter.kind(node)
-              + " "
-              + node.name
-              + ": "
-              + NodeListFormatter.state(node)
-              + health);
+      out.begin(NodeListFormatter.line(cluster, node));
       List<Primitive> here =
           primitives.stream().filter(each -> each.seen.activeOn.contains(node)).toList();
       if (!here.isEmpty()) {

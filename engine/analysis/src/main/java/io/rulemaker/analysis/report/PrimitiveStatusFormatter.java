@@ -12,14 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Formats the status line of a primitive: agent, state, node and flags (SO-11 to SO-15). */
-final class PrimitiveStatusFormatter {
-  private final MaskedProbes maskedProbes;
-  private final boolean showPending;
-
-  PrimitiveStatusFormatter(MaskedProbes maskedProbes, boolean showPending) {
-    this.maskedProbes = maskedProbes;
-    this.showPending = showPending;
-  }
+record PrimitiveStatusFormatter(MaskedProbes maskedProbes, boolean showPending) {
 
   /** Returns the status line of a resource under its own name and node. */
   String of(Primitive resource) {
@@ -29,7 +22,6 @@ final class PrimitiveStatusFormatter {
   /**
    * Returns the status line of a resource.
    *
-   * @param name the name to display
    * @param node the node to display; null if the resource is on no node or on several
    */
   String of(Primitive resource, String name, Node node) {
@@ -54,10 +46,7 @@ final class PrimitiveStatusFormatter {
         line.append(" (").append(masked).append(") ");
       }
     }
-    List<String> flags = flags(resource, node);
-    if (!flags.isEmpty()) {
-      line.append(" (").append(String.join(", ", flags)).append(')');
-    }
+    line.append(ResourceListFormatter.suffix(flags(resource, node)));
     if (seen.activeOn.size() > 1) {
       appendNodes(resource, line);
     }
@@ -69,8 +58,7 @@ final class PrimitiveStatusFormatter {
     if (description != null) {
       line.append(" (").append(description).append(')');
     }
-    List<String> names = new ArrayList<>();
-    resource.seen.activeOn.forEach(active -> names.add(active.name));
+    List<String> names = resource.seen.activeOn.stream().map(node -> node.name).toList();
     line.append(' ').append(NodeListFormatter.bracketed(names));
   }
 
@@ -81,10 +69,8 @@ final class PrimitiveStatusFormatter {
         : resource.role();
   }
 
-  /**
-   * Returns the node to display for a resource (SO-13), or null if it is on no node or on several.
-   */
-  static Node displayedNode(Primitive resource) {
+  /** Returns the node to display (SO-13), or null if the resource is on no node or on several. */
+  private static Node displayedNode(Primitive resource) {
     if (resource.seen.activeOn.size() > 1) {
       return null;
     }

@@ -18,12 +18,7 @@ final class ResourceListFormatter {
   private final PrimitiveStatusFormatter primitiveFormatter;
   private final CloneStatusFormatter cloneFormatter;
 
-  /**
-   * Creates a formatter for a cluster.
-   *
-   * @param showPending whether to show pending operations instead of roles; only for the current
-   *     status
-   */
+  /** Creates a formatter that shows pending operations instead of roles if {@code showPending}. */
   ResourceListFormatter(Cluster cluster, boolean showPending) {
     this.cluster = cluster;
     MaskedProbes maskedProbes = new MaskedProbes(cluster);
@@ -33,17 +28,12 @@ final class ResourceListFormatter {
 
   /** Writes the top-level resources that match the filter as items of the current list. */
   void write(OutlineWriter out, Predicate<Resource> wanted) {
-    boolean any = false;
-    for (Resource resource : cluster.resources) {
-      if (!wanted.test(resource)
-          || resource.config.internal()
-          || (resource.seen.removed() && !Activity.isActive(resource))) {
-        continue;
-      }
-      write(resource, out);
-      any = true;
-    }
-    if (!any) {
+    List<Resource> shown =
+        cluster.resources.stream()
+            .filter(each -> wanted.test(each) && !each.config.internal() && !Activity.isGone(each))
+            .toList();
+    shown.forEach(resource -> write(resource, out));
+    if (shown.isEmpty()) {
       out.item("No resources");
     }
   }
@@ -62,9 +52,7 @@ final class ResourceListFormatter {
 
   private void writeGroup(Group group, OutlineWriter out) {
     out.begin("Resource Group: " + group.id + suffix(collectiveFlags(group)));
-    for (Primitive member : group.members) {
-      write(member, out);
-    }
+    group.members.forEach(member -> write(member, out));
     out.end();
   }
 
@@ -85,9 +73,7 @@ final class ResourceListFormatter {
       title.append(" (unmanaged)");
     }
     out.begin(title.toString());
-    for (Bundle.Replica replica : bundle.replicas) {
-      out.item(replicaLine(replica));
-    }
+    bundle.replicas.forEach(replica -> out.item(replicaLine(replica)));
     out.end();
   }
 
@@ -103,10 +89,7 @@ final class ResourceListFormatter {
     return primitiveFormatter.of(described, name, node);
   }
 
-  /**
-   * Returns the applicable flags: {@code disabled}, and either {@code maintenance} or {@code
-   * unmanaged}.
-   */
+  /** Returns the flags that apply: disabled, and either maintenance or unmanaged. */
   static List<String> collectiveFlags(Resource resource) {
     List<String> flags = new ArrayList<>();
     if (resource.config.disabled()) {

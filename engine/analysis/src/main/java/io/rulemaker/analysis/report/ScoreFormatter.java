@@ -31,13 +31,8 @@ public final class ScoreFormatter implements ScoreListener {
   public void allocation(String phase, Resource resource, Node node, int score) {
     if (scores) {
       lines.accept(
-          phase
-              + ": "
-              + resource.id
-              + " allocation score on "
-              + node.name
-              + ": "
-              + Score.text(score));
+          "%s: %s allocation score on %s: %s"
+              .formatted(phase, resource.id, node.name, Score.text(score)));
     }
   }
 
@@ -63,13 +58,9 @@ public final class ScoreFormatter implements ScoreListener {
   @Override
   public void utilization(Resource resource, Node node) {
     if (utilization) {
+      String subject = resource.id + " utilization on " + node.name;
       lines.accept(
-          "pcmk__assign_resource: "
-              + resource.id
-              + " utilization on "
-              + node.name
-              + ":"
-              + pairs(resource.config.utilization()));
+          "pcmk__assign_resource: " + subject + ":" + pairs(resource.config.utilization()));
     }
   }
 

@@ -25,7 +25,6 @@ public final class StatusReport {
    * @param cluster an observed cluster, before or after scheduling
    * @param showPending whether to show pending operations instead of roles; only for the current
    *     status
-   * @param sections the optional sections to include
    */
   public StatusReport(Cluster cluster, boolean showPending, Set<Section> sections) {
     this.cluster = cluster;
@@ -38,22 +37,15 @@ public final class StatusReport {
    * an empty line if anything was written.
    */
   public void writeHeader(OutlineWriter out) {
-    boolean written = false;
     if (cluster.options().maintenanceMode) {
       out.spacer();
       out.note("              *** Resource management is DISABLED ***");
       out.note("  The cluster will not attempt to start, stop or recover services");
-      written = true;
+      out.spacer();
     }
     InstanceCounts counts = InstanceCounts.of(cluster);
     if (counts.hasDisabledOrBlocked()) {
-      if (written) {
-        out.spacer();
-      }
       out.note(counts.toString());
-      written = true;
-    }
-    if (written) {
       out.spacer();
     }
   }
@@ -74,7 +66,9 @@ public final class StatusReport {
 
   /** Writes the same sections as {@link #write}, but groups the resources by node. */
   public void writeByNode(OutlineWriter out) {
-    new NodeResourceFormatter(cluster, showPending).write(out);
+    PrimitiveStatusFormatter line =
+        new PrimitiveStatusFormatter(new MaskedProbes(cluster), showPending);
+    new NodeResourceFormatter(cluster, line).write(out);
     writeOptionalSections(out);
   }
 

@@ -2,6 +2,7 @@ package io.rulemaker.analysis.report;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.ExitText;
+import io.rulemaker.cib.value.Integers;
 import io.rulemaker.scheduler.model.Bundle;
 import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
@@ -13,6 +14,7 @@ import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /** Formats a cluster's status as XML, using the element and attribute names of {@code crm_mon}. */
 public final class StatusXml {
@@ -42,10 +44,7 @@ public final class StatusXml {
     return list;
   }
 
-  /**
-   * Builds the {@code node_attributes} element, with the attributes that users and agents set on
-   * online nodes.
-   */
+  /** Builds the {@code node_attributes} element, without the cluster's internal attributes. */
   public static Element attributes(Cluster cluster) {
     return NodeAttributeFormatter.xml(cluster);
   }
@@ -54,9 +53,7 @@ public final class StatusXml {
   public static Element resources(Cluster cluster) {
     Element list = new Element("resources");
     for (Resource resource : cluster.resources) {
-      boolean hidden =
-          resource.config.internal() || resource.seen.removed() && !Activity.isActive(resource);
-      if (!hidden) {
+      if (!resource.config.internal() && !Activity.isGone(resource)) {
         list.add(resource(resource));
       }
     }
@@ -90,7 +87,7 @@ public final class StatusXml {
           .set("target_role", resource.config.meta("target-role"));
     }
     for (Resource child : resource.children()) {
-      if (!child.seen.removed() || Activity.isActive(child)) {
+      if (!Activity.isGone(child)) {
         element.add(resource(child));
       }
     }
@@ -109,14 +106,9 @@ public final class StatusXml {
     int number = 0;
     for (Bundle.Replica replica : bundle.replicas) {
       Element xml = element.add(new Element("replica").set("id", Integer.toString(number++)));
-      for (Resource part :
-          new Resource[] {
-            replica.address(), replica.instance(), replica.container(), replica.connection()
-          }) {
-        if (part != null) {
-          xml.add(resource(part));
-        }
-      }
+      Stream.of(replica.address(), replica.instance(), replica.container(), replica.connection())
+          .filter(Objects::nonNull)
+          .forEach(part -> xml.add(resource(part)));
     }
     return element;
   }
@@ -152,12 +144,9 @@ public final class StatusXml {
   /** Builds the {@code failures} element. */
   public static Element failures(Cluster cluster) {
     Element list = new Element("failures");
-    for (FailedOperationEntry failed : cluster.failedOperations) {
-      if (MaskedProbes.isMasked(failed.xml())) {
-        continue;
-      }
+    for (FailedOperationEntry failed : FailureFormatter.failures(cluster)) {
       Element entry = failed.xml();
-      int exitCode = MaskedProbes.number(entry, "rc-code", -1);
+      int exitCode = Integers.parse(entry.get("rc-code"), -1);
       list.add(new Element("failure"))
           .set("op_key", failed.key())
           .set("node", failed.node())
@@ -165,7 +154,7 @@ public final class StatusXml {
           .set("exitreason", entry.get("exit-reason", ""))
           .set("exitcode", Integer.toString(exitCode))
           .set("call", entry.get("call-id", "-1"))
-          .set("status", ExitText.ofState(MaskedProbes.number(entry, "op-status", -1)))
+          .set("status", ExitText.ofState(Integers.parse(entry.get("op-status"), -1)))
           .set("last-rc-change", FailureFormatter.changed(entry))
           .set("queued", entry.get("queue-time"))
           .set("exec", entry.get("exec-time"))

@@ -1,23 +1,23 @@
 package io.rulemaker.analysis.simulate;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Dates;
+import io.rulemaker.cib.value.Integers;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import java.util.OptionalLong;
 
 /**
  * The time that a run uses as the current time, and its source (SO-1 step 2).
  *
- * @param epochSeconds the effective time
- * @param source the source of the time
  * @param given the time as entered by the user; null if none was given
  */
 public record EffectiveTime(long epochSeconds, Source source, String given) {
   private static final DateTimeFormatter UTC =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-  /** The source of the effective time. */
   public enum Source {
     GIVEN,
     RECORDED,
@@ -28,25 +28,20 @@ public record EffectiveTime(long epochSeconds, Source source, String given) {
    * Returns the effective time for a CIB: the given time, else the recorded execution date, else
    * the wall clock.
    *
-   * @param given the time entered by the user, or null; the wall clock is used if it cannot be
-   *     parsed
+   * @param given an ISO 8601 time, in UTC unless it has an offset, or null; the wall clock is used
+   *     if it cannot be parsed (SO-38)
    * @param clockSeconds the wall clock time in epoch seconds
    */
   static EffectiveTime of(Element cib, String given, long clockSeconds) {
     if (given != null) {
-      Long seconds = TimeParser.parse(given);
-      return new EffectiveTime(seconds == null ? clockSeconds : seconds, Source.GIVEN, given);
+      String wholeSeconds = given.replaceFirst("\\.\\d+", "");
+      long seconds = Dates.parse(wholeSeconds, clockSeconds, ZoneOffset.UTC).orElse(clockSeconds);
+      return new EffectiveTime(seconds, Source.GIVEN, given);
     }
-    String recorded = cib.get("execution-date");
-    if (recorded != null) {
-      try {
-        return new EffectiveTime(Long.parseLong(recorded.trim()), Source.RECORDED, null);
-      } catch (NumberFormatException e) {
-        return new EffectiveTime(
-            clockSeconds, Source.CLOCK, null); // same as if no time were recorded
-      }
-    }
-    return new EffectiveTime(clockSeconds, Source.CLOCK, null);
+    OptionalLong recorded = Integers.parse(cib.get("execution-date"));
+    return recorded.isPresent()
+        ? new EffectiveTime(recorded.getAsLong(), Source.RECORDED, null)
+        : new EffectiveTime(clockSeconds, Source.CLOCK, null);
   }
 
   /** Returns the message that announces the effective time, or null if the wall clock is used. */

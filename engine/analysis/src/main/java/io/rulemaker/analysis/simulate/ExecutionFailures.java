@@ -6,14 +6,7 @@ import java.util.Locale;
 import java.util.function.Consumer;
 
 /** Decides which actions fail while a transition runs (SO-35, {@code --op-fail}). */
-final class ExecutionFailures {
-  private final List<String> specs;
-  private final Consumer<String> errors;
-
-  ExecutionFailures(List<String> specs, Consumer<String> errors) {
-    this.specs = specs;
-    this.errors = errors;
-  }
+record ExecutionFailures(List<String> specs, Consumer<String> errors) {
 
   /**
    * Returns the exit code with which an action fails, or null if it succeeds. The first matching
@@ -24,9 +17,10 @@ final class ExecutionFailures {
   Integer exitCodeFor(GraphAction action, String shownName) {
     for (String spec : specs) {
       if (matches(spec, shownName, action) || matches(spec, action.primitive().id(), action)) {
-        Integer exitCode = exitCode(spec);
-        if (exitCode != null) {
-          return exitCode;
+        try {
+          return Integer.valueOf(spec.substring(spec.lastIndexOf('=') + 1).trim());
+        } catch (NumberFormatException e) {
+          errors.accept("Invalid failed operation '" + spec + "' (result code must be integer)");
         }
       }
     }
@@ -37,14 +31,5 @@ final class ExecutionFailures {
     String prefix =
         resource + "_" + action.task() + "_" + action.intervalMs() + "@" + action.node() + "=";
     return spec.toLowerCase(Locale.ROOT).startsWith(prefix.toLowerCase(Locale.ROOT));
-  }
-
-  private Integer exitCode(String spec) {
-    try {
-      return Integer.valueOf(spec.substring(spec.lastIndexOf('=') + 1).trim());
-    } catch (NumberFormatException e) {
-      errors.accept("Invalid failed operation '" + spec + "' (result code must be integer)");
-      return null;
-    }
   }
 }

@@ -1,76 +1,42 @@
 package io.rulemaker.analysis.simulate;
 
-import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/**
- * An operation result to inject, written as {@code RSC_TASK_INTERVALMS@NODE=RC} (SO-35).
- *
- * @param text the original text
- * @param key the part before {@code @}
- * @param node the node name
- * @param exitCode the exit code to inject
- */
-public record FailedOperationSpec(String text, String key, String node, int exitCode) {
+/** An operation result to inject, written as {@code RSC_TASK_INTERVALMS@NODE=RC} (SO-35). */
+record FailedOperationSpec(
+    String resource, String task, long intervalMs, String node, int exitCode) {
+  private static final Pattern KEY =
+      Pattern.compile("(?i)(.+?)_(migrate_to|migrate_from|[^_]*)_\\+?(\\d{1,18})");
 
-  /** Thrown for an invalid specification. The message is shown to the user. */
-  public static final class InvalidSpecException extends Exception {
-    private static final long serialVersionUID = 1L;
-
-    InvalidSpecException(String message) {
-      super(message);
-    }
-  }
-
-  /** Parses an {@code --op-inject} specification. */
-  static FailedOperationSpec parse(String text) throws InvalidSpecException {
+  /**
+   * Parses an {@code --op-inject} specification.
+   *
+   * @throws IllegalArgumentException with a message for the user if it is malformed
+   */
+  static FailedOperationSpec parse(String text) {
     int at = text.indexOf('@');
     int equals = text.indexOf('=', at + 1);
     if (at <= 0 || equals <= at + 1) {
-      int fields = at > 0 && at < text.length() - 1 ? 2 : text.isEmpty() ? 0 : 1;
-      throw new InvalidSpecException(
-          "Invalid operation spec: " + text + ".  Only found " + fields + " fields");
+      throw invalid(text, at > 0 && at < text.length() - 1 ? 2 : text.isEmpty() ? 0 : 1);
     }
+    int exitCode;
     try {
-      int exitCode = Integer.parseInt(text.substring(equals + 1).trim());
-      return new FailedOperationSpec(
-          text, text.substring(0, at), text.substring(at + 1, equals), exitCode);
+      exitCode = Integer.parseInt(text.substring(equals + 1).trim());
     } catch (NumberFormatException e) {
-      throw new InvalidSpecException("Invalid operation spec: " + text + ".  Only found 2 fields");
+      throw invalid(text, 2);
     }
-  }
-
-  /** Returns the interval in ms (the last part of the key), or -1 if the key has none. */
-  long intervalMs() {
-    int last = key.lastIndexOf('_');
-    try {
-      return last < 0 ? -1 : Long.parseLong(key.substring(last + 1));
-    } catch (NumberFormatException e) {
-      return -1;
+    Matcher key = KEY.matcher(text.substring(0, at));
+    if (!key.matches()) {
+      throw invalid(text, 1);
     }
+    String node = text.substring(at + 1, equals);
+    return new FailedOperationSpec(
+        key.group(1), key.group(2), Long.parseLong(key.group(3)), node, exitCode);
   }
 
-  /** Returns the task (the second-to-last part of the key), or null if the key has none. */
-  String task() {
-    String head = withoutInterval();
-    String lower = head.toLowerCase(Locale.ROOT);
-    for (String task : new String[] {"migrate_to", "migrate_from"}) {
-      if (lower.endsWith("_" + task)) {
-        return task;
-      }
-    }
-    int last = head.lastIndexOf('_');
-    return last <= 0 ? null : head.substring(last + 1);
-  }
-
-  /** Returns the resource (the first part of the key), or null if the key has none. */
-  String resource() {
-    String task = task();
-    String head = withoutInterval();
-    return task == null ? null : head.substring(0, head.length() - task.length() - 1);
-  }
-
-  private String withoutInterval() {
-    int last = key.lastIndexOf('_');
-    return last < 0 ? key : key.substring(0, last);
+  private static IllegalArgumentException invalid(String text, int fields) {
+    return new IllegalArgumentException(
+        "Invalid operation spec: " + text + ".  Only found " + fields + " fields");
   }
 }

@@ -1,15 +1,14 @@
 package io.rulemaker.analysis.simulate;
 
-import io.rulemaker.analysis.simulate.FailedOperationSpec.InvalidSpecException;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.status.FailCountWriter;
 import io.rulemaker.controller.status.HistoryEffects;
 import io.rulemaker.controller.status.HistoryWriter;
 import io.rulemaker.controller.status.OperationRecord;
 import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.scheduler.model.AgentName;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Primitive;
-import io.rulemaker.scheduler.model.Resource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -36,11 +35,11 @@ public record Injections(
     List<String> ticketsActivated,
     List<String> operations) {
 
-  /** Creates injections with the given options and empty, mutable lists. */
-  public Injections(String quorum, String watchdog) {
+  /** Creates injections without any changes. */
+  Injections() {
     this(
-        quorum,
-        watchdog,
+        null,
+        null,
         new ArrayList<>(),
         new ArrayList<>(),
         new ArrayList<>(),
@@ -101,13 +100,22 @@ public record Injections(
       items.accept("Failing node " + node);
       bringUp(document.resolveNodeState(node)).set("in_ccm", "false");
     }
-    setTickets(document, ticketsGranted, "Granting ticket ", "granted", "true", items);
-    setTickets(document, ticketsRevoked, "Revoking ticket ", "granted", "false", items);
+    for (String ticket : ticketsGranted) {
+      items.accept("Granting ticket " + ticket);
+      document.ticketState(ticket).set("granted", "true");
+    }
+    for (String ticket : ticketsRevoked) {
+      items.accept("Revoking ticket " + ticket);
+      document.ticketState(ticket).set("granted", "false");
+    }
     for (String ticket : ticketsStandby) {
       items.accept("Making ticket " + ticket + " standby");
       document.ticketState(ticket).set("standby", "true");
     }
-    setTickets(document, ticketsActivated, "Activating ticket ", "standby", "false", items);
+    for (String ticket : ticketsActivated) {
+      items.accept("Activating ticket " + ticket);
+      document.ticketState(ticket).set("standby", "false");
+    }
     for (String operation : operations) {
       items.accept("Injecting " + operation + " into the configuration");
       inject(operation, document, cluster, clockSeconds, items, errors);
@@ -118,28 +126,12 @@ public record Injections(
     return state.set("crmd", "online").set("join", "member").set("expected", "member");
   }
 
-  private static void setTickets(
-      StatusDocument document,
-      List<String> tickets,
-      String what,
-      String attribute,
-      String value,
-      Consumer<String> items) {
-    for (String ticket : tickets) {
-      items.accept(what + ticket);
-      document.ticketState(ticket).set(attribute, value);
-    }
-  }
-
   private static void setProperty(Element cib, String name, String value) {
     Element config = cib.getOrCreateChild("configuration").getOrCreateChild("crm_config");
-    for (Element set : config.children("cluster_property_set")) {
-      for (Element pair : set.children("nvpair")) {
-        if (name.equals(pair.get("name"))) {
-          pair.set("value", value);
-          return;
-        }
-      }
+    Element pair = config.pair("cluster_property_set", name);
+    if (pair != null) {
+      pair.set("value", value);
+      return;
     }
     Element set = config.child("cluster_property_set");
     if (set == null) {
@@ -162,15 +154,12 @@ public record Injections(
     FailedOperationSpec spec;
     try {
       spec = FailedOperationSpec.parse(text);
-    } catch (InvalidSpecException e) {
+    } catch (IllegalArgumentException e) {
       errors.accept(e.getMessage());
       return;
     }
     String name = spec.resource();
-    if (name == null || spec.intervalMs() < 0) {
-      errors.accept("Invalid operation spec: " + text + ".  Only found 1 fields");
-      return;
-    }
+
     Primitive resource = primitive(cluster, name);
     if (resource == null) {
       errors.accept("Invalid resource name: " + name);
@@ -179,20 +168,17 @@ public record Injections(
     Element state = document.resolveNodeState(spec.node());
     new FailCountWriter(cluster.options().startFailureIsFatal, items)
         .count(state, name, spec.task(), spec.intervalMs(), spec.exitCode(), clockSeconds);
-    OperationRecord operation = record(spec, name, resource, clockSeconds);
+    OperationRecord operation = record(spec, resource.config.agent(), clockSeconds);
     if (!new HistoryWriter(document).record(state, name, operation)) {
       errors.accept("Invalid resource name: " + name);
     }
   }
 
   private static OperationRecord record(
-      FailedOperationSpec spec, String name, Primitive resource, long clockSeconds) {
+      FailedOperationSpec spec, AgentName agent, long clockSeconds) {
     return new OperationRecord(
         new OperationRecord.Agent(
-            name,
-            resource.config.agent().agentClass(),
-            resource.config.agent().provider(),
-            resource.config.agent().type()),
+            spec.resource(), agent.agentClass(), agent.provider(), agent.type()),
         spec.task(),
         spec.intervalMs(),
         0,
@@ -205,21 +191,14 @@ public record Injections(
         OperationRecord.Ending.simulated(spec.exitCode(), "Simulated action result", clockSeconds));
   }
 
-  /**
-   * Finds a primitive by id, or else the first one whose history id or id without instance number
-   * matches.
-   */
+  /** Finds a primitive by id, or else the first one with that history id or clone child id. */
   private static Primitive primitive(Cluster cluster, String name) {
     if (cluster.resource(name) instanceof Primitive primitive) {
       return primitive;
     }
-    for (Resource top : cluster.resources) {
-      for (Primitive primitive : top.primitives()) {
-        if (name.equals(primitive.historyId()) || primitive.id.startsWith(name + ":")) {
-          return primitive;
-        }
-      }
-    }
-    return null;
+    return cluster.primitives().stream()
+        .filter(each -> name.equals(each.historyId()) || each.id.startsWith(name + ":"))
+        .findFirst()
+        .orElse(null);
   }
 }

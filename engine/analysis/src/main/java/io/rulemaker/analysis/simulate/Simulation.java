@@ -14,8 +14,11 @@ import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.SchedulerSession;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.PlacementRecorder;
+import io.rulemaker.scheduler.place.ScoreListener;
 import io.rulemaker.scheduler.transition.GraphAction;
 import io.rulemaker.scheduler.transition.TransitionRun;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -26,7 +29,7 @@ import java.util.Optional;
 public final class Simulation {
   private final SchedulerSession session;
   private final SimulationRequest request;
-  private final SimulationListener listener;
+  private final List<SimulationListener> listeners;
   private final long clockSeconds;
   private Element cib;
 
@@ -41,18 +44,21 @@ public final class Simulation {
       SimulationRequest request,
       SimulationListener listener,
       long clockSeconds) {
-    this(new SchedulerSession(scheduler), request, listener, clockSeconds);
+    this(new SchedulerSession(scheduler), request, List.of(listener), clockSeconds);
   }
 
-  /** Creates a simulation with a session that caches what it read in earlier runs. */
+  /**
+   * Creates a simulation with a session that caches what it read in earlier runs. The listeners are
+   * called in order; scores go only to the first one that requests them.
+   */
   public Simulation(
       SchedulerSession session,
       SimulationRequest request,
-      SimulationListener listener,
+      List<SimulationListener> listeners,
       long clockSeconds) {
     this.session = session;
     this.request = request;
-    this.listener = listener;
+    this.listeners = listeners;
     this.clockSeconds = clockSeconds;
   }
 
@@ -72,7 +78,7 @@ public final class Simulation {
    */
   public Result run(Element document) throws CibException {
     Cluster cluster = begin(document);
-    listener.input(cib);
+    listeners.forEach(listener -> listener.input(cib));
     if (request.stage() == Stage.STATUS) {
       return new Result(cib, true);
     }
@@ -82,7 +88,8 @@ public final class Simulation {
     }
     boolean valid = applyDecision(decision);
     EffectiveTime time = effectiveTime();
-    listener.revised(observe(time), time);
+    Cluster revised = observe(time);
+    listeners.forEach(listener -> listener.revised(revised, time));
     return new Result(cib, valid);
   }
 
@@ -95,10 +102,10 @@ public final class Simulation {
   public Cluster begin(Element document) throws CibException {
     cib = document;
     cib.getOrCreateChild("status");
-    SchemaUpgrade.upgrade(cib, listener::error);
+    SchemaUpgrade.upgrade(cib, this::error);
     EffectiveTime time = effectiveTime();
     Cluster cluster = observe(time);
-    listener.current(cluster, time);
+    listeners.forEach(listener -> listener.current(cluster, time));
     return request.injections().any() ? modify(cluster) : cluster;
   }
 
@@ -115,11 +122,11 @@ public final class Simulation {
   }
 
   private Cluster modify(Cluster cluster) {
-    listener.modifying();
-    request.injections().apply(cib, cluster, clockSeconds, listener::modified, listener::error);
+    listeners.forEach(SimulationListener::modifying);
+    request.injections().apply(cib, cluster, clockSeconds, this::modified, this::error);
     EffectiveTime time = effectiveTime();
     Cluster modified = observe(time);
-    listener.modificationsDone(modified, time);
+    listeners.forEach(listener -> listener.modificationsDone(modified, time));
     return modified;
   }
 
@@ -139,8 +146,12 @@ public final class Simulation {
   }
 
   private Decision decide(Cluster cluster) {
-    Decision decision = session.decide(cluster, listener.scheduling());
-    listener.decided(decision);
+    List<ScoreListener> scores = new ArrayList<>();
+    listeners.forEach(listener -> scores.add(listener.scheduling()));
+    scores.removeIf(ScoreListener.NONE::equals);
+    Decision decision =
+        session.decide(cluster, scores.isEmpty() ? ScoreListener.NONE : scores.get(0));
+    listeners.forEach(listener -> listener.decided(decision));
     return decision;
   }
 
@@ -155,17 +166,17 @@ public final class Simulation {
 
   /** Executes a transition against the CIB and returns whether the graph was valid. */
   private boolean applyDecision(Decision decision) {
-    listener.executing();
+    listeners.forEach(SimulationListener::executing);
     StatusDocument status = new StatusDocument(cib);
     ActionNames names = new ActionNames(decision.cluster());
-    HistoryEffects effects = new HistoryEffects(status, names, listener::error);
-    ExecutionFailures failures =
-        new ExecutionFailures(request.failingOperations(), listener::error);
+    HistoryEffects effects = new HistoryEffects(status, names, this::error);
+    ExecutionFailures failures = new ExecutionFailures(request.failingOperations(), this::error);
     TransitionRun.Outcome outcome =
         TransitionRun.walk(
             decision.graph(),
             action -> {
-              listener.executed(action, names.line(action));
+              String line = names.line(action);
+              listeners.forEach(listener -> listener.executed(action, line));
               Integer exitCode =
                   action.isResourceOperation()
                       ? failures.exitCodeFor(action, names.resource(action))
@@ -176,15 +187,16 @@ public final class Simulation {
             });
     boolean valid = outcome != TransitionRun.Outcome.TERMINATED;
     if (!valid) {
-      listener.error("Transition failed: terminated");
-      listener.error("An invalid transition was produced");
+      error("Transition failed: terminated");
+      error("An invalid transition was produced");
     }
     return valid;
   }
 
   private boolean fail(GraphAction action, int exitCode, Cluster cluster, HistoryEffects effects) {
-    listener.executionNote("Pretending action " + action.id() + " failed with rc=" + exitCode);
-    new FailCountWriter(cluster.options().startFailureIsFatal, listener::modified)
+    String note = "Pretending action " + action.id() + " failed with rc=" + exitCode;
+    listeners.forEach(listener -> listener.executionNote(note));
+    new FailCountWriter(cluster.options().startFailureIsFatal, this::modified)
         .count(
             effects.nodeState(action),
             action.primitive().id(),
@@ -194,5 +206,13 @@ public final class Simulation {
             clockSeconds);
     effects.apply(action, exitCode, "User-injected result", clockSeconds);
     return false;
+  }
+
+  private void modified(String line) {
+    listeners.forEach(listener -> listener.modified(line));
+  }
+
+  private void error(String line) {
+    listeners.forEach(listener -> listener.error(line));
   }
 }

@@ -28,12 +28,7 @@ public class SimulationPrinter implements SimulationListener {
   public record Options(
       boolean quiet, boolean scores, boolean utilization, Set<StatusReport.Section> sections) {}
 
-  /**
-   * Creates a listener that prints to the given line consumers.
-   *
-   * @param standardOut receives the normal output
-   * @param standardError receives errors and notices
-   */
+  /** Creates a printer; errors and notices go to {@code standardError}. */
   public SimulationPrinter(
       Consumer<String> standardOut, Consumer<String> standardError, Options options) {
     this.standardOut = standardOut;

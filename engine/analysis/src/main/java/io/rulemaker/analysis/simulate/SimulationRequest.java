@@ -23,6 +23,6 @@ public record SimulationRequest(
 
   /** Creates a request with no injections or failing operations yet. */
   public SimulationRequest(Stage stage, String time) {
-    this(stage, time, new Injections(null, null), new ArrayList<>());
+    this(stage, time, new Injections(), new ArrayList<>());
   }
 }

@@ -1,6 +1,7 @@
 package io.rulemaker.analysis.survive;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Scheduler;
@@ -14,34 +15,20 @@ import java.util.List;
 
 /**
  * Runs a simulated cluster until it converges, to get the baseline on which failures are simulated.
+ *
+ * @param cib a CIB of the latest schema version; it is modified in place
+ * @param now the time of all scheduler runs in epoch seconds
  */
-final class BaselineSimulation {
-  private final Scheduler scheduler;
-  private final Element cib;
-  private final long now;
-  private final EstimatedDurations durations;
-
-  /**
-   * Creates an instance for one CIB.
-   *
-   * @param cib a CIB of the latest schema version; it is modified in place
-   * @param now the time of all scheduler runs in epoch seconds
-   */
-  BaselineSimulation(Scheduler scheduler, Element cib, long now, EstimatedDurations durations) {
-    this.scheduler = scheduler;
-    this.cib = cib;
-    this.now = now;
-    this.durations = durations;
-  }
+record BaselineSimulation(
+    Scheduler scheduler, Element cib, long now, EstimatedDurations durations) {
 
   /** Runs the simulation and returns the converged cluster. */
-  Cluster settle() {
-    boolean[] history = new boolean[1];
-    cib.getOrCreateChild("status").walk(each -> history[0] |= each.is("lrm_rsc_op"));
+  Cluster converge() {
+    boolean hasHistory = !cib.getOrCreateChild("status").descendants("lrm_rsc_op").isEmpty();
     Cluster observed = observe();
-    resumeControl(observed, history[0] ? FailureCase.NOTHING : initialState(observed));
-    if (!history[0] && measure(observe())) {
-      resumeControl(observe(), FailureCase.NOTHING);
+    simulate(observed, hasHistory ? FailureCase.NOTHING : initialState(observed));
+    if (!hasHistory && setAgentAttributes(observe())) {
+      simulate(observe(), FailureCase.NOTHING);
     }
     return observe();
   }
@@ -50,15 +37,12 @@ final class BaselineSimulation {
     return scheduler.observe(new ClusterSnapshot(cib, now));
   }
 
-  private void resumeControl(Cluster observed, FailureCase event) {
+  private void simulate(Cluster observed, FailureCase event) {
     new FailureSimulation(now, durations)
         .run(new SchedulerSession(scheduler), cib, observed, event);
   }
 
-  /**
-   * Returns the startup event for a cluster without history: it brings all nodes up and grants all
-   * tickets.
-   */
+  /** Returns the event that starts a cluster without history: all nodes up, all tickets granted. */
   private static FailureCase initialState(Cluster idle) {
     boolean down = idle.nodes.stream().noneMatch(node -> node.online());
     return new FailureCase(
@@ -67,11 +51,9 @@ final class BaselineSimulation {
           idle.nodes.stream()
               .filter(node -> down && !node.remote)
               .forEach(node -> request.injections().nodesUp().add(node.name));
-          document
-              .getOrCreateChild("configuration")
-              .getOrCreateChild("constraints")
-              .children("rsc_ticket")
-              .forEach(each -> request.injections().ticketsGranted().add(each.get("ticket", "")));
+          for (Element constraint : document.descendants("rsc_ticket")) {
+            request.injections().ticketsGranted().add(constraint.get("ticket", ""));
+          }
         });
   }
 
@@ -80,7 +62,7 @@ final class BaselineSimulation {
    * targets, and promotable instances are eligible for promotion. Returns whether any attribute was
    * set.
    */
-  private boolean measure(Cluster observed) {
+  private boolean setAgentAttributes(Cluster observed) {
     List<PingTargets> pings = PingTargets.of(observed);
     List<String> nodes =
         observed.nodes.stream().filter(node -> node.online()).map(node -> node.name).toList();
@@ -91,7 +73,7 @@ final class BaselineSimulation {
       if (resource instanceof Clone clone && clone.config.promotable()) {
         for (Primitive primitive : clone.primitives()) {
           for (Node node : primitive.seen.activeOn) {
-            String score = "master-" + ServiceLocations.name(primitive.id);
+            String score = "master-" + InstanceIds.stripInstanceNumber(primitive.id);
             StatusDocument.setTransientAttribute(status.nodeState(node.name), score, "1");
             any = true;
           }

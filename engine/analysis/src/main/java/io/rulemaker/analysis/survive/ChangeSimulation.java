@@ -84,13 +84,11 @@ public final class ChangeSimulation {
     record(event, policies);
     Scheduler scheduler = new Scheduler(policies);
     clearFailCounts(explain(scheduler));
-    play(scheduler);
+    Cluster observed = scheduler.observe(new ClusterSnapshot(cib, now));
+    after = simulation.run(new SchedulerSession(scheduler), cib, observed, FailureCase.NOTHING);
   }
 
-  /**
-   * Clears the fail counts that the leader would clear first, so that resources can start on those
-   * nodes.
-   */
+  /** Clears the fail counts that the leader would clear before starting resources. */
   private void clearFailCounts(Decision decision) {
     StatusDocument status = new StatusDocument(cib);
     for (Synapse synapse : decision.graph().synapses()) {
@@ -108,15 +106,6 @@ public final class ChangeSimulation {
         .step(event, now * 1000);
   }
 
-  private void play(Scheduler scheduler) {
-    after =
-        simulation.run(
-            new SchedulerSession(scheduler),
-            cib,
-            scheduler.observe(new ClusterSnapshot(cib, now)),
-            FailureCase.NOTHING);
-  }
-
   private Decision explain(Scheduler scheduler) {
     PlacementReasons recording = new PlacementReasons();
     Cluster cluster = scheduler.observe(new ClusterSnapshot(cib, now), recording);
@@ -127,10 +116,7 @@ public final class ChangeSimulation {
     return decision;
   }
 
-  /**
-   * Returns the reasons for the cluster's initial actions, one sentence each, including the rules
-   * responsible.
-   */
+  /** Returns one sentence per initial action, with its reason and the rules responsible. */
   public List<String> reasons() {
     return List.copyOf(reasons);
   }

@@ -21,9 +21,7 @@ import java.util.stream.Collectors;
  */
 record Consequences(Cluster cluster, Map<String, Set<String>> services, List<List<String>> disks) {
 
-  /**
-   * Returns the forecast for failures that no monitor detects, to which the cluster does not react.
-   */
+  /** Returns the forecast for a failure that no monitor detects, so the cluster does not react. */
   FailureForecast undetected(FailureCase failure) {
     Map<Boolean, List<String>> gone =
         failure.failed().stream()
@@ -63,7 +61,7 @@ record Consequences(Cluster cluster, Map<String, Set<String>> services, List<Lis
       Set<String> then = after.getOrDefault(name, Set.of());
       boolean nodeLost = before.stream().anyMatch(failure.nodes()::contains);
       boolean lost = nodeLost || failure.failed().contains(name);
-      boolean held = before.stream().anyMatch(simulation.unfenceable()::contains);
+      boolean awaitsFencing = before.stream().anyMatch(simulation.unfenceable()::contains);
       boolean interrupted =
           before.stream()
               .allMatch(
@@ -72,7 +70,7 @@ record Consequences(Cluster cluster, Map<String, Set<String>> services, List<Lis
         if (interrupted && !then.isEmpty()) {
           downtime.put(name, Math.round(simulation.downtimeSeconds(name, before, lost)));
         }
-      } else if (then.isEmpty() || interrupted && held) {
+      } else if (then.isEmpty() || interrupted && awaitsFencing) {
         stops.add(name);
       } else if (interrupted) {
         downtime.put(name, Math.round(simulation.downtimeSeconds(name, before, lost)));
@@ -99,9 +97,7 @@ record Consequences(Cluster cluster, Map<String, Set<String>> services, List<Lis
         advice(failure, simulation));
   }
 
-  /**
-   * Adds the resources that would mount the same disk on several nodes to {@code multipleActive}.
-   */
+  /** Adds the resources that would mount the same disk on several nodes. */
   private void addSharedDiskConflicts(Map<String, Set<String>> after, List<String> multipleActive) {
     for (List<String> disk : disks) {
       Set<String> mounted = new TreeSet<>();
@@ -118,11 +114,10 @@ record Consequences(Cluster cluster, Map<String, Set<String>> services, List<Lis
       return "give each member an address in a second network; see 'More than one link'"
           + " in docs/reference/node.md";
     }
-    return simulation.unfenceable().stream()
-        .findFirst()
-        .map(
-            node ->
-                node + ": " + new FenceDeviceCoverage(cluster).remedy(cluster.nodes.named(node)))
-        .orElse(null);
+    if (simulation.unfenceable().isEmpty()) {
+      return null;
+    }
+    String node = simulation.unfenceable().iterator().next();
+    return node + ": " + new FenceDeviceCoverage(cluster).remedy(cluster.nodes.named(node));
   }
 }

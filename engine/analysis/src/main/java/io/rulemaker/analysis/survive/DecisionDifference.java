@@ -30,17 +30,17 @@ public record DecisionDifference(
 
   /** Compares a recorded decision with a new one, including their graphs. */
   public static DecisionDifference between(Recording.Decided then, Decision now) {
-    List<String> summary = now.summary().lines();
-    if (!then.summary().equals(summary)) {
-      DecisionDifference lines = of(then.summary(), summary);
-      return lines.none() ? new DecisionDifference(List.of(), List.of(), true) : lines;
+    DecisionDifference difference;
+    if (then.summary().equals(now.summary().lines())) {
+      TransitionGraph recorded = GraphXml.read(then.graph());
+      if (recorded.equals(now.graph())) {
+        return new DecisionDifference(List.of(), List.of(), false);
+      }
+      difference = of(actions(recorded), actions(now.graph()));
+    } else {
+      difference = of(then.summary(), now.summary().lines());
     }
-    TransitionGraph recorded = GraphXml.read(then.graph());
-    if (recorded.equals(now.graph())) {
-      return new DecisionDifference(List.of(), List.of(), false);
-    }
-    DecisionDifference actions = of(actions(recorded), actions(now.graph()));
-    return actions.none() ? new DecisionDifference(List.of(), List.of(), true) : actions;
+    return difference.none() ? new DecisionDifference(List.of(), List.of(), true) : difference;
   }
 
   /** Compares the lines of two transition summaries, ignoring their order. */

@@ -1,48 +1,44 @@
 package io.rulemaker.analysis.survive;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.report.RuntimeFacts;
 import io.rulemaker.scheduler.transition.GraphAction;
+import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
 import java.util.Map;
 
-/**
- * Estimates action durations, using the execution times recorded in the history where available.
- */
+/** Estimates action durations, using the execution times in the history where available. */
 final class EstimatedDurations {
   /** The default durations in seconds for actions that have never run. */
-  private static final Map<String, Double> USUAL =
+  private static final Map<String, Double> DEFAULT_SECONDS =
       Map.of("start", 2.0, "stop", 1.0, "promote", 1.0, "demote", 1.0);
 
-  private static final double SHORT = 0.1;
+  private static final double SHORT_SECONDS = 0.1;
 
-  /** Default timeout of an operation, in ms. */
-  private static final long TIMEOUT_MS = 20_000;
+  private static final long DEFAULT_TIMEOUT_MS = 20_000;
 
-  private final Map<String, double[]> recorded = new HashMap<>();
+  private final Map<String, DoubleSummaryStatistics> recorded = new HashMap<>();
 
   private final RuntimeFacts runtimeFacts;
 
   /** Reads the recorded execution times from a CIB. */
   EstimatedDurations(Element cib, RuntimeFacts runtimeFacts) {
     this.runtimeFacts = runtimeFacts;
-    cib.getOrCreateChild("status")
-        .walk(
-            element -> {
-              String ms = element.get("exec-time", "");
-              if (element.is("lrm_rsc_op") && ms.matches("\\d{1,9}")) {
-                double[] sum =
-                    recorded.computeIfAbsent(
-                        key(element.parent().id(), element.get("operation")), k -> new double[2]);
-                sum[0] += Long.parseLong(ms) / 1000.0;
-                sum[1]++;
-              }
-            });
+    for (Element entry : cib.getOrCreateChild("status").descendants("lrm_rsc_op")) {
+      String ms = entry.get("exec-time", "");
+      if (ms.matches("\\d{1,9}")) {
+        String key = key(entry.parent().id(), entry.get("operation"));
+        recorded
+            .computeIfAbsent(key, k -> new DoubleSummaryStatistics())
+            .accept(Long.parseLong(ms) / 1000.0);
+      }
+    }
   }
 
   static String key(String resource, String task) {
-    return ServiceLocations.name(String.valueOf(resource)) + " " + task;
+    return InstanceIds.stripInstanceNumber(String.valueOf(resource)) + " " + task;
   }
 
   /** Returns the duration of a fencing operation in seconds. */
@@ -59,7 +55,7 @@ final class EstimatedDurations {
    * Returns the duration of an action after a failure, in seconds. A stop is fast if the resource
    * is no longer running and has not been restarted since.
    */
-  double of(GraphAction action, FailureCase loss) {
+  double of(GraphAction action, FailureCase failure) {
     if (action.isPseudo()) {
       return 0;
     }
@@ -68,15 +64,16 @@ final class EstimatedDurations {
     }
     String resource = action.primitive() == null ? "" : action.primitive().id();
     String key = key(resource, action.task());
-    if (loss.hanging().contains(key)) {
-      return action.metaNumber("timeout", TIMEOUT_MS) / 1000.0;
+    if (failure.hanging().contains(key)) {
+      return action.metaNumber("timeout", DEFAULT_TIMEOUT_MS) / 1000.0;
     }
     if (action.is(Task.STOP)
-        && loss.broken().isEmpty()
-        && loss.failed().contains(ServiceLocations.name(resource))) {
-      return SHORT;
+        && failure.broken().isEmpty()
+        && failure.failed().contains(InstanceIds.stripInstanceNumber(resource))) {
+      return SHORT_SECONDS;
     }
-    double[] sum = recorded.get(key);
-    return sum == null ? USUAL.getOrDefault(action.task(), SHORT) : sum[0] / sum[1];
+    return recorded.containsKey(key)
+        ? recorded.get(key).getAverage()
+        : DEFAULT_SECONDS.getOrDefault(action.task(), SHORT_SECONDS);
   }
 }

@@ -14,9 +14,8 @@ import java.util.Set;
  * @param broken the failed services that can no longer run, so that they are expected to stop
  * @param hanging the actions that hang until their timeout, such as {@code web stop}
  * @param affectedNodes other nodes whose services are affected, or {@link #EVERYWHERE}
- * @param effect applies the failure to the CIB
  */
-public record FailureCase(
+record FailureCase(
     String name,
     Set<String> nodes,
     Set<String> failed,
@@ -31,19 +30,13 @@ public record FailureCase(
   /** No failure: the cluster just continues. */
   static final FailureCase NOTHING = new FailureCase("nothing", (cib, request) -> {});
 
-  /** Applies a failure to the CIB and request of a simulation. */
+  /** Applies a failure to a CIB, in place, and to the request for the next scheduler run. */
   @FunctionalInterface
   interface Effect {
-    /**
-     * Applies the failure.
-     *
-     * @param cib the CIB, which is modified in place
-     * @param request the request for the first scheduler run after the failure
-     */
     void apply(Element cib, SimulationRequest request);
   }
 
-  public FailureCase {
+  FailureCase {
     nodes = Set.copyOf(nodes);
     failed = Set.copyOf(failed);
     broken = Set.copyOf(broken);

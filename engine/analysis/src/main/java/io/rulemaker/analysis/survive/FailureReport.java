@@ -5,6 +5,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.cib.edit.ConfigurationEdit;
 import io.rulemaker.cib.edit.EditException;
+import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.controller.report.FailureForecast;
 import io.rulemaker.controller.report.ResilienceSummary;
 import io.rulemaker.controller.report.RuntimeFacts;
@@ -61,7 +62,7 @@ public final class FailureReport {
     this.cib = cib.copy();
     this.durations = new EstimatedDurations(cib, runtimeFacts);
     SchemaUpgrade.upgrade(this.cib, notice -> {});
-    this.cluster = new BaselineSimulation(scheduler, this.cib, now, durations).settle();
+    this.cluster = new BaselineSimulation(scheduler, this.cib, now, durations).converge();
     this.services = ServiceLocations.of(cluster);
     this.votes = new SurvivingVotes(cluster);
     this.serviceFailures = new ServiceFailures(cluster, services, votes.nodes());
@@ -72,20 +73,11 @@ public final class FailureReport {
     this.parts = new IndependentParts(placed, this.cib, services.keySet(), disks);
   }
 
-  /** Returns the facts about the cluster that are not in its CIB. */
-  RuntimeFacts surroundings() {
-    return runtimeFacts;
-  }
-
-  /**
-   * Returns the services that are not running in the baseline and so cannot be affected by a
-   * failure.
-   */
+  /** Returns the services that do not run in the baseline, which no failure can affect. */
   public List<String> idle() {
-    return cluster.resources.stream()
-        .flatMap(resource -> resource.primitives().stream())
-        .filter(ServiceLocations::counts)
-        .map(primitive -> ServiceLocations.name(primitive.id))
+    return cluster.primitives().stream()
+        .filter(ServiceLocations::isService)
+        .map(primitive -> InstanceIds.stripInstanceNumber(primitive.id))
         .filter(name -> !services.containsKey(name))
         .distinct()
         .sorted()
@@ -130,13 +122,13 @@ public final class FailureReport {
         .filter(failure -> !isUnaffectedByChange(failure, before))
         .limit(limit)
         .takeWhile(failure -> inTime.getAsBoolean())
-        .map(failure -> simulate(failure).forecast())
+        .map(this::forecast)
         .filter(now -> !now.survived())
         .map(
             now -> {
               FailureCase then = known.getOrDefault(now.failure(), FailureCase.NOTHING);
               return now.restrictedToServices(before.services.keySet())
-                  .beyond(before.simulate(then).forecast());
+                  .beyond(before.forecast(then));
             })
         .filter(now -> !now.survived())
         .toList();
@@ -152,10 +144,7 @@ public final class FailureReport {
         && parts.excerpt(affected).contentEquals(before.parts.excerpt(affected));
   }
 
-  /**
-   * Returns the forecasts for all pairs of simultaneous failures, most severe first, without
-   * remedies.
-   */
+  /** Returns the forecasts for all pairs of failures, most severe first, without remedies. */
   public List<FailureForecast> pairs() {
     List<SimulatedFailure> singles = simulatedFailures();
     Stream<FailureForecast> pairs =
@@ -166,20 +155,16 @@ public final class FailureReport {
                 i ->
                     singles.subList(i + 1, singles.size()).stream()
                         .map(second -> both(singles.get(i), second)));
-    return Stream.concat(
-            pairs, scenarios.doubleFailures().stream().map(failure -> simulate(failure).forecast()))
+    return Stream.concat(pairs, scenarios.doubleFailures().stream().map(this::forecast))
         .sorted()
         .toList();
   }
 
-  /**
-   * Returns the forecast for two simultaneous failures. The pair is simulated only if the two can
-   * interact.
-   */
+  /** Returns the forecast for two simultaneous failures, simulating them only if they interact. */
   FailureForecast both(SimulatedFailure first, SimulatedFailure second) {
     return first.isIndependentOf(second)
         ? first.forecast().and(second.forecast())
-        : simulate(first.loss().and(second.loss())).forecast();
+        : forecast(first.failure().and(second.failure()));
   }
 
   /** Returns every single failure with its simulated result. */
@@ -194,7 +179,7 @@ public final class FailureReport {
     return failureCases.parallelStream()
         .map(
             failure -> {
-              FailureForecast forecast = simulate(failure).forecast();
+              FailureForecast forecast = forecast(failure);
               return forecast.survived() && forecast.restarted().isEmpty()
                   ? forecast
                   : forecast.withRemedy(remedy(failure, forecast, remedies, remediedReports));
@@ -208,23 +193,19 @@ public final class FailureReport {
       FailureForecast baseline,
       List<Remedy> remedies,
       Map<Remedy.Change, Optional<FailureReport>> remediedReports) {
-    return remedies.stream()
-        .filter(remedy -> remedy.concerns(failure))
-        .filter(
-            remedy ->
-                remediedReports
-                    .computeIfAbsent(remedy.change(), this::after)
-                    .filter(report -> report.simulate(failure).forecast().isBetterThan(baseline))
-                    .isPresent())
-        .findFirst()
-        .map(Remedy::command)
-        .orElse(null);
+    for (Remedy remedy : remedies) {
+      if (remedy.concerns(failure)) {
+        Optional<FailureReport> report =
+            remediedReports.computeIfAbsent(remedy.change(), this::after);
+        if (report.isPresent() && report.get().forecast(failure).isBetterThan(baseline)) {
+          return remedy.command();
+        }
+      }
+    }
+    return null;
   }
 
-  /**
-   * Returns the report for the cluster with a remedy applied, or empty if the remedy is not
-   * applicable.
-   */
+  /** Returns the report for the cluster with a remedy applied; empty if it cannot be applied. */
   private Optional<FailureReport> after(Remedy.Change change) {
     ConfigurationEdit edit = new ConfigurationEdit(cib);
     try {
@@ -242,29 +223,27 @@ public final class FailureReport {
     }
   }
 
+  private FailureForecast forecast(FailureCase failure) {
+    return simulate(failure).forecast();
+  }
+
   /** Simulates a failure. If it could be a network partition, simulates both sides. */
   SimulatedFailure simulate(FailureCase failure) {
     SimulatedFailure simulated = simulateAffectedParts(failure);
     return votes
         .fromOtherPartition(failure)
-        .map(other -> simulated.beside(simulateAffectedParts(other)))
+        .map(other -> simulated.mergePartition(simulateAffectedParts(other)))
         .orElse(simulated);
   }
 
-  /**
-   * Simulates a failure on the parts of the cluster that it affects, including those on nodes that
-   * get fenced.
-   */
+  /** Simulates a failure on the parts that it affects, including those on fenced nodes. */
   private SimulatedFailure simulateAffectedParts(FailureCase failure) {
     if (failure.nodes().isEmpty()
         && failure.affectedNodes().isEmpty()
         && serviceFailures.areUndetected(failure.failed())) {
+      Set<String> affected = parts.partsAffectedBy(failure);
       return new SimulatedFailure(
-          failure,
-          consequences.undetected(failure),
-          parts.partsAffectedBy(failure),
-          Set.of(),
-          Set.of());
+          failure, consequences.undetected(failure), affected, Set.of(), Set.of());
     }
     boolean quorate = votes.isQuorate(failure.nodes());
     Set<String> affected = new TreeSet<>(quorate ? parts.partsAffectedBy(failure) : parts.all());
@@ -295,7 +274,7 @@ public final class FailureReport {
     List<FailureForecast> forecasts = singles();
     return new ResilienceSummary(
         version,
-        surroundings(),
+        runtimeFacts,
         forecasts.size(),
         (int) forecasts.stream().filter(each -> !each.survived()).count(),
         idle(),

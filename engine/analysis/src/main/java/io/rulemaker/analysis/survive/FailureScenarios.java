@@ -1,6 +1,7 @@
 package io.rulemaker.analysis.survive;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Ticket;
@@ -11,31 +12,18 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Enumerates the failure scenarios of a cluster. */
-final class FailureScenarios {
+/**
+ * Enumerates the failure scenarios of a cluster.
+ *
+ * @param links the number of networks between members; 0 if unknown
+ */
+record FailureScenarios(
+    Cluster cluster, int links, SurvivingVotes votes, ServiceFailures serviceFailures) {
   static final String SINGLE_LINK_FAILURE = "the only link between members fails";
 
   /** Node attributes that describe a node's state rather than its location. */
-  private static final Set<String> CONDITIONS =
+  private static final Set<String> STATE_ATTRIBUTES =
       Set.of("standby", "maintenance", "terminate", "shutdown");
-
-  private final Cluster cluster;
-  private final int links;
-  private final SurvivingVotes votes;
-  private final ServiceFailures serviceFailures;
-
-  /**
-   * Creates the scenarios for a cluster.
-   *
-   * @param links the number of networks between members; 0 if unknown
-   */
-  FailureScenarios(
-      Cluster cluster, int links, SurvivingVotes votes, ServiceFailures serviceFailures) {
-    this.cluster = cluster;
-    this.links = links;
-    this.votes = votes;
-    this.serviceFailures = serviceFailures;
-  }
 
   /** Returns the scenarios that require two simultaneous failures of the same kind. */
   List<FailureCase> doubleFailures() {
@@ -44,7 +32,7 @@ final class FailureScenarios {
       failures.addAll(votes.partitionScenarios("both links between members fail"));
     }
     if (votes.nodes().size() > 2) {
-      failures.add(SurvivingVotes.lost("quorum is lost"));
+      failures.add(SurvivingVotes.quorumLoss("quorum is lost"));
     }
     return failures;
   }
@@ -53,10 +41,7 @@ final class FailureScenarios {
   List<FailureCase> all() {
     List<FailureCase> failures = new ArrayList<>();
     List<String> nodes = votes.nodes();
-    nodes.forEach(
-        node ->
-            failures.add(
-                FailureCase.ofPowerFailure("node " + node + " loses power", Set.of(node))));
+    nodes.forEach(node -> failures.add(powerFailure("node " + node, Set.of(node))));
     nodes.forEach(node -> failures.add(standby(node)));
     if (links == 1) {
       failures.addAll(votes.partitionScenarios(SINGLE_LINK_FAILURE));
@@ -66,9 +51,7 @@ final class FailureScenarios {
           FailureCase.ofNodes(
               "the witness fails", Set.of(SurvivingVotes.WITNESS), (cib, request) -> {}));
     }
-    failureDomains()
-        .forEach(
-            (place, all) -> failures.add(FailureCase.ofPowerFailure(place + " loses power", all)));
+    failureDomains().forEach((domain, all) -> failures.add(powerFailure(domain, all)));
     PingTargets.of(cluster).forEach(targets -> failures.addAll(targets.failures(nodes)));
     fenceDevices().forEach(device -> failures.add(withoutDevice(device)));
     failures.addAll(serviceFailures.all());
@@ -88,23 +71,27 @@ final class FailureScenarios {
    * share an attribute value.
    */
   private Map<String, Set<String>> failureDomains() {
-    Map<String, Set<String>> places = new TreeMap<>();
+    Map<String, Set<String>> domains = new TreeMap<>();
     List<String> online = votes.nodes();
     Element section = cluster.cib.getOrCreateChild("configuration").getOrCreateChild("nodes");
     for (Element node : section.children("node")) {
       for (Element set : node.children("instance_attributes")) {
         for (Element pair : set.children("nvpair")) {
           String name = pair.get("name", "");
-          if (!CONDITIONS.contains(name) && online.contains(node.get("uname"))) {
-            places
+          if (!STATE_ATTRIBUTES.contains(name) && online.contains(node.get("uname"))) {
+            domains
                 .computeIfAbsent(name + " " + pair.get("value"), place -> new TreeSet<>())
                 .add(node.get("uname"));
           }
         }
       }
     }
-    places.values().removeIf(nodes -> nodes.size() < 2 || nodes.size() == online.size());
-    return places;
+    domains.values().removeIf(nodes -> nodes.size() < 2 || nodes.size() == online.size());
+    return domains;
+  }
+
+  private static FailureCase powerFailure(String subject, Set<String> nodes) {
+    return FailureCase.ofPowerFailure(subject + " loses power", nodes);
   }
 
   private static FailureCase standby(String node) {
@@ -117,10 +104,9 @@ final class FailureScenarios {
   }
 
   private List<String> fenceDevices() {
-    return cluster.resources.stream()
-        .flatMap(resource -> resource.primitives().stream())
+    return cluster.primitives().stream()
         .filter(primitive -> primitive.config.fenceDevice())
-        .map(primitive -> ServiceLocations.name(primitive.id))
+        .map(primitive -> InstanceIds.stripInstanceNumber(primitive.id))
         .distinct()
         .toList();
   }
@@ -130,19 +116,16 @@ final class FailureScenarios {
         "fence device " + device + " fails",
         Set.of(device),
         Set.of(),
-        (cib, request) ->
-            cib.child("configuration")
-                .walk(
-                    element -> {
-                      if (element.is("primitive") && device.equals(element.id())) {
-                        element
-                            .add(new Element("meta_attributes").set("id", device + "-lost"))
-                            .add(
-                                new Element("nvpair")
-                                    .set("id", device + "-lost-role")
-                                    .set("name", "target-role")
-                                    .set("value", "Stopped"));
-                      }
-                    }));
+        (cib, request) -> disable(device, cib));
+  }
+
+  private static void disable(String device, Element cib) {
+    for (Element primitive : cib.child("configuration").descendants("primitive")) {
+      if (device.equals(primitive.id())) {
+        Element meta = primitive.add(new Element("meta_attributes").set("id", device + "-lost"));
+        Element pair = meta.add(new Element("nvpair").set("id", device + "-lost-role"));
+        pair.set("name", "target-role").set("value", "Stopped");
+      }
+    }
   }
 }

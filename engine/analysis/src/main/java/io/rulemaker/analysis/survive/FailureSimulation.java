@@ -4,6 +4,7 @@ import io.rulemaker.analysis.simulate.Simulation;
 import io.rulemaker.analysis.simulate.SimulationListener;
 import io.rulemaker.analysis.simulate.SimulationRequest;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.SchedulerSession;
@@ -34,16 +35,14 @@ final class FailureSimulation implements SimulationListener {
   private final long now;
   private final EstimatedDurations durations;
 
+  // Times in seconds since the failure, by service.
   private final Map<String, Double> stopped = new HashMap<>();
-  private final Map<String, Double> back = new HashMap<>();
-
-  /**
-   * The time at which a recovered service stopped again. {@code additionalDowntime} holds the
-   * resulting additional downtime.
-   */
+  private final Map<String, Double> recovered = new HashMap<>();
   private final Map<String, Double> stoppedAgain = new HashMap<>();
 
+  /** The downtime of each service after its first recovery, in seconds. */
   private final Map<String, Double> additionalDowntime = new HashMap<>();
+
   private final Set<String> stoppedOn = new HashSet<>();
   private final Set<String> needed = new HashSet<>();
   private final Map<String, Double> fenced = new HashMap<>();
@@ -70,10 +69,8 @@ final class FailureSimulation implements SimulationListener {
   /**
    * Simulates a failure, continuing from the end of any earlier run.
    *
-   * @param session the scheduler session
    * @param cib the CIB, which is modified in place
    * @param observed the cluster as observed from that CIB
-   * @param failure the failure
    * @return the nodes of each service afterwards; see {@link ServiceLocations}
    */
   Map<String, Set<String>> run(
@@ -83,7 +80,7 @@ final class FailureSimulation implements SimulationListener {
     failure.effect().apply(cib, request);
     this.failure = failure;
     request.failingOperations().forEach(each -> failing.add(each.split("=")[0]));
-    Simulation simulation = new Simulation(session, request, this, now);
+    Simulation simulation = new Simulation(session, request, List.of(this), now);
     Optional<Cluster> cluster = Optional.of(simulation.begin(cib, observed));
     Map<String, Set<String>> services = Map.of();
     for (int i = 0; i <= MAX_TRANSITIONS && cluster.isPresent(); i++) {
@@ -95,7 +92,7 @@ final class FailureSimulation implements SimulationListener {
 
   @Override
   public void decided(Decision decision) {
-    FenceDeviceCoverage reach = new FenceDeviceCoverage(decision.cluster());
+    FenceDeviceCoverage coverage = new FenceDeviceCoverage(decision.cluster());
     Map<Integer, List<ActionHead>> inputs = new HashMap<>();
     for (Synapse synapse : decision.graph().synapses()) {
       inputs.put(synapse.action().id(), synapse.inputs());
@@ -113,39 +110,38 @@ final class FailureSimulation implements SimulationListener {
           double end = begin + durations.of(action, failure);
           ends.put(action.id(), end);
           clock = Math.max(clock, end);
-          boolean works = !fails(action);
-          // the service is down whether or not its stop succeeded
-          if (works || action.is(Task.STOP)) {
-            note(action, begin, end, reach, decision.cluster());
+          boolean succeeds = !fails(action);
+          // The service is down whether or not its stop succeeded.
+          if (succeeds || action.is(Task.STOP)) {
+            record(action, begin, end, coverage, decision.cluster());
           }
-          return works;
+          return succeeds;
         });
   }
 
   private boolean fails(GraphAction action) {
     return action.isResourceOperation()
         && action.primitive() != null
-        && failing.contains(
-            ServiceLocations.name(action.primitive().id())
-                + "_"
-                + action.task()
-                + "_0@"
-                + action.node());
+        && failing.contains(service(action) + "_" + action.task() + "_0@" + action.node());
   }
 
-  private void note(
-      GraphAction action, double begin, double end, FenceDeviceCoverage reach, Cluster cluster) {
+  private static String service(GraphAction action) {
+    return InstanceIds.stripInstanceNumber(action.primitive().id());
+  }
+
+  private void record(
+      GraphAction action, double begin, double end, FenceDeviceCoverage coverage, Cluster cluster) {
     if (action.is(Task.STONITH)) {
       Node node = cluster.nodes.named(action.node());
       if (node != null && !"on".equals(action.meta().get("stonith_action"))) {
         // Fencing a guest is only a pseudo-action: the guest went down with its host.
         fenced.merge(node.name, action.isPseudo() ? 0 : begin, Math::min);
-        if (action.isFencing() && reach.isUnfenceable(node)) {
+        if (action.isFencing() && coverage.isUnfenceable(node)) {
           unfenceable.add(node.name);
         }
       }
     } else if (action.isResourceOperation() && action.primitive() != null) {
-      String name = ServiceLocations.name(action.primitive().id());
+      String name = service(action);
       if (!action.is(Task.STOP)) {
         needed.add(action.node());
       }
@@ -154,15 +150,13 @@ final class FailureSimulation implements SimulationListener {
         case DEMOTE -> stops(ServiceLocations.promoted(name), action.node(), begin);
         case START -> starts(name, end);
         case PROMOTE -> starts(ServiceLocations.promoted(name), end);
-        default -> {
-          // These tasks interrupt no service.
-        }
+        default -> {} // Other tasks interrupt no service.
       }
     }
   }
 
   private void stops(String service, String node, double begin) {
-    (back.containsKey(service) ? stoppedAgain : stopped).merge(service, begin, Math::min);
+    (recovered.containsKey(service) ? stoppedAgain : stopped).merge(service, begin, Math::min);
     stoppedOn.add(service + "@" + node);
   }
 
@@ -171,7 +165,7 @@ final class FailureSimulation implements SimulationListener {
     if (again != null) {
       additionalDowntime.merge(service, end - again, Double::sum);
     } else {
-      back.merge(service, end, Math::min);
+      recovered.merge(service, end, Math::min);
     }
   }
 
@@ -212,7 +206,7 @@ final class FailureSimulation implements SimulationListener {
     for (String node : before) {
       from = Math.min(from, fenced.getOrDefault(node, clock));
     }
-    return Math.max(0, back.getOrDefault(service, clock) - from)
+    return Math.max(0, recovered.getOrDefault(service, clock) - from)
         + additionalDowntime.getOrDefault(service, 0.0);
   }
 }

@@ -1,6 +1,7 @@
 package io.rulemaker.analysis.survive;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.NodeTable;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -24,10 +26,11 @@ import java.util.stream.Stream;
  * Each part is named after one of its resources.
  */
 final class IndependentParts {
-  private static final List<String> NAMING = List.of("rsc", "with-rsc", "first", "then");
+  private static final List<String> REFERENCE_ATTRIBUTES =
+      List.of("rsc", "with-rsc", "first", "then");
 
   private final Element cib;
-  private final boolean one;
+  private final boolean singlePart;
   private final Map<String, String> parents = new HashMap<>();
   private final Map<String, Set<String>> onNodes = new HashMap<>();
   private final Map<String, List<String>> services = new HashMap<>();
@@ -51,12 +54,12 @@ final class IndependentParts {
   IndependentParts(
       Cluster cluster, Element cib, Collection<String> running, Collection<List<String>> together) {
     this.cib = cib;
-    this.one = isOne(cluster);
+    this.singlePart = isSinglePart(cluster);
     Element configuration = cib.getOrCreateChild("configuration");
     for (Element top : configuration.getOrCreateChild("resources").children()) {
       top.walk(child -> connect(top.id(), child.get("template")));
       top.walk(child -> connect(top.id(), resourceId(child)));
-      connect(one ? "" : top.id(), top.id());
+      connect(singlePart ? "" : top.id(), top.id());
     }
     for (Element tag : configuration.getOrCreateChild("tags").children()) {
       tag.children().forEach(child -> connect(tag.id(), child.id()));
@@ -83,15 +86,10 @@ final class IndependentParts {
       services.computeIfAbsent(part, key -> new ArrayList<>()).add(name);
     }
     for (Element state : cib.getOrCreateChild("status").children("node_state")) {
-      Map<String, List<Element>> ofNode = new HashMap<>();
-      state.walk(
-          child -> {
-            if (child.is("lrm_resource")) {
-              String part = one ? part("") : part(ServiceLocations.name(child.id()));
-              ofNode.computeIfAbsent(part, key -> new ArrayList<>()).add(child);
-            }
-          });
-      histories.put(state, ofNode);
+      histories.put(
+          state,
+          state.descendants("lrm_resource").stream()
+              .collect(Collectors.groupingBy(this::partOfHistory)));
     }
     // Compress all paths now, so that concurrent lookups only read the map.
     List.copyOf(parents.keySet()).forEach(this::part);
@@ -102,45 +100,37 @@ final class IndependentParts {
   }
 
   /** Returns whether any resource may affect any other, so that all of them form a single part. */
-  private static boolean isOne(Cluster cluster) {
-    boolean[] any = {
-      cluster.policies.user().isPresent()
-          || cluster.options().placementStrategy != Options.Placement.DEFAULT
-          || cluster.nodes.stream().anyMatch(node -> node.remote)
-          || cluster.resources.stream()
-              .flatMap(resource -> resource.primitives().stream())
-              .anyMatch(IndependentParts::movesForBalance)
-    };
-    // A failure that puts a node in standby moves all its resources.
-    cluster
-        .cib
-        .getOrCreateChild("configuration")
-        .walk(
-            child ->
-                any[0] |=
-                    "standby".equals(child.get("on-fail"))
-                        || "on-fail".equals(child.get("name"))
-                            && "standby".equals(child.get("value")));
-    return any[0];
+  private static boolean isSinglePart(Cluster cluster) {
+
+    List<Element> configured = new ArrayList<>();
+    cluster.cib.getOrCreateChild("configuration").walk(configured::add);
+    return cluster.policies.user().isPresent()
+        || cluster.options().placementStrategy != Options.Placement.DEFAULT
+        || cluster.nodes.stream().anyMatch(node -> node.remote)
+        || cluster.primitives().stream().anyMatch(IndependentParts::movesForBalance)
+        || configured.stream().anyMatch(IndependentParts::isOnFailStandby);
   }
 
-  /**
-   * Returns whether the primitive's placement is decided only by the number of resources on each
-   * node.
-   */
+  /** Matches {@code on-fail=standby}, with which one failure moves all resources of a node. */
+  private static boolean isOnFailStandby(Element element) {
+    return "standby".equals(element.get("on-fail"))
+        || "on-fail".equals(element.get("name")) && "standby".equals(element.get("value"));
+  }
+
+  private String partOfHistory(Element history) {
+    return part(singlePart ? "" : InstanceIds.stripInstanceNumber(history.id()));
+  }
+
+  /** Returns whether only the number of resources on each node decides the placement. */
   private static boolean movesForBalance(Primitive primitive) {
     Node chosen = primitive.placement.assigned();
     NodeTable table = primitive.placement.allowed();
-    return ServiceLocations.counts(primitive)
+    return ServiceLocations.isService(primitive)
         && chosen != null
         && primitive.placement.assignedScore() == 0
         && table.nodes().stream()
-            .anyMatch(
-                node ->
-                    node != chosen
-                        && node.available()
-                        && table.contains(node)
-                        && table.score(node) == 0);
+            .filter(node -> node != chosen && node.available())
+            .anyMatch(node -> table.contains(node) && table.score(node) == 0);
   }
 
   private static String resourceId(Element element) {
@@ -150,10 +140,7 @@ final class IndependentParts {
     };
   }
 
-  /**
-   * Returns the resources, tags and templates that a constraint refers to; none if it uses a
-   * pattern.
-   */
+  /** Returns the resources, tags and templates that a constraint names; none for a pattern. */
   private static List<String> named(Element constraint) {
     List<String> names = new ArrayList<>();
     constraint.walk(
@@ -161,7 +148,10 @@ final class IndependentParts {
           if (child.is("resource_ref")) {
             names.add(child.id());
           }
-          NAMING.stream().map(child::get).filter(name -> name != null).forEach(names::add);
+          REFERENCE_ATTRIBUTES.stream()
+              .map(child::get)
+              .filter(name -> name != null)
+              .forEach(names::add);
         });
     return names;
   }
@@ -172,6 +162,7 @@ final class IndependentParts {
     }
   }
 
+  /** Returns the part of an id: its root in the union-find forest. */
   private String part(String id) {
     String last = id;
     for (String next = parents.get(last); next != null && !next.equals(last); ) {
@@ -186,7 +177,7 @@ final class IndependentParts {
 
   /** Returns the parts that a failure affects directly. */
   Set<String> partsAffectedBy(FailureCase failure) {
-    if (one || failure.affectedNodes().contains(FailureCase.EVERYWHERE)) {
+    if (singlePart || failure.affectedNodes().contains(FailureCase.EVERYWHERE)) {
       return all; // with a single part, even moving a fence device may displace a service
     }
     Set<String> affected = on(failure.nodes());

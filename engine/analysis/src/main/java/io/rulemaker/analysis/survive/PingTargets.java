@@ -1,12 +1,12 @@
 package io.rulemaker.analysis.survive;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.Integers;
 import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.scheduler.config.Parameters;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Primitive;
-import io.rulemaker.scheduler.model.Resource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -17,37 +17,27 @@ import java.util.Set;
  * The hosts that an {@code ocf:pacemaker:ping} resource pings, and the node attribute that records
  * how many of them a node can reach.
  *
- * @param resource the ping resource
  * @param attribute the name of the node attribute
  * @param multiplier the value added for each reachable host
  */
 record PingTargets(String resource, String attribute, int multiplier, List<String> hosts) {
 
-  PingTargets {
-    hosts = List.copyOf(hosts);
-  }
-
   /** Returns the targets of all ping resources in a cluster. */
   static List<PingTargets> of(Cluster cluster) {
-    List<PingTargets> all = new ArrayList<>();
-    for (Resource top : cluster.resources) {
-      for (Primitive primitive : top.primitives()) {
-        if ("ping".equals(primitive.config.agent().type())
-            && "pacemaker".equals(primitive.config.agent().provider())) {
-          Map<String, String> parameters = Parameters.of(cluster, primitive, null);
-          PingTargets targets =
-              new PingTargets(
-                  ServiceLocations.name(primitive.id),
-                  parameters.getOrDefault("name", "pingd"),
-                  Integers.parse(parameters.get("multiplier"), 1),
-                  List.of(parameters.getOrDefault("host_list", "").trim().split("\\s+")));
-          if (!all.contains(targets)) {
-            all.add(targets);
-          }
-        }
-      }
-    }
-    return all;
+    return cluster.primitives().stream()
+        .filter(primitive -> "ping".equals(primitive.config.agent().type()))
+        .filter(primitive -> "pacemaker".equals(primitive.config.agent().provider()))
+        .map(primitive -> of(primitive, Parameters.of(cluster, primitive, null)))
+        .distinct()
+        .toList();
+  }
+
+  private static PingTargets of(Primitive primitive, Map<String, String> parameters) {
+    return new PingTargets(
+        InstanceIds.stripInstanceNumber(primitive.id),
+        parameters.getOrDefault("name", "pingd"),
+        Integers.parse(parameters.get("multiplier"), 1),
+        List.of(parameters.getOrDefault("host_list", "").trim().split("\\s+")));
   }
 
   /** Sets the number of hosts that the given nodes can reach. */

@@ -1,6 +1,5 @@
 package io.rulemaker.analysis.survive;
 
-import io.rulemaker.cib.Element;
 import io.rulemaker.cib.crmsh.CrmshLoader;
 import io.rulemaker.cib.edit.ConfigurationEdit;
 import io.rulemaker.cib.edit.EditException;
@@ -14,6 +13,7 @@ import io.rulemaker.scheduler.model.Resource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 
 /**
  * A small change that may reduce the impact of a failure. It is suggested only if a simulation
@@ -25,15 +25,6 @@ import java.util.Map;
  *     once
  */
 record Remedy(String command, String service, Change change) {
-
-  Remedy(String command, Change change) {
-    this(command, null, change);
-  }
-
-  /** Creates a remedy from a {@code configure} statement. */
-  private static Remedy configure(String statement) {
-    return new Remedy("configure " + statement, edit -> applyStatement(statement, edit));
-  }
 
   private static void applyStatement(String statement, ConfigurationEdit edit)
       throws EditException {
@@ -58,85 +49,76 @@ record Remedy(String command, String service, Change change) {
    */
   static List<Remedy> of(Cluster cluster, Map<String, String> unmonitored) {
     List<Remedy> remedies = new ArrayList<>();
-    List<String> monitors =
-        unmonitored.values().stream().map(each -> "monitor " + each + " 11s").toList();
-    Change monitored =
+    Change addMonitors =
         edit -> {
-          for (String monitor : monitors) {
-            applyStatement(monitor, edit);
+          for (String target : unmonitored.values()) {
+            applyStatement("monitor " + target + " 11s", edit);
           }
         };
     unmonitored.forEach(
-        (service, what) ->
-            remedies.add(new Remedy("configure monitor " + what + " 11s", service, monitored)));
+        (service, target) ->
+            remedies.add(new Remedy("configure monitor " + target + " 11s", service, addMonitors)));
+    BiConsumer<String, Change> general =
+        (command, change) -> remedies.add(new Remedy(command, null, change));
+    addPlacementRemedies(cluster, general);
+    addFencingRemedies(cluster, general);
+    return remedies;
+  }
+
+  private static void addPlacementRemedies(Cluster cluster, BiConsumer<String, Change> add) {
     for (Node node : cluster.nodes) {
+      String name = node.name;
       if (node.standby() && !node.standbyOnFail()) {
-        remedies.add(
-            new Remedy(
-                "node online " + node.name,
-                edit -> edit.nodeAttribute(node.name, "standby", null)));
+        add.accept("node online " + name, edit -> edit.nodeAttribute(name, "standby", null));
       }
       if (node.maintenance()) {
-        remedies.add(
-            new Remedy(
-                "node ready " + node.name,
-                edit -> edit.nodeAttribute(node.name, "maintenance", null)));
+        add.accept("node ready " + name, edit -> edit.nodeAttribute(name, "maintenance", null));
       }
     }
-    Element constraints =
-        cluster.cib.getOrCreateChild("configuration").getOrCreateChild("constraints");
-    constraints.children("rsc_location").stream()
-        .filter(each -> String.valueOf(each.id()).startsWith("cli-"))
+    cluster.cib.descendants("rsc_location").stream()
+        .filter(each -> each.get("id", "").startsWith("cli-"))
         .map(each -> each.get("rsc"))
         .distinct()
-        .forEach(
-            rsc ->
-                remedies.add(new Remedy("resource clear " + rsc, edit -> edit.clear(rsc, null))));
+        .forEach(rsc -> add.accept("resource clear " + rsc, edit -> edit.clear(rsc, null)));
     for (Resource resource : cluster.resources) {
       if (resource instanceof Clone && !"true".equals(resource.config.meta("interleave"))) {
-        remedies.add(
-            new Remedy(
-                "resource meta " + resource.id + " interleave=true",
-                edit -> edit.meta(resource.id, "interleave", "true")));
+        add.accept(
+            "resource meta " + resource.id + " interleave=true",
+            edit -> edit.meta(resource.id, "interleave", "true"));
       }
     }
     for (List<String> disk : SharedDisks.of(cluster)) {
-      String pair = disk.get(1) + " " + disk.get(0);
-      remedies.add(configure("colocation " + pair.replace(" ", "-with-") + " inf: " + pair));
+      String statement =
+          "colocation %1$s-with-%2$s inf: %1$s %2$s".formatted(disk.get(1), disk.get(0));
+      add.accept("configure " + statement, edit -> applyStatement(statement, edit));
     }
-    FenceDeviceCoverage reach = new FenceDeviceCoverage(cluster);
+  }
+
+  private static void addFencingRemedies(Cluster cluster, BiConsumer<String, Change> add) {
+    FenceDeviceCoverage coverage = new FenceDeviceCoverage(cluster);
     List<String> uncovered =
         cluster.nodes.stream()
-            .filter(node -> !node.remote && reach.isUnfenceable(node))
+            .filter(node -> !node.remote && coverage.isUnfenceable(node))
             .map(node -> node.name)
             .toList();
     for (Resource resource : cluster.resources) {
       String hosts = hosts(cluster, resource);
-      if (!uncovered.isEmpty()
-          && hosts.contains(",")) { // a device with a single host cannot fence other hosts
+      // A device with a single host cannot fence other hosts.
+      if (!uncovered.isEmpty() && hosts.contains(",")) {
         String all = hosts + "," + String.join(",", uncovered);
-        remedies.add(
-            new Remedy(
-                "resource param " + resource.id + " pcmk_host_list=" + all,
-                edit -> edit.parameter(resource.id, "pcmk_host_list", all)));
+        add.accept(
+            "resource param " + resource.id + " pcmk_host_list=" + all,
+            edit -> edit.parameter(resource.id, "pcmk_host_list", all));
       }
     }
     if (!cluster.options().fencingEnabled
-        && cluster.resources.stream()
-            .flatMap(resource -> resource.primitives().stream())
-            .anyMatch(primitive -> primitive.config.fenceDevice())) {
-      remedies.add(
-          new Remedy(
-              "property set stonith-enabled=true",
-              edit -> edit.property("stonith-enabled", "true")));
+        && cluster.primitives().stream().anyMatch(primitive -> primitive.config.fenceDevice())) {
+      add.accept(
+          "property set stonith-enabled=true", edit -> edit.property("stonith-enabled", "true"));
     }
-    return remedies;
   }
 
-  /**
-   * Returns the comma-separated host list of a fence device, or an empty string for other
-   * resources.
-   */
+  /** Returns the comma-separated host list of a fence device; empty for other resources. */
   private static String hosts(Cluster cluster, Resource resource) {
     return resource instanceof Primitive device && device.config.fenceDevice()
         ? Parameters.of(cluster, device, null)

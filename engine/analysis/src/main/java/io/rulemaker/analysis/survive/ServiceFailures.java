@@ -2,12 +2,12 @@ package io.rulemaker.analysis.survive;
 
 import io.rulemaker.analysis.simulate.SimulationRequest;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.Score;
 import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
-import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -17,10 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/**
- * Enumerates the failure scenarios of individual services, and determines whether a monitor detects
- * them.
- */
+/** Enumerates the failure scenarios of services, and finds those that no monitor detects. */
 final class ServiceFailures {
   /** The key fragment for a recurring monitor. The interval is arbitrary. */
   private static final String MONITOR = "_monitor_10000@";
@@ -32,9 +29,7 @@ final class ServiceFailures {
   private final Map<String, Set<String>> services;
   private final List<String> nodes;
 
-  /**
-   * For each service, the running instance that is made to fail: a promoted one if there is any.
-   */
+  /** For each service, the running instance that is made to fail: a promoted one if possible. */
   private final Map<String, Primitive> running = new TreeMap<>();
 
   private final Map<String, String> unmonitored = new TreeMap<>();
@@ -49,12 +44,10 @@ final class ServiceFailures {
     this.cluster = cluster;
     this.services = services;
     this.nodes = nodes;
-    for (Resource top : cluster.resources) {
-      for (Primitive primitive : top.primitives()) {
-        if (!primitive.seen.activeOn.isEmpty()) {
-          String name = ServiceLocations.name(primitive.id);
-          running.merge(name, primitive, (one, next) -> isPromoted(next) ? next : one);
-        }
+    for (Primitive primitive : cluster.primitives()) {
+      if (!primitive.seen.activeOn.isEmpty()) {
+        String name = InstanceIds.stripInstanceNumber(primitive.id);
+        running.merge(name, primitive, (one, next) -> isPromoted(next) ? next : one);
       }
     }
     Map<String, List<Element>> histories = histories(cluster.cib);
@@ -83,12 +76,9 @@ final class ServiceFailures {
   private static Map<String, List<Element>> histories(Element cib) {
     Map<String, List<Element>> histories = new HashMap<>();
     for (Element state : cib.getOrCreateChild("status").children("node_state")) {
-      state.walk(
-          each -> {
-            if (each.is("lrm_resource")) {
-              histories.put(each.id() + "@" + state.get("uname"), each.children());
-            }
-          });
+      for (Element history : state.descendants("lrm_resource")) {
+        histories.put(history.id() + "@" + state.get("uname"), history.children());
+      }
     }
     return histories;
   }
@@ -115,7 +105,7 @@ final class ServiceFailures {
     List<FailureCase> failures = new ArrayList<>();
     for (String name : services.keySet()) {
       if (!name.contains(" ")) {
-        failures.add(once(name));
+        failures.add(singleFailure(name));
         if (!unmonitored.containsKey(name)) {
           failures.add(permanentFailure(name));
           failures.add(hanging(name));
@@ -125,15 +115,15 @@ final class ServiceFailures {
     return failures;
   }
 
-  private FailureCase once(String service) {
+  private FailureCase singleFailure(String service) {
     return FailureCase.ofServices(
         "resource " + service + " fails once",
-        both(service),
+        withPromotedRole(service),
         Set.of(),
         (cib, request) -> fail(service, cib, request));
   }
 
-  private static Set<String> both(String service) {
+  private static Set<String> withPromotedRole(String service) {
     return Set.of(service, ServiceLocations.promoted(service));
   }
 
@@ -143,41 +133,38 @@ final class ServiceFailures {
     return new FailureCase(
         remote ? "node " + service + " loses power" : "resource " + service + " fails permanently",
         remote ? Set.of(service) : Set.of(),
-        both(service),
-        both(service),
+        withPromotedRole(service),
+        withPromotedRole(service),
         Set.of(),
         Set.of(),
         (cib, request) -> {
           fail(service, cib, request);
-          for (Node node : cluster.nodes) {
-            request.failingOperations().add(service + "_start_0@" + node.name + "=1");
-          }
+          failEverywhere(service + "_start_0", request);
           banRemainingNodes(service, cib);
         });
   }
 
-  /**
-   * Returns the scenario in which a service fails and its stop hangs, which causes the node to be
-   * fenced.
-   */
+  /** Returns the scenario in which a service fails and its stop hangs, so its node is fenced. */
   private FailureCase hanging(String service) {
     return FailureCase.ofServices(
         "resource " + service + " fails and its stop hangs",
-        both(service),
+        withPromotedRole(service),
         Set.of(EstimatedDurations.key(service, "stop")),
         (cib, request) -> {
           fail(service, cib, request);
-          for (Node node : cluster.nodes) {
-            request.failingOperations().add(service + "_stop_0@" + node.name + "=1");
-          }
+          failEverywhere(service + "_stop_0", request);
         });
+  }
+
+  private void failEverywhere(String key, SimulationRequest request) {
+    cluster.nodes.forEach(node -> request.failingOperations().add(key + "@" + node.name + "=1"));
   }
 
   private void fail(String service, Element cib, SimulationRequest request) {
     Primitive primitive = running.get(service);
     Node node = primitive.seen.activeOn.get(0);
     if (node.remote) {
-      enter(cib, node);
+      addRemoteNode(cib, node);
     }
     request.injections().operations().add(primitive.historyId() + MONITOR + node.name + "=7");
   }
@@ -207,11 +194,8 @@ final class ServiceFailures {
     }
   }
 
-  /**
-   * Adds a remote node to the configuration, because an injection would treat an unlisted node as a
-   * new member.
-   */
-  private static void enter(Element cib, Node node) {
+  /** Configures a remote node, because an injection treats an unlisted node as a new member. */
+  private static void addRemoteNode(Element cib, Node node) {
     Element nodes = cib.getOrCreateChild("configuration").getOrCreateChild("nodes");
     if (nodes.children("node").stream().noneMatch(each -> node.name.equals(each.get("uname")))) {
       nodes.add(

@@ -1,9 +1,9 @@
 package io.rulemaker.analysis.survive;
 
+import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
-import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
 import java.util.Map;
 import java.util.Set;
@@ -20,20 +20,18 @@ public final class ServiceLocations {
    */
   public static Map<String, Set<String>> of(Cluster cluster) {
     Map<String, Set<String>> places = new TreeMap<>();
-    for (Resource top : cluster.resources) {
-      for (Primitive primitive : top.primitives()) {
-        if (!counts(primitive) || primitive.hasFailed()) {
-          continue;
+    for (Primitive primitive : cluster.primitives()) {
+      if (!isService(primitive) || primitive.hasFailed()) {
+        continue;
+      }
+      String name = InstanceIds.stripInstanceNumber(primitive.id);
+      for (Node node : primitive.seen.activeOn) {
+        if (!node.online()) {
+          continue; // The node is lost but not yet fenced.
         }
-        String name = name(primitive.id);
-        for (Node node : primitive.seen.activeOn) {
-          if (!node.online()) {
-            continue; // lost but not yet fenced
-          }
-          places.computeIfAbsent(name, each -> new TreeSet<>()).add(node.name);
-          if (primitive.role() == Role.PROMOTED) {
-            places.computeIfAbsent(promoted(name), each -> new TreeSet<>()).add(node.name);
-          }
+        places.computeIfAbsent(name, each -> new TreeSet<>()).add(node.name);
+        if (primitive.role() == Role.PROMOTED) {
+          places.computeIfAbsent(promoted(name), each -> new TreeSet<>()).add(node.name);
         }
       }
     }
@@ -50,36 +48,22 @@ public final class ServiceLocations {
     if (cluster.options().stopAllResources) {
       return wanted;
     }
-    for (Resource top : cluster.resources) {
-      for (Primitive primitive : top.primitives()) {
-        Role requested = primitive.config.requestedRole();
-        if (counts(primitive) && primitive.isManaged() && requested != Role.STOPPED) {
-          wanted.add(name(primitive.id));
-          if (primitive.config.promotable() && requested == null) {
-            wanted.add(promoted(name(primitive.id)));
-          }
+    for (Primitive primitive : cluster.primitives()) {
+      Role requested = primitive.config.requestedRole();
+      if (isService(primitive) && primitive.isManaged() && requested != Role.STOPPED) {
+        String name = InstanceIds.stripInstanceNumber(primitive.id);
+        wanted.add(name);
+        if (primitive.config.promotable() && requested == null) {
+          wanted.add(promoted(name));
         }
       }
     }
     return wanted;
   }
 
-  /**
-   * Returns whether the primitive is a service. Fence devices and the implicit resources of bundles
-   * are not.
-   */
-  static boolean counts(Primitive primitive) {
+  /** Returns whether a primitive is neither a fence device nor an implicit part of a bundle. */
+  static boolean isService(Primitive primitive) {
     return !primitive.config.internal() && !primitive.config.fenceDevice();
-  }
-
-  /** Returns the service name for an instance id. */
-  public static String name(String instance) {
-    int colon = instance.lastIndexOf(':');
-    boolean numbered =
-        colon >= 0
-            && colon < instance.length() - 1
-            && instance.chars().skip(colon + 1L).allMatch(Character::isDigit);
-    return numbered ? instance.substring(0, colon) : instance;
   }
 
   /** Returns the name of a service in its promoted role. */

@@ -12,18 +12,16 @@ import java.util.Set;
  * @param needed the nodes that ran actions
  */
 record SimulatedFailure(
-    FailureCase loss,
+    FailureCase failure,
     FailureForecast forecast,
     Set<String> parts,
     Set<String> gone,
     Set<String> needed) {
 
-  /**
-   * Merges in the result for the other side of a partition, where the lost nodes are still running.
-   */
-  SimulatedFailure beside(SimulatedFailure other) {
+  /** Merges in the result for the other side of a partition, where the lost nodes still run. */
+  SimulatedFailure mergePartition(SimulatedFailure other) {
     return new SimulatedFailure(
-        loss,
+        failure,
         forecast.withMultipleActive(other.forecast.multipleActive()),
         FailureCase.union(parts, other.parts),
         FailureCase.union(gone, other.gone),

@@ -75,11 +75,11 @@ final class SurvivingVotes {
         winners.add(FailureCase.ofPowerFailure(name + ", and " + winner + " survives", others));
       }
     }
-    return winners.isEmpty() ? List.of(lost(name)) : winners;
+    return winners.isEmpty() ? List.of(quorumLoss(name)) : winners;
   }
 
   /** Returns the scenario in which no member has quorum. */
-  static FailureCase lost(String name) {
+  static FailureCase quorumLoss(String name) {
     return new FailureCase(name, (cib, request) -> cib.set("have-quorum", "0"));
   }
 

@@ -66,7 +66,7 @@ final class IdCheck {
   private void checkTag(Element tag) {
     for (Element reference : tag.children("obj_ref")) {
       String id = reference.id();
-      boolean missing = !known.containsKey(id) && cluster.nodes.ancestorWithId(id) == null;
+      boolean missing = !known.containsKey(id) && cluster.nodes.named(id) == null;
       if (id != null && (missing || id.equals(tag.id()))) {
         String problem = id.equals(tag.id()) ? "is the tag itself" : "does not exist";
         cluster.warn(

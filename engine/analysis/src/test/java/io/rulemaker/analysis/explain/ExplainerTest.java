@@ -98,7 +98,7 @@ class ExplainerTest {
   private static void assertMentions(List<String> lines, String expected) {
     assertTrue(
         lines.stream().anyMatch(line -> line.contains(expected)),
-        () -> "expected [" + expected + "] in\n" + String.join("\n", lines));
+        () -> "expected '" + expected + "' in\n" + String.join("\n", lines));
   }
 
   @Test

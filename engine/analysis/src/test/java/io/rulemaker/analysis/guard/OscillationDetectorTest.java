@@ -226,6 +226,7 @@ class OscillationDetectorTest {
             + " )",
         "DecisionTime( hour >= 0 ) ClusterNode( $node : name, name == \"n2\" )"
       })
+  /** These rules depend on configuration or time and move the service only once. */
   void acceptsPolicyThatConverges(String condition) {
     assertDoesNotThrow(() -> check(condition, "5"));
   }

@@ -44,19 +44,21 @@ class FailureReportTest {
         new RuntimeFacts(links, 2_000, 5_000));
   }
 
-  private static FailureForecast of(List<FailureForecast> forecasts, String loss) {
-    return forecasts.stream().filter(each -> each.failure().equals(loss)).findFirst().orElseThrow();
+  private static FailureForecast of(List<FailureForecast> forecasts, String failure) {
+    return forecasts.stream()
+        .filter(each -> each.failure().equals(failure))
+        .findFirst()
+        .orElseThrow();
   }
 
   @Test
   void forecastsDowntimeForFailoverAfterFencing() throws CibException {
     List<FailureForecast> forecasts = report(FENCED + "location l web 100: n1\n").singles();
     assertTrue(forecasts.stream().allMatch(FailureForecast::survived), forecasts::toString);
-    FailureForecast loss = of(forecasts, "node n1 loses power");
-    // 2 s detection, 5 s fencing and 2 s start: these are defaults, as the history has no timings
-    // yet.
-    assertEquals(Set.of("web"), loss.downtimeSeconds().keySet());
-    assertEquals(9, loss.downtimeSeconds().get("web"), 1);
+    FailureForecast failure = of(forecasts, "node n1 loses power");
+    // The history has no timings, so defaults apply: 2 s detection, 5 s fencing and 2 s start.
+    assertEquals(Set.of("web"), failure.downtimeSeconds().keySet());
+    assertEquals(9, failure.downtimeSeconds().get("web"), 1);
     assertEquals(Set.of(), of(forecasts, "node n2 loses power").downtimeSeconds().keySet());
   }
 
@@ -67,10 +69,10 @@ class FailureReportTest {
         location cli-ban-web-on-n2 web -inf: n2
         location cli-ban-web-on-n3 web -inf: n3
         """;
-    FailureForecast loss = report(FENCED + bans).singles().get(0);
-    assertEquals("node n1 loses power", loss.failure());
-    assertEquals(List.of("web"), loss.stopped());
-    assertEquals("resource clear web", loss.remedy());
+    FailureForecast failure = report(FENCED + bans).singles().get(0);
+    assertEquals("node n1 loses power", failure.failure());
+    assertEquals(List.of("web"), failure.stopped());
+    assertEquals("resource clear web", failure.remedy());
   }
 
   @Test
@@ -85,10 +87,10 @@ class FailureReportTest {
     String text =
         FENCED.replace("fence_x", "fence_x params pcmk_host_list=\"n2 n3\"")
             + "location l web 100: n1\n";
-    FailureForecast loss = of(report(text).singles(), "node n1 loses power");
-    assertEquals(List.of("n1"), loss.unfenceable());
-    assertEquals(List.of("web"), loss.stopped());
-    assertEquals("resource param power pcmk_host_list=n2,n3,n1", loss.remedy());
+    FailureForecast failure = of(report(text).singles(), "node n1 loses power");
+    assertEquals(List.of("n1"), failure.unfenceable());
+    assertEquals(List.of("web"), failure.stopped());
+    assertEquals("resource param power pcmk_host_list=n2,n3,n1", failure.remedy());
     FailureForecast alone =
         of(report(text.replace("n2 n3", "n2")).singles(), "node n1 loses power");
     assertNull(alone.remedy(), "a single-host device cannot fence other hosts");
@@ -106,9 +108,9 @@ class FailureReportTest {
               location l ip 100: n1
               """;
     List<FailureForecast> forecasts = report(text).singles();
-    FailureForecast loss = of(forecasts, "resource ip fails once");
-    assertEquals(List.of("ip"), loss.stopped());
-    assertEquals("configure monitor ip 11s", loss.remedy());
+    FailureForecast failure = of(forecasts, "resource ip fails once");
+    assertEquals(List.of("ip"), failure.stopped());
+    assertEquals("configure monitor ip 11s", failure.remedy());
     FailureForecast promoted = of(forecasts, "resource db fails once");
     assertEquals(
         List.of("db (promoted)"), promoted.stopped(), "its monitor covers only the other role");
@@ -123,17 +125,17 @@ class FailureReportTest {
             + "primitive data %s/data\nprimitive log %s/log\n".formatted(disk, disk)
             + "location l data 100: n1\nlocation m log 100: n1\nlocation o log 50: n2\n"
             + "location p data 50: n3\n";
-    FailureForecast loss = of(report(text).singles(), "node n1 loses power");
-    assertEquals(List.of("data", "log"), loss.multipleActive());
-    assertEquals("configure colocation log-with-data inf: log data", loss.remedy());
+    FailureForecast failure = of(report(text).singles(), "node n1 loses power");
+    assertEquals(List.of("data", "log"), failure.multipleActive());
+    assertEquals("configure colocation log-with-data inf: log data", failure.remedy());
   }
 
   @Test
   void forecastsOutageWhenOnlyLinkFails() throws CibException {
-    FailureForecast loss = report(FENCED, 1).singles().get(0);
-    assertEquals("the only link between members fails", loss.failure());
-    assertEquals(List.of("web"), loss.stopped());
-    assertTrue(loss.advice().contains("a second network"), loss.advice());
+    FailureForecast failure = report(FENCED, 1).singles().get(0);
+    assertEquals("the only link between members fails", failure.failure());
+    assertEquals(List.of("web"), failure.stopped());
+    assertTrue(failure.advice().contains("a second network"), failure.advice());
     assertTrue(report(FENCED, 2).singles().stream().allMatch(FailureForecast::survived));
     FailureForecast both = of(report(FENCED, 2).pairs(), "both links between members fail");
     assertEquals(List.of("web"), both.stopped());
@@ -168,12 +170,14 @@ class FailureReportTest {
     List<SimulatedFailure> singles = report.simulatedFailures();
     for (SimulatedFailure one : singles) {
       for (SimulatedFailure other : singles.subList(singles.indexOf(one) + 1, singles.size())) {
-        FailureForecast put = report.both(one, other);
-        FailureForecast played = report.simulate(one.loss().and(other.loss())).forecast();
-        assertEquals(played.stopped(), put.stopped(), put.failure());
-        assertEquals(played.multipleActive(), put.multipleActive(), put.failure());
+        FailureForecast combined = report.both(one, other);
+        FailureForecast simulated = report.simulate(one.failure().and(other.failure())).forecast();
+        assertEquals(simulated.stopped(), combined.stopped(), combined.failure());
+        assertEquals(simulated.multipleActive(), combined.multipleActive(), combined.failure());
         assertEquals(
-            played.downtimeSeconds().keySet(), put.downtimeSeconds().keySet(), put.failure());
+            simulated.downtimeSeconds().keySet(),
+            combined.downtimeSeconds().keySet(),
+            combined.failure());
       }
     }
   }
@@ -182,9 +186,9 @@ class FailureReportTest {
   void forecastsMultipleActiveWithoutFencing() throws CibException {
     String text =
         NODES + "primitive web ocf:heartbeat:Dummy\n" + UNFENCED + "location l web 100: n1\n";
-    FailureForecast loss = of(report(text).singles(), "node n1 loses power");
-    assertEquals(List.of("web"), loss.multipleActive());
-    assertFalse(loss.survived());
+    FailureForecast failure = of(report(text).singles(), "node n1 loses power");
+    assertEquals(List.of("web"), failure.multipleActive());
+    assertFalse(failure.survived());
   }
 
   @Test
@@ -198,9 +202,9 @@ class FailureReportTest {
               clone filesystems fs
               order dlm-first inf: dlms filesystems
               """;
-    FailureForecast loss = of(report(text).singles(), "resource dlm fails once");
-    assertEquals(List.of("fs"), loss.restarted());
-    assertEquals("resource meta filesystems interleave=true", loss.remedy());
+    FailureForecast failure = of(report(text).singles(), "resource dlm fails once");
+    assertEquals(List.of("fs"), failure.restarted());
+    assertEquals("resource meta filesystems interleave=true", failure.remedy());
   }
 
   @Test
@@ -257,8 +261,8 @@ class FailureReportTest {
                 .replace("node n1", "node n1 attributes rack=a")
                 .replace("node n2", "node n2 attributes rack=a")
             + "property no-quorum-policy=ignore\n";
-    FailureForecast loss = of(report(text).singles(), "rack a loses power");
-    assertTrue(loss.survived(), loss::toString);
+    FailureForecast failure = of(report(text).singles(), "rack a loses power");
+    assertTrue(failure.survived(), failure::toString);
   }
 
   @Test
@@ -269,10 +273,10 @@ class FailureReportTest {
               primitive neighbour ocf:heartbeat:Dummy op monitor interval=10s
               colocation together inf: neighbour web
               """;
-    FailureForecast loss = of(report(text).singles(), "resource web fails and its stop hangs");
-    assertEquals(Set.of("neighbour", "web"), loss.downtimeSeconds().keySet());
+    FailureForecast failure = of(report(text).singles(), "resource web fails and its stop hangs");
+    assertEquals(Set.of("neighbour", "web"), failure.downtimeSeconds().keySet());
     // 40 s stop timeout, 5 s fencing and 2 s start.
-    assertEquals(47, loss.downtimeSeconds().get("web"), 2);
+    assertEquals(47, failure.downtimeSeconds().get("web"), 2);
     String unfenced = text.replace("primitive power stonith:fence_x", "") + UNFENCED;
     FailureForecast held = of(report(unfenced).singles(), "resource web fails and its stop hangs");
     assertEquals(List.of("web"), held.stopped());
@@ -302,9 +306,9 @@ class FailureReportTest {
   /** The lost node runs only the fence device, which then moves to the service's node. */
   @Test
   void rebalancesServiceWithoutStickinessAfterNodeFailure() throws CibException {
-    String loss = "node n1 loses power";
-    assertEquals(Set.of("web"), of(report(FENCED).singles(), loss).downtimeSeconds().keySet());
+    String failure = "node n1 loses power";
+    assertEquals(Set.of("web"), of(report(FENCED).singles(), failure).downtimeSeconds().keySet());
     String held = FENCED + "rsc_defaults resource-stickiness=1\n";
-    assertEquals(Set.of(), of(report(held).singles(), loss).downtimeSeconds().keySet());
+    assertEquals(Set.of(), of(report(held).singles(), failure).downtimeSeconds().keySet());
   }
 }

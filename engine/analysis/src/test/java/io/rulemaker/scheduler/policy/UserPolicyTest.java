@@ -125,7 +125,7 @@ class UserPolicyTest {
   }
 
   @Test
-  void orderDemandMakesStartWait() throws Exception {
+  void policyOrderingDelaysStart() throws Exception {
     Decision decision =
         decide(CIB, rule("new OrderDemand( \"b\", \"a\" )"), new PlacementReasons());
     Action start = start(decision, "a");
@@ -143,7 +143,7 @@ class UserPolicyTest {
   }
 
   @Test
-  void onFailDemandOverridesFailureHandling() throws Exception {
+  void policyOverridesOnFail() throws Exception {
     String failed = CIB.replace("HISTORY", FAILED_MONITOR);
     assertTrue(decide(failed, "", new PlacementReasons()).cluster().resource("a").hasFailed());
     String ignore = rule("new OnFailDemand( \"a\", \"monitor\", \"ignore\" )");
@@ -159,14 +159,14 @@ class UserPolicyTest {
   }
 
   @Test
-  void capacityDemandAffectsPlacement() throws Exception {
+  void policyUtilizationAffectsPlacement() throws Exception {
     String cib = CIB.replace("PLACEMENT", "utilization");
     String demand = rule("new CapacityDemand( \"a\", \"memory\", 4 )");
     assertEquals("n2", nodeOf(decide(cib, demand, new PlacementReasons()), "a"));
   }
 
   @Test
-  void fencingDemandFencesNodeUnlessHeld() throws Exception {
+  void policyFencesNodeUnlessFencingIsOnHold() throws Exception {
     String cib = CIB.replace("FENCING", "true");
     String demand = rule("new FencingDemand( \"n2\", \"smoke\" )");
     Decision fenced = decide(cib, demand, new PlacementReasons());
@@ -177,7 +177,7 @@ class UserPolicyTest {
   }
 
   @Test
-  void warnsAboutFencingDemandWhenFencingIsDisabled() throws Exception {
+  void warnsWhenPolicyRequestsFencingButFencingIsDisabled() throws Exception {
     Decision decision =
         decide(
             CIB.replace("FENCING", "false"),
@@ -193,7 +193,7 @@ class UserPolicyTest {
   }
 
   @Test
-  void quorumDemandOverridesNoQuorumPolicy() throws Exception {
+  void policyOverridesNoQuorumPolicy() throws Exception {
     String cib = CIB.replace("have-quorum=\"1\"", "have-quorum=\"0\"");
     assertTrue(!start(decide(cib, "", new PlacementReasons()), "a").runnable());
     String ignore = rule("new QuorumDemand( \"ignore\" )");
