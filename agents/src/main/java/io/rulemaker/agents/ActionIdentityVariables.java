@@ -7,14 +7,14 @@ import java.util.Map;
 
 /**
  * Identifies to an agent the action that it is executing: {@code OCF_RESKEY_CRM_meta_epoch} is the
- * leader's epoch, and {@code OCF_RESKEY_CRM_meta_transition_key} identifies the action and its
+ * leader's term, and {@code OCF_RESKEY_CRM_meta_transition_key} identifies the action and its
  * transition (L-14). The pair is unique per action, so an agent can distinguish a duplicate from a
  * new action.
  */
 public final class ActionIdentityVariables {
   private ActionIdentityVariables() {}
 
-  /** Returns the action's request with the epoch and transition key added as meta attributes. */
+  /** Returns the action's request with the term and transition key added as meta attributes. */
   public static OperationRequest marked(PerformOperation action) {
     OperationRequest request = action.request();
     Map<String, String> meta = new HashMap<>(request.meta());

@@ -12,16 +12,11 @@ final class AgentEnvironment {
   /** Prefix of the line on standard error that becomes the exit reason. */
   static final String REASON_PREFIX = "ocf-exit-reason:";
 
-  private static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
-
   private AgentEnvironment() {}
 
   /** Returns the base environment shared by all child processes. */
   static Map<String, String> base(AgentSettings settings) {
-    Map<String, String> environment = new TreeMap<>();
-    environment.put("PATH", PATH);
-    environment.put("HOME", "/root");
-    environment.put("LC_ALL", "C.UTF-8");
+    Map<String, String> environment = new TreeMap<>(AgentSettings.BASE_ENVIRONMENT);
     environment.putAll(settings.environment());
     return environment;
   }

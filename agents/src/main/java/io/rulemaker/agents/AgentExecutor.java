@@ -2,15 +2,12 @@ package io.rulemaker.agents;
 
 import io.rulemaker.agents.process.ProcessRunner;
 import io.rulemaker.cib.value.AgentId;
-import io.rulemaker.cib.value.ExecutionStatus;
-import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.port.AgentParameterTraits;
 import io.rulemaker.controller.port.Executor;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.controller.port.TaskTimer;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -22,53 +19,32 @@ import java.util.function.Consumer;
 public final class AgentExecutor implements Executor {
   private final LsbExecutor lsb;
   private final SystemdExecutor systemd;
-  private final Map<String, Executor> byStandard;
+  private final OcfExecutor ocf;
   private final AgentTraitsCache traits;
 
-  /**
-   * Creates an executor for all supported agent classes.
-   *
-   * @param processes runs the agent processes
-   * @param timers schedules the polling of systemd
-   */
+  /** Creates an executor; {@code timers} schedules the polling of systemd. */
   public AgentExecutor(AgentSettings settings, ProcessRunner processes, TaskTimer timers) {
     this.lsb = new LsbExecutor(settings, processes);
     this.systemd = new SystemdExecutor(settings, processes, timers);
-    OcfExecutor ocf = new OcfExecutor(settings, processes);
+    this.ocf = new OcfExecutor(settings, processes);
     this.traits = new AgentTraitsCache(new AgentMetadataSource(ocf));
-    this.byStandard =
-        Map.of(
-            "ocf",
-            (Executor) (request, whenDone) -> performOcf(ocf, request, whenDone),
-            "lsb",
-            lsb,
-            "systemd",
-            systemd,
-            "service",
-            this::performService);
   }
 
   @Override
   public void perform(OperationRequest request, Consumer<OperationResult> whenDone) {
     AgentId agent = request.agent();
-    Executor executor = byStandard.get(agent.standard());
-    if (executor == null || unsafe(agent.type()) || unsafe(agent.provider())) {
+    Executor executor =
+        unsafe(agent.type()) || unsafe(agent.provider()) ? null : executorFor(agent);
+    if (executor == null) {
       whenDone.accept(
-          OperationResult.failed(
-              ExitCode.NOT_INSTALLED,
-              ExecutionStatus.NOT_INSTALLED,
-              "[" + agent + "] is not a supported agent"));
+          ProcessOutcomeMapper.notInstalled("'" + agent + "' is not a supported agent"));
       return;
     }
     executor.perform(request, whenDone);
   }
 
-  /**
-   * Runs an OCF agent while fetching its metadata concurrently, and adds the agent's traits to the
-   * result.
-   */
-  private void performOcf(
-      OcfExecutor ocf, OperationRequest request, Consumer<OperationResult> whenDone) {
+  /** Runs an OCF agent, and adds its parameter traits, fetched concurrently, to the result. */
+  private void performOcf(OperationRequest request, Consumer<OperationResult> whenDone) {
     if (request.is(Task.META_DATA)) {
       ocf.perform(request, whenDone);
       return;
@@ -78,8 +54,14 @@ public final class AgentExecutor implements Executor {
         request, result -> known.thenAccept(found -> whenDone.accept(result.withTraits(found))));
   }
 
-  private void performService(OperationRequest request, Consumer<OperationResult> whenDone) {
-    (lsb.has(request.agent().type()) ? lsb : systemd).perform(request, whenDone);
+  private Executor executorFor(AgentId agent) {
+    return switch (agent.standard()) {
+      case "ocf" -> this::performOcf;
+      case "lsb" -> lsb;
+      case "systemd" -> systemd;
+      case "service" -> lsb.has(agent.type()) ? lsb : systemd;
+      default -> null;
+    };
   }
 
   private static boolean unsafe(String name) {

@@ -12,27 +12,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** Reads the meta-data of agents. */
-public final class AgentMetadataSource {
+/** Reads the metadata of agents, allowing each agent {@code timeoutMs} to print it. */
+public record AgentMetadataSource(Executor agents, long timeoutMs) {
   private static final List<String> CLASSES_WITHOUT_METADATA = List.of("lsb", "systemd", "service");
-
-  private final Executor agents;
-  private final long timeoutMs;
 
   public AgentMetadataSource(Executor agents) {
     this(agents, OperationRequest.DEFAULT_TIMEOUT_MS);
   }
 
-  private AgentMetadataSource(Executor agents, long timeoutMs) {
-    this.agents = agents;
-    this.timeoutMs = timeoutMs;
-  }
-
-  /**
-   * Creates a source that runs OCF agents to get their metadata; other classes have fixed metadata.
-   *
-   * @param timeoutMs the agent timeout in milliseconds
-   */
+  /** Creates a source that runs OCF agents; the other classes have fixed metadata. */
   public static AgentMetadataSource forOcfAgents(
       AgentSettings settings, ProcessRunner processes, long timeoutMs) {
     return new AgentMetadataSource(new OcfExecutor(settings, processes), timeoutMs);
@@ -46,11 +34,10 @@ public final class AgentMetadataSource {
    *     provides no metadata
    */
   public CompletableFuture<AgentMetadata> of(AgentId agent) {
-    CompletableFuture<AgentMetadata> answer = new CompletableFuture<>();
     if (CLASSES_WITHOUT_METADATA.contains(agent.standard())) {
-      answer.complete(plain(agent));
-      return answer;
+      return CompletableFuture.completedFuture(generic(agent));
     }
+    CompletableFuture<AgentMetadata> answer = new CompletableFuture<>();
     OperationRequest request =
         new OperationRequest(
             agent.type(), agent, "meta-data", 0, "localhost", Map.of(), Map.of(), timeoutMs, 0);
@@ -62,13 +49,10 @@ public final class AgentMetadataSource {
       CompletableFuture<AgentMetadata> answer, AgentId agent, OperationResult result) {
     try {
       if (result.exitCode() != 0) {
+        String reason = result.exitReason().isEmpty() ? "no reason given" : result.exitReason();
         throw new MetadataException(
-            "agent ["
-                + agent
-                + "] failed to print its meta-data (exit code ["
-                + result.exitCode()
-                + "]): "
-                + (result.exitReason().isEmpty() ? "no reason given" : result.exitReason()));
+            "agent '%s' failed to print its meta-data (exit code %s): %s"
+                .formatted(agent, result.exitCode(), reason));
       }
       answer.complete(MetadataReader.read(agent.toString(), result.output()));
     } catch (MetadataException e) {
@@ -76,7 +60,7 @@ public final class AgentMetadataSource {
     }
   }
 
-  private static AgentMetadata plain(AgentId agent) {
+  private static AgentMetadata generic(AgentId agent) {
     return new AgentMetadata(
         agent.type(),
         "",

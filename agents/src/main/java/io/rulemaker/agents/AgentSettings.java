@@ -23,6 +23,16 @@ public record AgentSettings(
     Map<String, String> environment,
     String featureSet) {
 
+  /** The environment of every agent. Nothing is inherited from the service. */
+  public static final Map<String, String> BASE_ENVIRONMENT =
+      Map.of(
+          "PATH",
+          "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",
+          "HOME",
+          "/root",
+          "LC_ALL",
+          "C.UTF-8");
+
   public AgentSettings {
     environment = Map.copyOf(environment);
   }

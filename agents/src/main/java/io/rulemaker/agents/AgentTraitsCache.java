@@ -22,37 +22,31 @@ final class AgentTraitsCache {
     this.metadata = metadata;
   }
 
-  /**
-   * Returns the traits of an agent; the future completes with null if the agent provides no usable
-   * metadata.
-   */
+  /** Returns the traits of an agent; they are null if it provides no usable metadata. */
   CompletableFuture<AgentParameterTraits> of(AgentId agent) {
     CompletableFuture<AgentParameterTraits> cached = known.get(agent);
     if (cached != null) {
       return cached;
     }
-    CompletableFuture<AgentParameterTraits> asked =
+    CompletableFuture<AgentParameterTraits> requested =
         metadata.of(agent).handle((found, problem) -> problem == null ? traits(found) : null);
-    return asked.whenComplete(
+    return requested.whenComplete(
         (found, problem) -> {
           if (found != null) {
-            known.put(agent, asked);
+            known.put(agent, requested);
           }
         });
   }
 
   private static AgentParameterTraits traits(AgentMetadata agent) {
-    boolean reloads = agent.offers("reload-agent");
-    return new AgentParameterTraits(
-        reloads ? nonReloadableParameters(agent) : null,
-        agent.parameters().stream().filter(Parameter::secret).map(Parameter::name).toList());
-  }
-
-  private static List<String> nonReloadableParameters(AgentMetadata agent) {
-    return agent.parameters().stream()
-        .filter(parameter -> !parameter.reloadable())
-        .map(Parameter::name)
-        .sorted()
-        .toList();
+    List<String> secret =
+        agent.parameters().stream().filter(Parameter::secret).map(Parameter::name).toList();
+    List<String> nonReloadable =
+        agent.parameters().stream()
+            .filter(parameter -> !parameter.reloadable())
+            .map(Parameter::name)
+            .sorted()
+            .toList();
+    return new AgentParameterTraits(agent.offers("reload-agent") ? nonReloadable : null, secret);
   }
 }

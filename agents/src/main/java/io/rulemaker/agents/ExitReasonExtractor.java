@@ -1,6 +1,5 @@
 package io.rulemaker.agents;
 
-import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -27,7 +26,7 @@ final class ExitReasonExtractor {
     String error = "";
     String other = "";
     boolean usage = false;
-    for (String raw : (Iterable<String>) errors.lines()::iterator) {
+    for (String raw : errors.lines().toList()) {
       String line = raw.strip();
       int at = line.indexOf(AgentEnvironment.REASON_PREFIX);
       Matcher marked = ERROR.matcher(line);
@@ -47,16 +46,14 @@ final class ExitReasonExtractor {
     if (error.isEmpty()) {
       return other;
     }
-    boolean same = reason.isEmpty() || error.contains(reason) || reason.contains(error);
-    return same ? longer(error, reason) : String.join(": ", List.of(reason, error));
+    if (error.contains(reason)) {
+      return error;
+    }
+    return reason.contains(error) ? reason : reason + ": " + error;
   }
 
   /** Joins two reasons: the first one is often the cause, the last one its consequence. */
   private static String joined(String reason, String next) {
     return reason.contains(next) ? reason : reason + "; " + next;
-  }
-
-  private static String longer(String one, String other) {
-    return one.length() >= other.length() ? one : other;
   }
 }

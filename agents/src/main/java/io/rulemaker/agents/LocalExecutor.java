@@ -31,10 +31,8 @@ import org.slf4j.LoggerFactory;
 public final class LocalExecutor {
   private static final Logger LOG = LoggerFactory.getLogger(LocalExecutor.class);
 
-  /**
-   * The epoch of operations that this executor initiates itself; higher than any leader's epoch.
-   */
-  private static final long LOCAL_OPERATION_EPOCH = Long.MAX_VALUE;
+  /** The term of operations that this executor initiates itself; higher than any leader's. */
+  private static final long LOCAL_TERM = Long.MAX_VALUE;
 
   private final Executor agents;
   private final StartedResources started;
@@ -43,14 +41,10 @@ public final class LocalExecutor {
   private final Consumer<OperationFinished> reports;
   private final Map<String, ResourceQueue> queues = new LinkedHashMap<>();
   private final Queue<Runnable> outbox = new ArrayDeque<>();
-  private long newestEpoch;
+  private long newestTerm;
   private String refusal;
 
-  /**
-   * Creates an executor that does not persist which resources it started.
-   *
-   * @param reports receives results; a recurring operation is reported when its result changes
-   */
+  /** Creates an executor that does not persist which resources it started. */
   public LocalExecutor(Executor agents, TaskTimer timers, Consumer<OperationFinished> reports) {
     this(agents, StartedResourceStore.NONE, PerformOperation::request, timers, reports);
   }
@@ -98,30 +92,27 @@ public final class LocalExecutor {
           for (OperationRequest each : started.all()) {
             OperationRequest probe = each.withTask("monitor");
             TransitionKey key = new TransitionKey(0, 0, ExitCode.NOT_RUNNING, instance);
-            queue(each.resource())
-                .add(new PerformOperation(key, LOCAL_OPERATION_EPOCH, each.node(), probe));
+            queue(each.resource()).add(new PerformOperation(key, LOCAL_TERM, each.node(), probe));
           }
         });
   }
 
   /**
-   * Advances to a higher epoch. Actions from earlier leaders that have not started yet are dropped,
+   * Advances to a higher term. Actions from earlier leaders that have not started yet are dropped,
    * because the new leader is sent the in-flight operations and must be able to rely on that list.
    */
-  public void obey(long epoch) {
-    locked(() -> newestEpoch = Math.max(newestEpoch, epoch));
+  public void advanceTerm(long term) {
+    locked(() -> newestTerm = Math.max(newestTerm, term));
   }
 
   /** Returns whether this node has no active resource that another node could start. */
   public boolean isIdle() {
-    boolean[] idle = new boolean[1];
-    locked(() -> idle[0] = started.isIdle());
-    return idle[0];
+    AtomicBoolean idle = new AtomicBoolean();
+    locked(() -> idle.set(started.isIdle()));
+    return idle.get();
   }
 
-  /**
-   * Rejects all further actions, because the node is leaving the cluster or is not allowed to act.
-   */
+  /** Rejects all further actions, because the node is leaving or is not allowed to act. */
   public void refuse(String why) {
     locked(() -> refusal = why);
   }
@@ -136,7 +127,7 @@ public final class LocalExecutor {
       return;
     }
 
-    newestEpoch = action.term();
+    newestTerm = action.term();
 
     if (refusal != null) {
       refuse(action, refusal);
@@ -146,7 +137,8 @@ public final class LocalExecutor {
     OperationRequest request = action.request();
     switch (request.type()) {
       case CANCEL -> {
-        queue.cancel(cancelledKey(request));
+        String task = request.meta().getOrDefault("operation", "monitor");
+        queue.cancel(request.resource() + "_" + task + "_" + request.intervalMs());
         report(action, OperationResult.done(ExitCode.OK));
       }
       case DELETE -> {
@@ -163,34 +155,25 @@ public final class LocalExecutor {
 
   /** Rejects an action if its leader has been superseded, and returns whether it was rejected. */
   boolean rejectIfStale(PerformOperation action) {
-    boolean stale = action.term() < newestEpoch;
+    boolean stale = action.term() < newestTerm;
     if (stale) {
-      refuse(
-          action,
-          "the request is from an outdated leader; the current term is [" + newestEpoch + "]");
+      refuse(action, "the request is from an outdated leader; the current term is " + newestTerm);
     }
     return stale;
   }
 
-  private static String cancelledKey(OperationRequest request) {
-    String task = request.meta().getOrDefault("operation", "monitor");
-    return request.resource() + "_" + task + "_" + request.intervalMs();
-  }
-
   private void refuse(PerformOperation action, String why) {
-    report(
-        action,
-        OperationResult.failed(
-            ExitCode.ERROR, ExecutionStatus.INVALID, "rejected by the executor: " + why));
+    String reason = "rejected by the executor: " + why;
+    report(action, OperationResult.failed(ExitCode.ERROR, ExecutionStatus.INVALID, reason));
   }
 
   /** Queues a report to be sent after the lock is released. */
   void report(PerformOperation action, OperationResult result) {
-    if (action.term() == LOCAL_OPERATION_EPOCH && StartedResources.isAbsent(result)) {
+    if (action.term() == LOCAL_TERM && StartedResources.isAbsent(result)) {
       return; // the leader already assumes this result
     }
     TransitionKey key =
-        action.term() == LOCAL_OPERATION_EPOCH && StartedResources.isActive(result)
+        action.term() == LOCAL_TERM && StartedResources.isActive(result)
             ? new TransitionKey(0, 0, result.exitCode(), action.key().controller())
             : action.key();
     outbox.add(
@@ -205,13 +188,14 @@ public final class LocalExecutor {
    * @param whenDone receives the action, with the request as actually executed, and the result
    */
   void call(PerformOperation action, BiConsumer<PerformOperation, OperationResult> whenDone) {
-    OperationRequest asked = action.request();
-    boolean starts = asked.is(Task.START);
-    if (!(starts || asked.probes()) || !started.otherwise(asked)) {
-      callAgent(action, started.effectiveRequest(asked), whenDone);
+    OperationRequest requested = action.request();
+    boolean starts = requested.is(Task.START);
+    if (!(starts || requested.probes()) || !started.differsFromStart(requested)) {
+      callAgent(action, started.effectiveRequest(requested), whenDone);
       return;
     }
-    OperationRequest first = started.withStartParameters(starts ? asked.withTask("stop") : asked);
+    OperationRequest first =
+        started.withStartParameters(starts ? requested.withTask("stop") : requested);
     callAgent(
         action,
         first,
@@ -221,7 +205,7 @@ public final class LocalExecutor {
                   ? result.status() == ExecutionStatus.DONE && result.exitCode() == ExitCode.OK
                   : StartedResources.isAbsent(result);
           if (gone) {
-            callAgent(action, asked, whenDone);
+            callAgent(action, requested, whenDone);
           } else {
             whenDone.accept(starts ? action : done, result);
           }
@@ -234,14 +218,14 @@ public final class LocalExecutor {
       BiConsumer<PerformOperation, OperationResult> whenDone) {
     PerformOperation performed =
         new PerformOperation(action.key(), action.term(), action.node(), request);
-    started.begins(request);
+    started.recordBegin(request);
     AtomicBoolean answered = new AtomicBoolean();
     Consumer<OperationResult> answer =
         result -> {
           if (answered.compareAndSet(false, true)) {
             locked(
                 () -> {
-                  started.ended(request, result);
+                  started.recordResult(request, result);
                   whenDone.accept(performed, started.effectiveResult(request, result));
                 });
           }
@@ -251,10 +235,9 @@ public final class LocalExecutor {
           try {
             agents.perform(call.apply(performed), answer);
           } catch (RuntimeException e) {
-            LOG.error("Internal error during [{}] on {}", request.key(), action.node(), e);
-            answer.accept(
-                OperationResult.failed(
-                    ExitCode.ERROR, ExecutionStatus.ERROR, "internal error: " + e.getMessage()));
+            LOG.error("Internal error during '{}' on {}", request.key(), action.node(), e);
+            String reason = "internal error: " + e.getMessage();
+            answer.accept(OperationResult.failed(ExitCode.ERROR, ExecutionStatus.ERROR, reason));
           }
         });
   }
@@ -264,19 +247,17 @@ public final class LocalExecutor {
     return timers.after(delayMs, () -> locked(task));
   }
 
+  /** Runs work under the lock, and then the agent calls and reports that it queued. */
   private void locked(Runnable work) {
     synchronized (this) {
       work.run();
     }
-    while (true) {
-      Runnable next;
-      synchronized (this) {
-        next = outbox.poll();
-      }
-      if (next == null) {
-        return;
-      }
+    for (Runnable next = pollOutbox(); next != null; next = pollOutbox()) {
       next.run();
     }
+  }
+
+  private synchronized Runnable pollOutbox() {
+    return outbox.poll();
   }
 }

@@ -3,7 +3,6 @@ package io.rulemaker.agents;
 import io.rulemaker.agents.process.ProcessOutcome;
 import io.rulemaker.agents.process.ProcessRunner;
 import io.rulemaker.agents.process.ProcessSpec;
-import io.rulemaker.cib.value.ExecutionStatus;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.controller.port.Executor;
 import io.rulemaker.controller.port.OperationRequest;
@@ -13,14 +12,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** Runs init scripts, whose return codes differ from those of OCF agents (L-23). */
-final class LsbExecutor implements Executor {
-  private final AgentSettings settings;
-  private final ProcessRunner processes;
-
-  LsbExecutor(AgentSettings settings, ProcessRunner processes) {
-    this.settings = settings;
-    this.processes = processes;
-  }
+record LsbExecutor(AgentSettings settings, ProcessRunner processes) implements Executor {
 
   /** Returns whether the script exists. */
   boolean has(String type) {
@@ -40,30 +32,20 @@ final class LsbExecutor implements Executor {
           default -> null;
         };
     if (verb == null) {
-      whenDone.accept(
-          OperationResult.failed(
-              ExitCode.NOT_IMPLEMENTED,
-              ExecutionStatus.NOT_SUPPORTED,
-              "init scripts do not support [" + request.task() + "]"));
+      whenDone.accept(ProcessOutcomeMapper.unsupported("init scripts", request));
       return;
     }
     String type = request.agent().type();
     if (!has(type)) {
       whenDone.accept(
           ProcessOutcomeMapper.notInstalled(
-              "init script ["
-                  + type
-                  + "] is not installed on this node: "
-                  + script(type)
-                  + " not found"));
+              "init script '%s' is not installed on this node: %s not found"
+                  .formatted(type, script(type))));
       return;
     }
+    List<String> command = List.of(script(type).toString(), verb);
     ProcessSpec spec =
-        new ProcessSpec(
-            List.of(script(type).toString(), verb),
-            AgentEnvironment.base(settings),
-            "",
-            request.timeoutMs());
+        new ProcessSpec(command, AgentEnvironment.base(settings), "", request.timeoutMs());
     processes.run(spec, outcome -> whenDone.accept(read(request, verb, outcome)));
   }
 
@@ -80,7 +62,7 @@ final class LsbExecutor implements Executor {
     return ProcessOutcomeMapper.result(request, outcome, exitCode, reason);
   }
 
-  static int mapStatusExitCode(int exitCode) {
+  private static int mapStatusExitCode(int exitCode) {
     return switch (exitCode) {
       case 0 -> ExitCode.OK;
       case 1, 2, 3 -> ExitCode.NOT_RUNNING; // dead with pid file, dead with lock file, stopped
@@ -90,7 +72,7 @@ final class LsbExecutor implements Executor {
     };
   }
 
-  static int mapActionExitCode(int exitCode) {
+  private static int mapActionExitCode(int exitCode) {
     return exitCode >= 0 && exitCode <= 7 ? exitCode : ExitCode.ERROR;
   }
 }

@@ -13,33 +13,20 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** Runs OCF agents (L-23, L-24). */
-final class OcfExecutor implements Executor {
-  private final AgentSettings settings;
-  private final ProcessRunner processes;
-
-  OcfExecutor(AgentSettings settings, ProcessRunner processes) {
-    this.settings = settings;
-    this.processes = processes;
-  }
+record OcfExecutor(AgentSettings settings, ProcessRunner processes) implements Executor {
 
   @Override
   public void perform(OperationRequest request, Consumer<OperationResult> whenDone) {
     Path script = settings.script(request.agent());
     if (!settings.has(request.agent())) {
-      whenDone.accept(
-          ProcessOutcomeMapper.notInstalled(
-              "agent ["
-                  + request.agent()
-                  + "] is not installed on this node"
-                  + (script == null ? "" : ": " + script + " not found")));
+      String reason = "agent '" + request.agent() + "' is not installed on this node";
+      String detail = script == null ? "" : ": " + script + " not found";
+      whenDone.accept(ProcessOutcomeMapper.notInstalled(reason + detail));
       return;
     }
+    List<String> command = List.of(script.toString(), request.task());
     ProcessSpec spec =
-        new ProcessSpec(
-            List.of(script.toString(), request.task()),
-            AgentEnvironment.ocf(settings, request),
-            "",
-            request.timeoutMs());
+        new ProcessSpec(command, AgentEnvironment.ocf(settings, request), "", request.timeoutMs());
     processes.run(spec, outcome -> whenDone.accept(read(request, outcome)));
   }
 
@@ -52,7 +39,7 @@ final class OcfExecutor implements Executor {
     String reason = ExitReasonExtractor.of(outcome.errors(), !expected);
     if (!isOcf(exitCode)) {
       if (reason.isEmpty()) {
-        reason = "the agent returned [" + exitCode + "], which is not an OCF return code";
+        reason = "the agent returned " + exitCode + ", which is not an OCF return code";
       }
       exitCode = ExitCode.ERROR;
     }

@@ -11,9 +11,7 @@ import java.util.List;
 final class ProcessOutcomeMapper {
   private static final int MAX_REASON_LENGTH = 512;
 
-  /**
-   * System error messages that mean a program can never be started; other errors may be transient.
-   */
+  /** System errors that mean a program can never be started; others may be transient. */
   private static final List<String> PERMANENT_ERRORS =
       List.of(
           "Argument list too long",
@@ -23,10 +21,6 @@ final class ProcessOutcomeMapper {
           "File name too long");
 
   private ProcessOutcomeMapper() {}
-
-  private static boolean lasts(String problem) {
-    return PERMANENT_ERRORS.stream().anyMatch(problem::contains);
-  }
 
   /**
    * Returns the operation result for a process outcome.
@@ -39,22 +33,28 @@ final class ProcessOutcomeMapper {
     return switch (outcome.ending()) {
       case EXITED ->
           new OperationResult(
-              exitCode, ExecutionStatus.DONE, bounded(reason), text(outcome), outcome.elapsedMs());
+              exitCode, ExecutionStatus.DONE, truncate(reason), text(outcome), outcome.elapsedMs());
       case TIMED_OUT ->
           new OperationResult(
               ExitCode.ERROR,
               ExecutionStatus.TIMEOUT,
-              "the agent did not exit within [" + request.timeoutMs() + " ms] and was killed",
+              "the agent did not exit within " + request.timeoutMs() + " ms and was killed",
               text(outcome),
               outcome.elapsedMs());
       case NOT_STARTED ->
-          lasts(outcome.errors())
-              ? notInstalled(bounded("the agent cannot be run: " + outcome.errors()))
+          PERMANENT_ERRORS.stream().anyMatch(outcome.errors()::contains)
+              ? notInstalled(truncate("the agent cannot be run: " + outcome.errors()))
               : OperationResult.failed(
                   ExitCode.ERROR,
                   ExecutionStatus.ERROR,
-                  bounded("the agent could not be run: " + outcome.errors()));
+                  truncate("the agent could not be run: " + outcome.errors()));
     };
+  }
+
+  /** Returns the result for a task that a class of agents, such as "init scripts", lacks. */
+  static OperationResult unsupported(String agents, OperationRequest request) {
+    String reason = agents + " do not support '" + request.task() + "'";
+    return OperationResult.failed(ExitCode.NOT_IMPLEMENTED, ExecutionStatus.NOT_SUPPORTED, reason);
   }
 
   /** Returns the result for an agent that does not exist. */
@@ -71,7 +71,7 @@ final class ProcessOutcomeMapper {
     return outcome.output() + newline + outcome.errors();
   }
 
-  private static String bounded(String reason) {
+  private static String truncate(String reason) {
     return reason.length() <= MAX_REASON_LENGTH
         ? reason
         : reason.substring(0, MAX_REASON_LENGTH) + "…";

@@ -20,7 +20,7 @@ import java.util.Set;
  */
 final class ResourceQueue {
   /** Operations that do not change the resource. */
-  private static final Set<String> HARMLESS =
+  private static final Set<String> READ_ONLY_TASKS =
       Set.of("monitor", "notify", "meta-data", "validate-all");
 
   private final LocalExecutor owner;
@@ -33,15 +33,15 @@ final class ResourceQueue {
   }
 
   /** Queues an action, after its start delay if it has one. */
-  void add(PerformOperation order) {
-    OperationRequest request = order.request();
+  void add(PerformOperation action) {
+    OperationRequest request = action.request();
     RecurringTask series = null;
     if (request.recurring()) {
       cancel(request.key()); // a second request replaces the first one's parameters
-      series = new RecurringTask(order);
+      series = new RecurringTask(action);
       recurring.put(request.key(), series);
     }
-    Entry entry = new Entry(order, series);
+    Entry entry = new Entry(action, series);
     if (request.startDelayMs() > 0) {
       owner.after(request.startDelayMs(), () -> enqueue(entry));
     } else {
@@ -58,9 +58,9 @@ final class ResourceQueue {
         series.timer.cancel();
       }
       if (series.last == null) {
+        // The leader that dispatched it is still waiting for a result.
         owner.report(
-            series.order, // the leader that dispatched it is still waiting for a result
-            OperationResult.failed(ExitCode.UNKNOWN, ExecutionStatus.CANCELLED, ""));
+            series.action, OperationResult.failed(ExitCode.UNKNOWN, ExecutionStatus.CANCELLED, ""));
       }
     }
   }
@@ -81,17 +81,17 @@ final class ResourceQueue {
       if (entry.series != null && entry.series.cancelled) {
         continue;
       }
-      if (!entry.isRepeatRun() && owner.rejectIfStale(entry.order)) {
+      if (!entry.isRepeatRun() && owner.rejectIfStale(entry.action)) {
         if (entry.series != null) {
-          recurring.remove(entry.order.request().key(), entry.series);
+          recurring.remove(entry.action.request().key(), entry.series);
         }
         continue; // the leader changed while the action was queued
       }
-      if (!HARMLESS.contains(entry.order.request().task())) {
+      if (!READ_ONLY_TASKS.contains(entry.action.request().task())) {
         cancelRecurring(); // monitors would report the change of state as a failure
       }
       busy = true;
-      owner.call(entry.order, (done, result) -> finished(entry, done, result));
+      owner.call(entry.action, (done, result) -> finished(entry, done, result));
     }
   }
 
@@ -100,18 +100,15 @@ final class ResourceQueue {
     if (entry.series == null) {
       owner.report(done, result);
     } else if (!entry.series.cancelled) {
-      entry.series.seen(result);
+      entry.series.recordResult(result);
     }
     next();
   }
 
   /** A queued action; {@code series} is null for one-time operations. */
-  private record Entry(PerformOperation order, RecurringTask series) {
+  private record Entry(PerformOperation action, RecurringTask series) {
 
-    /**
-     * Returns whether this is a repeat run of a recurring operation, which continues across leader
-     * changes.
-     */
+    /** Returns whether this repeats a recurring operation, which survives leader changes. */
     boolean isRepeatRun() {
       return series != null && series.last != null;
     }
@@ -122,25 +119,25 @@ final class ResourceQueue {
    * from the previous one (L-20), or if they are failures and the leader requested every failure.
    */
   private final class RecurringTask {
-    private final PerformOperation order;
+    private final PerformOperation action;
     private OperationResult last;
     private TaskTimer.Timer timer;
     private boolean cancelled;
 
-    RecurringTask(PerformOperation order) {
-      this.order = order;
+    RecurringTask(PerformOperation action) {
+      this.action = action;
     }
 
-    void seen(OperationResult result) {
+    void recordResult(OperationResult result) {
       if (last == null
           || last.exitCode() != result.exitCode()
           || last.status() != result.status()
-          || order.request().meta().containsKey(GraphAction.REPORT_ALL_FAILURES)
-              && order.request().isUnexpectedExitCode(result.exitCode())) {
-        owner.report(order, result);
+          || action.request().meta().containsKey(GraphAction.REPORT_ALL_FAILURES)
+              && action.request().isUnexpectedExitCode(result.exitCode())) {
+        owner.report(action, result);
       }
       last = result;
-      timer = owner.after(order.request().intervalMs(), () -> enqueue(new Entry(order, this)));
+      timer = owner.after(action.request().intervalMs(), () -> enqueue(new Entry(action, this)));
     }
   }
 }

@@ -53,7 +53,7 @@ final class StartedResources {
   private final Map<String, OperationRequest> started = new LinkedHashMap<>();
 
   /** Resources that are being started and were not previously known to be active. */
-  private final Set<String> fresh = new HashSet<>();
+  private final Set<String> firstStarts = new HashSet<>();
 
   /** Loads the resources that a previous run of the service left running. */
   StartedResources(StartedResourceStore store) {
@@ -66,67 +66,53 @@ final class StartedResources {
     return List.copyOf(started.values());
   }
 
-  /**
-   * Returns whether no resource is active on this node except fence devices, which do not really
-   * run on any node.
-   */
+  /** Returns whether no resource is active here, ignoring fence devices, which hold no state. */
   boolean isIdle() {
     return started.values().stream().allMatch(each -> each.agent().standard().equals("stonith"));
   }
 
-  /**
-   * Returns whether the resource was started with an agent or parameters that differ from the
-   * request's.
-   */
-  boolean otherwise(OperationRequest asked) {
-    OperationRequest known = started.get(asked.resource());
-    return known != null && !(known.agent().equals(asked.agent()) && own(known).equals(own(asked)));
+  /** Returns whether the resource was started with another agent or other parameters. */
+  boolean differsFromStart(OperationRequest requested) {
+    OperationRequest known = started.get(requested.resource());
+    return known != null
+        && !(known.agent().equals(requested.agent())
+            && resourceParameters(known).equals(resourceParameters(requested)));
   }
 
-  private static Map<String, String> own(OperationRequest request) {
+  private static Map<String, String> resourceParameters(OperationRequest request) {
     Map<String, String> parameters = new HashMap<>(request.parameters());
     parameters.keySet().removeAll(OPERATION_PARAMETERS);
     return parameters;
   }
 
-  /**
-   * Returns the request to execute; operations that act on the running instance get the parameters
-   * of its start.
-   */
-  OperationRequest effectiveRequest(OperationRequest asked) {
-    return TASKS_USING_START_PARAMETERS.contains(asked.type()) ? withStartParameters(asked) : asked;
+  /** Returns the request to execute: one for the running instance gets its start parameters. */
+  OperationRequest effectiveRequest(OperationRequest requested) {
+    return TASKS_USING_START_PARAMETERS.contains(requested.type())
+        ? withStartParameters(requested)
+        : requested;
   }
 
-  /**
-   * Returns a copy of the request with the agent and parameters that the resource was started with.
-   */
-  OperationRequest withStartParameters(OperationRequest asked) {
-    OperationRequest known = started.get(asked.resource());
+  /** Returns the request with the agent and parameters that the resource was started with. */
+  OperationRequest withStartParameters(OperationRequest requested) {
+    OperationRequest known = started.get(requested.resource());
     if (known == null) {
-      return asked;
+      return requested;
     }
-    Map<String, String> parameters = new HashMap<>(asked.parameters());
+    Map<String, String> parameters = new HashMap<>(requested.parameters());
     parameters.keySet().retainAll(OPERATION_PARAMETERS);
-    parameters.putAll(own(known));
-    Map<String, String> meta = new HashMap<>(asked.meta());
-    known
-        .meta()
-        .forEach(
-            (name, value) -> {
-              if (CLONE_META_ATTRIBUTES.contains(name)) {
-                meta.putIfAbsent(name, value);
-              }
-            });
-    return asked.with(known.agent(), parameters, meta);
+    parameters.putAll(resourceParameters(known));
+    Map<String, String> meta = new HashMap<>(requested.meta());
+    for (String name : CLONE_META_ATTRIBUTES) {
+      meta.computeIfAbsent(name, known.meta()::get);
+    }
+    return requested.with(known.agent(), parameters, meta);
   }
 
-  /**
-   * Records a start before the agent is called, because even a failed start may have side effects.
-   */
-  void begins(OperationRequest request) {
+  /** Records a start before the agent is called, because even a failed start may have effects. */
+  void recordBegin(OperationRequest request) {
     if (request.is(Task.START) || request.is(Task.MIGRATE_FROM)) {
       if (!started.containsKey(request.resource())) {
-        fresh.add(request.resource());
+        firstStarts.add(request.resource());
       }
       keep(request);
     }
@@ -149,12 +135,12 @@ final class StartedResources {
   }
 
   /** Updates the record of started resources with an operation's result. */
-  void ended(OperationRequest request, OperationResult result) {
+  void recordResult(OperationRequest request, OperationResult result) {
     boolean done = result.status() == ExecutionStatus.DONE;
     boolean ok = done && result.exitCode() == ExitCode.OK;
     switch (request.type()) {
       case START, MIGRATE_FROM -> {
-        if (fresh.remove(request.resource()) && neverRan(result)) {
+        if (firstStarts.remove(request.resource()) && neverRan(result)) {
           forget(request.resource());
         }
       }
@@ -184,9 +170,7 @@ final class StartedResources {
     return result.status() == ExecutionStatus.DONE && ACTIVE.contains(result.exitCode());
   }
 
-  /**
-   * Returns whether a probe found that the resource is not running or its agent is not installed.
-   */
+  /** Returns whether a probe found the resource stopped or its agent not installed. */
   static boolean isAbsent(OperationResult result) {
     return result.exitCode() == ExitCode.NOT_RUNNING || result.exitCode() == ExitCode.NOT_INSTALLED;
   }

@@ -10,6 +10,7 @@ import io.rulemaker.controller.port.Executor;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.controller.port.TaskTimer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -17,48 +18,30 @@ import java.util.function.Consumer;
  * Controls systemd units (L-23) through {@code systemctl}, which waits for a start or stop job to
  * complete. A unit that is activating or reloading is polled until it reaches a final state.
  */
-final class SystemdExecutor implements Executor {
+record SystemdExecutor(AgentSettings settings, ProcessRunner processes, TaskTimer timers)
+    implements Executor {
   private static final long POLL_MS = 500;
 
   /** Exit code of {@code systemctl} for an unknown unit. */
   private static final int NO_SUCH_UNIT = 5;
-
-  private final AgentSettings settings;
-  private final ProcessRunner processes;
-  private final TaskTimer timers;
-
-  SystemdExecutor(AgentSettings settings, ProcessRunner processes, TaskTimer timers) {
-    this.settings = settings;
-    this.processes = processes;
-    this.timers = timers;
-  }
 
   @Override
   public void perform(OperationRequest request, Consumer<OperationResult> whenDone) {
     switch (request.type()) {
       case START, STOP, RELOAD -> change(request, whenDone);
       case MONITOR -> monitor(request, request.timeoutMs(), whenDone);
-      default ->
-          whenDone.accept(
-              OperationResult.failed(
-                  ExitCode.NOT_IMPLEMENTED,
-                  ExecutionStatus.NOT_SUPPORTED,
-                  "systemd units do not support [" + request.task() + "]"));
+      default -> whenDone.accept(ProcessOutcomeMapper.unsupported("systemd units", request));
     }
   }
 
   private void change(OperationRequest request, Consumer<OperationResult> whenDone) {
     run(
-        request,
         List.of(request.task(), unit(request)),
         request.timeoutMs(),
         outcome -> whenDone.accept(startStopResult(request, outcome)));
   }
 
-  /**
-   * Returns whether systemd is not running, as in most containers. In that case no unit is active
-   * and none can be started.
-   */
+  /** Returns whether systemd is not running, as in most containers; no unit can be active then. */
   private static boolean isSystemdUnavailable(ProcessOutcome outcome) {
     return outcome.errors().contains("has not been booted with systemd");
   }
@@ -66,8 +49,8 @@ final class SystemdExecutor implements Executor {
   private static OperationResult startStopResult(OperationRequest request, ProcessOutcome outcome) {
     boolean missing = outcome.exitCode() == NO_SUCH_UNIT || isSystemdUnavailable(outcome);
     if (missing && request.is(Task.STOP)) {
-      return ProcessOutcomeMapper.result(
-          request, outcome, ExitCode.OK, ""); // an unknown unit counts as stopped
+      // An unknown unit counts as stopped.
+      return ProcessOutcomeMapper.result(request, outcome, ExitCode.OK, "");
     }
     int exitCode =
         missing ? ExitCode.NOT_INSTALLED : outcome.exitCode() == 0 ? ExitCode.OK : ExitCode.ERROR;
@@ -76,20 +59,19 @@ final class SystemdExecutor implements Executor {
 
   private void monitor(OperationRequest request, long leftMs, Consumer<OperationResult> whenDone) {
     run(
-        request,
         List.of("show", "--property=LoadState,ActiveState", unit(request)),
         leftMs,
         outcome -> {
-          long rest = leftMs - outcome.elapsedMs() - POLL_MS;
-          if (undecided(outcome) && rest > 0) {
-            timers.after(POLL_MS, () -> monitor(request, rest, whenDone));
+          long remainingMs = leftMs - outcome.elapsedMs() - POLL_MS;
+          if (isChangingState(outcome) && remainingMs > 0) {
+            timers.after(POLL_MS, () -> monitor(request, remainingMs, whenDone));
           } else {
             whenDone.accept(monitorResult(request, outcome));
           }
         });
   }
 
-  private static boolean undecided(ProcessOutcome outcome) {
+  private static boolean isChangingState(ProcessOutcome outcome) {
     String state = property(outcome, "ActiveState");
     return state.equals("activating") || state.equals("reloading");
   }
@@ -97,7 +79,7 @@ final class SystemdExecutor implements Executor {
   private static OperationResult monitorResult(OperationRequest request, ProcessOutcome outcome) {
     if (isSystemdUnavailable(outcome)) {
       return ProcessOutcomeMapper.notInstalled(
-          "unit [" + unit(request) + "] requires systemd, which is not running on this node");
+          "unit '" + unit(request) + "' requires systemd, which is not running on this node");
     }
     if (outcome.exitCode() != 0) {
       return ProcessOutcomeMapper.result(request, outcome, ExitCode.ERROR, firstLine(outcome));
@@ -106,25 +88,21 @@ final class SystemdExecutor implements Executor {
     String active = property(outcome, "ActiveState");
     if (load.equals("not-found")) {
       return ProcessOutcomeMapper.notInstalled(
-          "unit [" + unit(request) + "] is not installed on this node");
+          "unit '" + unit(request) + "' is not installed on this node");
     }
-    if (undecided(outcome)) {
+    if (isChangingState(outcome)) {
       return OperationResult.failed(
           ExitCode.ERROR,
           ExecutionStatus.TIMEOUT,
-          "unit [" + unit(request) + "] was " + active + " for too long");
+          "unit '" + unit(request) + "' was " + active + " for too long");
     }
     int exitCode = active.equals("active") ? ExitCode.OK : ExitCode.NOT_RUNNING;
     return ProcessOutcomeMapper.result(
         request, outcome, exitCode, active.equals("failed") ? "failed" : "");
   }
 
-  private void run(
-      OperationRequest request,
-      List<String> arguments,
-      long timeoutMs,
-      Consumer<ProcessOutcome> whenDone) {
-    List<String> command = new java.util.ArrayList<>(List.of(settings.systemctl()));
+  private void run(List<String> arguments, long timeoutMs, Consumer<ProcessOutcome> whenDone) {
+    List<String> command = new ArrayList<>(List.of(settings.systemctl()));
     command.addAll(arguments);
     processes.run(
         new ProcessSpec(command, AgentEnvironment.base(settings), "", timeoutMs), whenDone);

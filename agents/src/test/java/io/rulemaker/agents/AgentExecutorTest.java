@@ -31,13 +31,13 @@ class AgentExecutorTest {
           agents.run("ocf:test:Hang", "start", Map.of("pids", pids.toString()), Map.of(), 3_000);
       assertEquals(1, result.exitCode());
       assertEquals(ExecutionStatus.TIMEOUT, result.status());
-      assertTrue(result.exitReason().contains("[3000 ms]"), result.exitReason());
+      assertTrue(result.exitReason().contains("within 3000 ms"), result.exitReason());
       assertTrue(result.output().contains("still busy"));
       assertTrue(result.execTimeMs() >= 3_000);
       long[] started = AgentFixture.pids(pids);
       assertEquals(3, started.length);
       for (long pid : started) {
-        assertFalse(alive(pid), "process [" + pid + "] outlived the time-out");
+        assertFalse(alive(pid), "process " + pid + " survived the timeout");
       }
     }
   }
@@ -105,7 +105,7 @@ class AgentExecutorTest {
     try (AgentFixture agents = AgentFixture.ofTest(Map.of())) {
       OperationResult result = agents.run(ENV, "promote", Map.of());
       assertEquals(1, result.exitCode());
-      assertEquals("the agent returned [42], which is not an OCF return code", result.exitReason());
+      assertEquals("the agent returned 42, which is not an OCF return code", result.exitReason());
       assertEquals(1, agents.run(ENV, "notify", Map.of()).exitCode(), "killed by a signal");
     }
   }

@@ -19,7 +19,7 @@ class AgentSettingsTest {
   private AgentSettings settings;
 
   @BeforeEach
-  void begin() throws Exception {
+  void createAgentDirectory() throws Exception {
     settings =
         new AgentSettings(directory, directory.resolve("init.d"), "systemctl", Map.of(), "1");
     scripts = Files.createDirectories(directory.resolve("resource.d").resolve("test"));

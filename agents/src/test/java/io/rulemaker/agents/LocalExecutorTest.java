@@ -63,15 +63,15 @@ class LocalExecutorTest {
   }
 
   private void dispatch(
-      long epoch, String resource, String task, long intervalMs, Map<String, String> meta) {
+      long term, String resource, String task, long intervalMs, Map<String, String> meta) {
     OperationRequest request =
         new OperationRequest(resource, DUMMY, task, intervalMs, "n1", Map.of(), meta, 20_000, 0);
     executor.perform(
-        new PerformOperation(new TransitionKey(++actions, 1, 0, "test"), epoch, "n1", request));
+        new PerformOperation(new TransitionKey(++actions, 1, 0, "test"), term, "n1", request));
   }
 
   @Test
-  void passesEpochAndTransitionKeyToAgentButOmitsThemFromReport() {
+  void passesTermAndTransitionKeyToAgentButOmitsThemFromReport() {
     List<OperationRequest> seen = new ArrayList<>();
     LocalExecutor marking =
         new LocalExecutor(
@@ -190,9 +190,7 @@ class LocalExecutorTest {
     assertEquals(2, reports.size());
   }
 
-  /**
-   * The leader waits for the result of every action, so every recurring operation must report one.
-   */
+  /** The leader waits for the result of every action, including recurring ones. */
   @Test
   void reportsRecurringOperationCancelledBeforeFirstResult() {
     dispatch("web", "start", 0, Map.of());
@@ -254,7 +252,7 @@ class LocalExecutorTest {
     dispatch(1, "db", "start", 0, Map.of());
     assertEquals(List.of("web_start_0"), called);
     assertEquals(ExecutionStatus.INVALID, reports.get(0).result().status());
-    assertTrue(reports.get(0).result().exitReason().contains("current term is [2]"));
+    assertTrue(reports.get(0).result().exitReason().contains("current term is 2"));
   }
 
   @Test
@@ -270,7 +268,7 @@ class LocalExecutorTest {
     dispatch("web", "stop", 0, Map.of());
     dispatch("web", "start", 0, Map.of());
     dispatch("web", "monitor", 10_000, Map.of());
-    executor.obey(2);
+    executor.advanceTerm(2);
     answer(0);
     assertEquals(List.of("web_stop_0"), called);
     assertEquals(
@@ -284,7 +282,7 @@ class LocalExecutorTest {
   void continuesRecurringOperationAfterLeaderChange() {
     dispatch("web", "monitor", 10_000, Map.of());
     answer(0);
-    executor.obey(2);
+    executor.advanceTerm(2);
     advance(10_000);
     assertEquals(List.of("web_monitor_10000", "web_monitor_10000"), called);
   }

@@ -8,7 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rulemaker.agents.metadata.AgentMetadata;
 import io.rulemaker.agents.metadata.MetadataException;
 import io.rulemaker.agents.metadata.MetadataReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class MetadataReaderTest {
   private static final String TEXT =
@@ -33,7 +36,7 @@ class MetadataReaderTest {
       <action name="start" timeout="60s"/>
       </actions>
       </resource-agent>
-      and a farewell
+      trailing output
       """;
 
   @Test
@@ -58,6 +61,18 @@ class MetadataReaderTest {
         new AgentMetadata.Operation("monitor", "Promoted", "20s", "9s", null, "10"),
         db.actions().get(0));
     assertFalse(db.offers("promote"));
+  }
+
+  @Test
+  void ignoresExternalEntities(@TempDir Path directory) throws Exception {
+    Path secret = Files.writeString(directory.resolve("secret"), "password");
+    String xml =
+        """
+        <?xml version="1.0"?>
+        <!DOCTYPE resource-agent [<!ENTITY file SYSTEM "%s">]>
+        <resource-agent name="db"><shortdesc>Database&file;</shortdesc></resource-agent>
+        """;
+    assertEquals("Database", MetadataReader.read("db", xml.formatted(secret.toUri())).summary());
   }
 
   @Test

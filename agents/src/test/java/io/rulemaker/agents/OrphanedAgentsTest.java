@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests that a restarted service does not overtake the agents of its previous run. */
+/** Tests that a restarted service waits for the agents that its previous run started. */
 @Timeout(60)
 class OrphanedAgentsTest {
   private static final String PROBE = "test -e running && echo running || echo stopped";

@@ -6,8 +6,7 @@ import java.util.Optional;
 /**
  * The metadata that an agent prints. OCF agents and fence agents use the same format.
  *
- * @param name the agent name
- * @param version the agent version; empty if not specified
+ * @param version empty if not specified
  * @param summary the one-line description
  * @param description the long description
  * @param parameters the parameters in declaration order
@@ -29,16 +28,13 @@ public record AgentMetadata(
   /**
    * A parameter declared by an agent.
    *
-   * @param name the parameter name
    * @param type the value type, such as {@code string}, {@code integer}, {@code boolean} or {@code
    *     select}
-   * @param defaultValue the default value; null if there is none
-   * @param required whether the parameter must be set
+   * @param defaultValue null if there is none
    * @param reloadable whether a change can be applied by {@code reload-agent}, without a restart
    * @param uniqueGroup the uniqueness group: no two resources may have the same values for all
    *     parameters of a group; null if none
    * @param secret whether the value must not be recorded or displayed
-   * @param deprecated whether the parameter is deprecated
    * @param obsoletes the deprecated parameter that this one replaces, which may be set instead;
    *     null if none
    * @param summary the one-line description
@@ -58,15 +54,11 @@ public record AgentMetadata(
       String description) {}
 
   /**
-   * An action that the agent supports, with the timing recommended by its author.
+   * An action that the agent supports, with the timing recommended by its author. Durations are
+   * unparsed, and values that the agent does not specify are null.
    *
-   * @param name the action name
-   * @param role the role of a monitor; null if not specified
-   * @param timeout the unparsed timeout; null if not specified
-   * @param interval the unparsed interval; null if not specified
-   * @param startDelay the unparsed start delay; null if not specified
-   * @param depth the depth of a monitor, passed to the agent as {@code OCF_CHECK_LEVEL}; null if
-   *     not specified
+   * @param role the role of a monitor
+   * @param depth the depth of a monitor, passed to the agent as {@code OCF_CHECK_LEVEL}
    * @param onTarget for a fence agent, whether the action must run on the target node
    * @param automatic for a fence agent's {@code on} action, whether a node must be unfenced when it
    *     joins

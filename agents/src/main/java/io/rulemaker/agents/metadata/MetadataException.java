@@ -1,8 +1,6 @@
 package io.rulemaker.agents.metadata;
 
-/**
- * Thrown when an agent provides no usable metadata. The message is a single line for the operator.
- */
+/** Thrown when an agent provides no usable metadata. The message is one line for the operator. */
 public final class MetadataException extends Exception {
   private static final long serialVersionUID = 1L;
 

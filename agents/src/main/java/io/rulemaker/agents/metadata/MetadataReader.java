@@ -1,13 +1,21 @@
 package io.rulemaker.agents.metadata;
 
+import java.io.IOException;
 import java.io.StringReader;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
-import javax.xml.stream.XMLInputFactory;
-import javax.xml.stream.XMLStreamConstants;
-import javax.xml.stream.XMLStreamException;
-import javax.xml.stream.XMLStreamReader;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javax.xml.parsers.DocumentBuilder;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.parsers.ParserConfigurationException;
+import org.w3c.dom.Element;
+import org.w3c.dom.NodeList;
+import org.xml.sax.InputSource;
+import org.xml.sax.SAXException;
+import org.xml.sax.SAXParseException;
+import org.xml.sax.helpers.DefaultHandler;
 
 /**
  * Parses the metadata XML that an agent printed, without fetching its DTD. Output before the XML,
@@ -16,17 +24,7 @@ import javax.xml.stream.XMLStreamReader;
 public final class MetadataReader {
   private static final Set<String> TRUE = Set.of("1", "true", "yes", "on");
 
-  private final XMLStreamReader xml;
-  private final List<AgentMetadata.Parameter> parameters = new ArrayList<>();
-  private final List<AgentMetadata.Operation> actions = new ArrayList<>();
-  private String name = "";
-  private String version = "";
-  private String summary = "";
-  private String description = "";
-
-  private MetadataReader(XMLStreamReader xml) {
-    this.xml = xml;
-  }
+  private MetadataReader() {}
 
   /**
    * Parses agent metadata.
@@ -41,145 +39,86 @@ public final class MetadataReader {
     int end = text.lastIndexOf("</resource-agent>");
     if (start < 0 || end < start) {
       throw new MetadataException(
-          "agent [" + agent + "] printed no meta-data; check that it is a resource agent");
+          "agent '" + agent + "' printed no meta-data; check that it is a resource agent");
     }
-    String document = text.substring(start, end + "</resource-agent>".length());
     try {
-      XMLStreamReader xml = factory().createXMLStreamReader(new StringReader(document));
-      return new MetadataReader(xml).document();
-    } catch (XMLStreamException e) {
+      return agent(parse(text.substring(start, end + "</resource-agent>".length())));
+    } catch (SAXParseException e) {
       throw new MetadataException(
-          "the meta-data of agent ["
-              + agent
-              + "] has invalid XML on line "
-              + e.getLocation().getLineNumber(),
-          e);
+          "the meta-data of agent '" + agent + "' has invalid XML on line " + e.getLineNumber(), e);
+    } catch (SAXException | IOException | ParserConfigurationException e) {
+      throw new MetadataException("cannot parse the meta-data of agent '" + agent + "': " + e, e);
     }
   }
 
-  private static XMLInputFactory factory() {
-    XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
-    factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
-    factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
-    factory.setProperty(XMLInputFactory.IS_COALESCING, true);
-    return factory;
+  private static Element parse(String xml)
+      throws SAXException, IOException, ParserConfigurationException {
+    DocumentBuilder builder = DocumentBuilderFactory.newDefaultInstance().newDocumentBuilder();
+    // Never fetch the DTD or any other external entity.
+    builder.setEntityResolver((publicId, systemId) -> new InputSource(new StringReader("")));
+    builder.setErrorHandler(new DefaultHandler()); // Throws errors without printing them.
+    return builder.parse(new InputSource(new StringReader(xml))).getDocumentElement();
   }
 
-  private AgentMetadata document() throws XMLStreamException {
-    int depth = 0;
-    while (xml.hasNext()) {
-      int event = xml.next();
-      if (event == XMLStreamConstants.END_ELEMENT) {
-        depth--;
-      } else if (event == XMLStreamConstants.START_ELEMENT) {
-        depth++;
-        switch (xml.getLocalName()) {
-          case "resource-agent" -> {
-            name = attribute("name", "");
-            version = attribute("version", "");
-            summary = attribute("shortdesc", "");
-          }
-          case "shortdesc" -> {
-            summary = text();
-            depth--;
-          }
-          case "longdesc" -> {
-            description = text();
-            depth--;
-          }
-          case "parameter" -> {
-            parameters.add(parameter());
-            depth--;
-          }
-          case "action" -> actions.add(action());
-          default -> {} // vendor-url, special, version: not used
-        }
-      }
-    }
-    if (depth != 0) {
-      throw new XMLStreamException("unexpected end of document", xml.getLocation());
-    }
-    return new AgentMetadata(name, version, summary, description, parameters, actions);
+  private static AgentMetadata agent(Element root) {
+    return new AgentMetadata(
+        root.getAttribute("name"),
+        root.getAttribute("version"),
+        childText(root, "shortdesc", root.getAttribute("shortdesc")),
+        childText(root, "longdesc", ""),
+        descendants(root, "parameter").map(MetadataReader::parameter).toList(),
+        descendants(root, "action").map(MetadataReader::action).toList());
   }
 
-  private AgentMetadata.Parameter parameter() throws XMLStreamException {
-    String parameter = attribute("name", "");
-    boolean required = flag("required");
-    boolean reloadable = flag("reloadable");
-    boolean deprecated = flag("deprecated");
-    boolean secret = flag("private");
-    String obsoletes = attribute("obsoletes", null);
-    String group = attribute("unique-group", null);
-    if (group == null && flag("unique")) {
-      group = parameter; // OCF 1.0: a unique parameter forms its own group
-    }
-    String type = "string";
-    String defaultValue = null;
-    String brief = "";
-    String text = "";
-    while (xml.next() != XMLStreamConstants.END_ELEMENT
-        || !xml.getLocalName().equals("parameter")) {
-      if (xml.getEventType() != XMLStreamConstants.START_ELEMENT) {
-        continue;
-      }
-      switch (xml.getLocalName()) {
-        case "content" -> {
-          type = attribute("type", "string");
-          defaultValue = attribute("default", null);
-        }
-        case "shortdesc" -> brief = text();
-        case "longdesc" -> text = text();
-        case "deprecated" -> deprecated = true;
-        default -> {} // getopt, option
-      }
-    }
+  private static AgentMetadata.Parameter parameter(Element xml) {
+    String name = xml.getAttribute("name");
+    Optional<Element> content = descendants(xml, "content").reduce((first, last) -> last);
     return new AgentMetadata.Parameter(
-        parameter,
-        type,
-        defaultValue,
-        required,
-        reloadable,
-        group,
-        secret,
-        deprecated,
-        obsoletes,
-        brief,
-        text);
+        name,
+        content.map(each -> attribute(each, "type", null)).orElse("string"),
+        content.map(each -> attribute(each, "default", null)).orElse(null),
+        flag(xml, "required"),
+        flag(xml, "reloadable"),
+        // In OCF 1.0, a unique parameter forms its own group.
+        attribute(xml, "unique-group", flag(xml, "unique") ? name : null),
+        flag(xml, "private"),
+        flag(xml, "deprecated") || descendants(xml, "deprecated").findAny().isPresent(),
+        attribute(xml, "obsoletes", null),
+        childText(xml, "shortdesc", ""),
+        childText(xml, "longdesc", ""));
   }
 
-  private AgentMetadata.Operation action() {
+  private static AgentMetadata.Operation action(Element xml) {
     return new AgentMetadata.Operation(
-        attribute("name", ""),
-        attribute("role", null),
-        attribute("timeout", null),
-        attribute("interval", null),
-        attribute("start-delay", null),
-        attribute("depth", null),
-        flag("on_target"),
-        flag("automatic") || flag("required"));
+        xml.getAttribute("name"),
+        attribute(xml, "role", null),
+        attribute(xml, "timeout", null),
+        attribute(xml, "interval", null),
+        attribute(xml, "start-delay", null),
+        attribute(xml, "depth", null),
+        flag(xml, "on_target"),
+        flag(xml, "automatic") || flag(xml, "required"));
   }
 
-  /** Returns the text up to the end of the current element. */
-  private String text() throws XMLStreamException {
-    StringBuilder text = new StringBuilder();
-    int depth = 1;
-    while (depth > 0) {
-      switch (xml.next()) {
-        case XMLStreamConstants.START_ELEMENT -> depth++;
-        case XMLStreamConstants.END_ELEMENT -> depth--;
-        case XMLStreamConstants.CHARACTERS, XMLStreamConstants.CDATA -> text.append(xml.getText());
-        default -> {} // comments
-      }
-    }
-    return text.toString().strip();
+  private static Stream<Element> descendants(Element parent, String tag) {
+    NodeList nodes = parent.getElementsByTagName(tag);
+    return IntStream.range(0, nodes.getLength()).mapToObj(i -> (Element) nodes.item(i));
   }
 
-  private String attribute(String attribute, String absent) {
-    String value = xml.getAttributeValue(null, attribute);
-    return value == null ? absent : value;
+  /** Returns the text of the last child with the given tag. */
+  private static String childText(Element parent, String tag, String absent) {
+    return descendants(parent, tag)
+        .filter(element -> element.getParentNode() == parent)
+        .reduce((first, last) -> last)
+        .map(element -> element.getTextContent().strip())
+        .orElse(absent);
   }
 
-  private boolean flag(String attribute) {
-    return TRUE.contains(attribute(attribute, "0").toLowerCase(java.util.Locale.ROOT));
+  private static String attribute(Element xml, String name, String absent) {
+    return xml.hasAttribute(name) ? xml.getAttribute(name) : absent;
+  }
+
+  private static boolean flag(Element xml, String name) {
+    return TRUE.contains(xml.getAttribute(name).toLowerCase(Locale.ROOT));
   }
 }

@@ -1,2 +1,2 @@
-/** Reads the meta-data of agents. */
+/** Parses the metadata that agents print. */
 package io.rulemaker.agents.metadata;

@@ -30,15 +30,11 @@ final class BoundedOutputBuffer {
       if (read < 0) {
         return;
       }
-      keep(read);
+      int room = limitBytes - retained.size();
+      retained.write(buffer, 0, Math.min(room, read));
+      truncated |= read > room;
       available = in.available();
     }
-  }
-
-  private void keep(int count) {
-    int room = limitBytes - retained.size();
-    retained.write(buffer, 0, Math.min(room, count));
-    truncated |= count > room;
   }
 
   /** Returns the text collected so far, with a note if it was truncated. */

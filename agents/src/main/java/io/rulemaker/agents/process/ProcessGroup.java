@@ -10,26 +10,19 @@ import java.util.List;
 /**
  * Sends signals to a process group by finding its members in {@code /proc}. Java can only signal
  * individual processes, and shells differ in how they signal groups.
+ *
+ * @param id the PID of the group leader
  */
-final class ProcessGroup {
+record ProcessGroup(long id) {
   private static final Path PROC = Path.of("/proc");
-
-  private final long id;
-
-  /** Creates a handle for the group with the given leader PID. */
-  ProcessGroup(long leader) {
-    this.id = leader;
-  }
+  private static final int GROUP_FIELD = 2;
 
   /** Sends TERM to all processes of the group. */
   void terminate() {
     members().forEach(ProcessHandle::destroy);
   }
 
-  /**
-   * Kills all processes of the group, including any forked in the meantime, and returns whether
-   * none remain.
-   */
+  /** Kills all processes of the group, including newly forked ones; returns whether none remain. */
   boolean kill() {
     for (int round = 0; round < 10; round++) {
       List<ProcessHandle> members = members();
@@ -45,7 +38,8 @@ final class ProcessGroup {
     List<ProcessHandle> members = new ArrayList<>();
     try (DirectoryStream<Path> processes = Files.newDirectoryStream(PROC, "[0-9]*")) {
       for (Path process : processes) {
-        if (containsProcess(process)) {
+        String[] status = status(process);
+        if (status != null && Long.parseLong(status[GROUP_FIELD]) == id) {
           ProcessHandle.of(Long.parseLong(process.getFileName().toString()))
               .ifPresent(members::add);
         }
@@ -55,11 +49,6 @@ final class ProcessGroup {
       ProcessHandle.of(id).ifPresent(members::add);
     }
     return members;
-  }
-
-  private boolean containsProcess(Path process) {
-    String[] status = status(process);
-    return status != null && Long.parseLong(status[2]) == id;
   }
 
   /**

@@ -3,11 +3,9 @@ package io.rulemaker.agents.process;
 /**
  * The outcome of a child process.
  *
- * @param ending how the process terminated
  * @param exitCode the exit code; 128 + the signal number if killed by a signal; -1 if it never ran
  * @param output the standard output, truncated if too long
  * @param errors the standard error, truncated if too long; the system error message if it never ran
- * @param elapsedMs the run time in milliseconds
  */
 public record ProcessOutcome(
     Ending ending, int exitCode, String output, String errors, long elapsedMs) {
@@ -19,6 +17,11 @@ public record ProcessOutcome(
     TIMED_OUT,
     /** The program could not be started. */
     NOT_STARTED
+  }
+
+  /** Returns the outcome of a program that could not be started. */
+  public static ProcessOutcome notStarted(String reason) {
+    return new ProcessOutcome(Ending.NOT_STARTED, -1, "", reason, 0);
   }
 
   /** Returns whether the process exited with code 0 before its timeout. */

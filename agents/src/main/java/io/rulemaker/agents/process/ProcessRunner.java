@@ -1,5 +1,6 @@
 package io.rulemaker.agents.process;
 
+import io.rulemaker.agents.process.ProcessOutcome.Ending;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -25,15 +26,11 @@ import org.slf4j.LoggerFactory;
 public final class ProcessRunner implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ProcessRunner.class);
 
-  /** The interval in milliseconds at which the output of a running child is read. */
-  private static final long OUTPUT_POLL_INTERVAL_MS = 20;
+  private static final long POLL_INTERVAL_MS = 20;
 
   private static final int OUTPUT_LIMIT_BYTES = 256 * 1024;
 
-  /**
-   * Command prefix that gives a child its own session and normal scheduling priority, regardless of
-   * this process's priority.
-   */
+  /** Gives a child its own session and normal scheduling priority, regardless of ours. */
   private static final List<String> PREFIX = List.of("chrt", "-o", "0", "setsid", "--");
 
   /** Message of {@code setsid} if the program could not be started. */
@@ -70,18 +67,14 @@ public final class ProcessRunner implements AutoCloseable {
     };
   }
 
-  /**
-   * Runs a child process asynchronously.
-   *
-   * @param whenDone receives the outcome exactly once, on another thread
-   */
+  /** Runs a child process; {@code whenDone} receives the outcome once, on another thread. */
   public void run(ProcessSpec spec, Consumer<ProcessOutcome> whenDone) {
     worker.execute(() -> start(spec, whenDone));
   }
 
   private void start(ProcessSpec spec, Consumer<ProcessOutcome> whenDone) {
     if (agents.filter(running -> running.blocks(spec)).isPresent()) {
-      worker.schedule(() -> start(spec, whenDone), OUTPUT_POLL_INTERVAL_MS, TimeUnit.MILLISECONDS);
+      worker.schedule(() -> start(spec, whenDone), POLL_INTERVAL_MS, TimeUnit.MILLISECONDS);
       return;
     }
     List<String> command = new ArrayList<>(PREFIX);
@@ -93,8 +86,7 @@ public final class ProcessRunner implements AutoCloseable {
     try {
       process = builder.start();
     } catch (IOException e) {
-      whenDone.accept(
-          new ProcessOutcome(ProcessOutcome.Ending.NOT_STARTED, -1, "", e.getMessage(), 0));
+      whenDone.accept(ProcessOutcome.notStarted(e.getMessage()));
       return;
     }
     agents.ifPresent(running -> running.add(process.pid(), spec));
@@ -130,13 +122,13 @@ public final class ProcessRunner implements AutoCloseable {
     void begin() {
       outputPollTask =
           worker.scheduleWithFixedDelay(
-              this::fetch, OUTPUT_POLL_INTERVAL_MS, OUTPUT_POLL_INTERVAL_MS, TimeUnit.MILLISECONDS);
+              this::readOutput, POLL_INTERVAL_MS, POLL_INTERVAL_MS, TimeUnit.MILLISECONDS);
       timeoutTask = worker.schedule(this::timeOut, spec.timeoutMs(), TimeUnit.MILLISECONDS);
       process.onExit().thenRunAsync(this::finish, worker);
-      feed();
+      writeInput();
     }
 
-    private void feed() {
+    private void writeInput() {
       try (OutputStream in = process.getOutputStream()) {
         in.write(spec.input().getBytes(StandardCharsets.UTF_8));
       } catch (IOException e) {
@@ -144,12 +136,12 @@ public final class ProcessRunner implements AutoCloseable {
       }
     }
 
-    private void fetch() {
-      take(process.getInputStream(), output);
-      take(process.getErrorStream(), errors);
+    private void readOutput() {
+      readStream(process.getInputStream(), output);
+      readStream(process.getErrorStream(), errors);
     }
 
-    private void take(InputStream from, BoundedOutputBuffer into) {
+    private void readStream(InputStream from, BoundedOutputBuffer into) {
       try {
         into.readAvailable(from);
       } catch (IOException e) {
@@ -161,23 +153,21 @@ public final class ProcessRunner implements AutoCloseable {
     private void timeOut() {
       timedOut = true;
       group.terminate();
-      worker.schedule(
-          () -> {
-            if (process.isAlive() && !group.kill()) {
-              LOG.error(
-                  "{} timed out and cannot be killed; it may be blocked on a device",
-                  spec.command());
-            }
-          },
-          killGraceMs,
-          TimeUnit.MILLISECONDS);
+      worker.schedule(this::killIfAlive, killGraceMs, TimeUnit.MILLISECONDS);
+    }
+
+    private void killIfAlive() {
+      if (process.isAlive() && !group.kill()) {
+        LOG.error(
+            "{} timed out and cannot be killed; it may be blocked on a device", spec.command());
+      }
     }
 
     private void finish() {
       agents.ifPresent(running -> running.remove(process.pid()));
       outputPollTask.cancel(false);
       timeoutTask.cancel(false);
-      fetch();
+      readOutput();
       if (timedOut) {
         group.kill(); // helpers that ignored TERM must not outlive the agent
       }
@@ -187,14 +177,14 @@ public final class ProcessRunner implements AutoCloseable {
               ending(), process.exitValue(), output.text(), errors.text(), elapsedMs));
     }
 
-    private ProcessOutcome.Ending ending() {
+    private Ending ending() {
       if (timedOut) {
-        return ProcessOutcome.Ending.TIMED_OUT;
+        return Ending.TIMED_OUT;
       }
-      boolean failingNodes = process.exitValue() == 126 || process.exitValue() == 127;
-      return failingNodes && errors.text().startsWith(EXEC_FAILURE_MESSAGE)
-          ? ProcessOutcome.Ending.NOT_STARTED
-          : ProcessOutcome.Ending.EXITED;
+      boolean cannotExecute = process.exitValue() == 126 || process.exitValue() == 127;
+      return cannotExecute && errors.text().startsWith(EXEC_FAILURE_MESSAGE)
+          ? Ending.NOT_STARTED
+          : Ending.EXITED;
     }
   }
 }

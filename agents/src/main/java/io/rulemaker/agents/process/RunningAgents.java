@@ -45,7 +45,7 @@ public final class RunningAgents {
         long pid = Long.parseLong(file.getFileName().toString());
         String[] fields = Files.readString(file).split(" ", 3);
         if (fields.length == 3 && fields[0].equals(startTime(pid))) {
-          LOG.warn("Waiting for the agent of [{}] that was running before the restart", fields[2]);
+          LOG.warn("Waiting for the agent of '{}' that was running before the restart", fields[2]);
           orphans.add(new Orphan(pid, fields[0], Long.parseLong(fields[1]), fields[2]));
         } else {
           Files.delete(file);
@@ -84,7 +84,7 @@ public final class RunningAgents {
     try {
       Files.writeString(file(pid), startTime(pid) + " " + deadlineNanos + " " + resource);
     } catch (IOException e) {
-      LOG.warn("Cannot record the agent process of [{}]: {}", resource, e.toString());
+      LOG.warn("Cannot record the agent process of '{}': {}", resource, e.toString());
     }
   }
 
@@ -93,7 +93,7 @@ public final class RunningAgents {
     try {
       Files.deleteIfExists(file(pid));
     } catch (IOException e) {
-      LOG.warn("Cannot delete [{}]: {}", file(pid), e.toString());
+      LOG.warn("Cannot delete '{}': {}", file(pid), e.toString());
     }
   }
 

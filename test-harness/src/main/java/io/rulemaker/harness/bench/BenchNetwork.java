@@ -294,7 +294,7 @@ final class BenchNetwork implements AutoCloseable {
       } else if (output instanceof MemberOutput.Decide decide) {
         thread.execute(() -> decide(decide));
       } else if (output instanceof MemberOutput.AdvanceTerm advance) {
-        executor.obey(advance.term());
+        executor.advanceTerm(advance.term());
       } else if (output instanceof MemberOutput.Perform perform) {
         if (leads) {
           channel.confirm(() -> executor.perform(perform.action()));

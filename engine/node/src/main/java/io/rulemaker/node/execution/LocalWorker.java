@@ -142,7 +142,7 @@ public final class LocalWorker implements AutoCloseable {
 
   /** Discards queued actions from earlier epochs. */
   public void obey(long epoch) {
-    executor.obey(epoch);
+    executor.advanceTerm(epoch);
   }
 
   /** Rejects all further operations and cancels recurring ones. */
