@@ -2,7 +2,6 @@ package io.rulemaker.fencing;
 
 import io.rulemaker.agents.AgentSettings;
 import io.rulemaker.agents.process.ProcessOutcome;
-import io.rulemaker.agents.process.ProcessRunner;
 import io.rulemaker.agents.process.ProcessSpec;
 import java.nio.file.Path;
 import java.util.function.Consumer;
@@ -10,23 +9,10 @@ import java.util.function.Consumer;
 /** The operating system on which fence agents run: either the real one or a simulated one. */
 public interface AgentHost {
   /** Returns whether a path names an executable file. */
-  boolean isProgram(Path path);
+  default boolean isProgram(Path path) {
+    return AgentSettings.isProgram(path);
+  }
 
   /** Runs a process, and passes its outcome to {@code whenDone} exactly once, on any thread. */
   void run(ProcessSpec spec, Consumer<ProcessOutcome> whenDone);
-
-  /** Returns the host that runs agents as child processes of this one. */
-  static AgentHost local(ProcessRunner processes) {
-    return new AgentHost() {
-      @Override
-      public boolean isProgram(Path path) {
-        return AgentSettings.isProgram(path);
-      }
-
-      @Override
-      public void run(ProcessSpec spec, Consumer<ProcessOutcome> whenDone) {
-        processes.run(spec, whenDone);
-      }
-    };
-  }
 }

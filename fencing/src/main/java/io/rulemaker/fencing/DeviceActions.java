@@ -1,5 +1,7 @@
 package io.rulemaker.fencing;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import io.rulemaker.agents.metadata.AgentMetadata;
 import io.rulemaker.agents.process.ProcessOutcome;
 import io.rulemaker.controller.port.Clock;
@@ -30,11 +32,7 @@ public final class DeviceActions {
     this(agents, clock, FencingPrecondition.NONE);
   }
 
-  /**
-   * Creates an instance that enforces a precondition.
-   *
-   * @param precondition checked before each action on a target, except {@code on}
-   */
+  /** The precondition is checked before each action on a target, except {@code on}. */
   public DeviceActions(FenceAgents agents, Clock clock, FencingPrecondition precondition) {
     this.precondition = precondition;
     this.agents = agents;
@@ -51,12 +49,15 @@ public final class DeviceActions {
   /**
    * The outcome of an action.
    *
-   * @param succeeded whether the agent reported success
    * @param reason a one-line failure reason; empty on success
    * @param output the agent's standard output
    * @param exitCode the exit code of the agent's last run
    */
-  public record Result(boolean succeeded, String reason, String output, int exitCode) {}
+  public record Result(boolean succeeded, String reason, String output, int exitCode) {
+    private static CompletableFuture<Result> rejected(String reason) {
+      return completedFuture(new Result(false, reason, "", -1));
+    }
+  }
 
   /**
    * Runs {@code off}, {@code on}, {@code reboot}, {@code monitor}, {@code status} or {@code list}.
@@ -74,23 +75,16 @@ public final class DeviceActions {
         .thenCompose(
             violation ->
                 violation.isPresent()
-                    ? CompletableFuture.completedFuture(new Result(false, violation.get(), "", -1))
+                    ? Result.rejected(violation.get())
                     : callAgent(device, action, target, timeoutMs));
   }
 
   private CompletableFuture<Result> callAgent(
       FenceDevice device, String action, String target, long timeoutMs) {
     if (!agents.has(device.agent())) {
-      return CompletableFuture.completedFuture(
-          new Result(
-              false,
-              "fence agent ["
-                  + device.agent()
-                  + "] of device ["
-                  + device.id()
-                  + "] is not installed on this node",
-              "",
-              -1));
+      return Result.rejected(
+          "fence agent '%s' of device '%s' is not installed on this node"
+              .formatted(device.agent(), device.id()));
     }
     return parameters(device, target)
         .thenCompose(parameters -> runWhenSlotFree(device, action, parameters, timeoutMs));
@@ -107,11 +101,6 @@ public final class DeviceActions {
         });
   }
 
-  /** Queries the power state of a target. */
-  public CompletableFuture<Power> status(FenceDevice device, String target, long timeoutMs) {
-    return perform(device, "status", target, timeoutMs).thenApply(DeviceActions::power);
-  }
-
   /** Converts the result of {@code status} to a power state. */
   static Power power(Result status) {
     return status.succeeded()
@@ -121,9 +110,12 @@ public final class DeviceActions {
 
   /** Returns whether a device's agent supports an action; true if its metadata is unavailable. */
   public CompletableFuture<Boolean> offers(FenceDevice device, String action) {
-    return agents
-        .metadata(device.agent())
-        .handle((metadata, problem) -> problem != null || metadata.offers(action));
+    return metadata(device).thenApply(metadata -> metadata == null || metadata.offers(action));
+  }
+
+  /** Returns the metadata of a device's agent, which is null if it is unavailable. */
+  private CompletableFuture<AgentMetadata> metadata(FenceDevice device) {
+    return agents.metadata(device.agent()).exceptionally(problem -> null);
   }
 
   /** Returns whether the agent requires an action to run on the target node itself. */
@@ -131,40 +123,31 @@ public final class DeviceActions {
     return declares(device, device.actionName(action), AgentMetadata.Operation::onTarget);
   }
 
-  /**
-   * Returns whether a device unfences joining nodes, according to its configuration or its agent's
-   * metadata.
-   */
+  /** Returns whether the configuration or the metadata makes a device unfence joining nodes. */
   CompletableFuture<Boolean> unfences(FenceDevice device) {
     return device.providesUnfencing()
-        ? CompletableFuture.completedFuture(true)
+        ? completedFuture(true)
         : declares(device, "on", AgentMetadata.Operation::automatic);
   }
 
   private CompletableFuture<Boolean> declares(
       FenceDevice device, String action, Predicate<AgentMetadata.Operation> flag) {
-    return agents
-        .metadata(device.agent())
-        .handle(
-            (metadata, problem) ->
-                problem == null
+    return metadata(device)
+        .thenApply(
+            metadata ->
+                metadata != null
                     && metadata.actions().stream()
                         .anyMatch(offered -> offered.name().equals(action) && flag.test(offered)));
   }
 
   private CompletableFuture<Map<String, String>> parameters(FenceDevice device, String target) {
     if (target == null) {
-      return CompletableFuture.completedFuture(device.parameters());
+      return completedFuture(device.parameters());
     }
-    return agents
-        .metadata(device.agent())
-        .handle((metadata, problem) -> withTarget(device, target, metadata));
+    return metadata(device).thenApply(metadata -> withTarget(device, target, metadata));
   }
 
-  /**
-   * Adds the parameter that identifies the target, unless it is already configured. {@code
-   * metadata} may be null.
-   */
+  /** Adds the parameter that identifies the target, unless it is set. The metadata may be null. */
   private static Map<String, String> withTarget(
       FenceDevice device, String target, AgentMetadata metadata) {
     Map<String, String> parameters = new TreeMap<>(device.parameters());
@@ -184,9 +167,7 @@ public final class DeviceActions {
 
   /** Returns the value by which a device identifies a node's machine. */
   CompletableFuture<String> address(FenceDevice device, String target) {
-    return agents
-        .metadata(device.agent())
-        .handle((metadata, problem) -> address(device, target, metadata));
+    return metadata(device).thenApply(metadata -> address(device, target, metadata));
   }
 
   private static String address(FenceDevice device, String target, AgentMetadata metadata) {
@@ -206,10 +187,7 @@ public final class DeviceActions {
         .orElse(device.portOf(target));
   }
 
-  /**
-   * Returns whether a parameter is configured. Agents treat {@code plug} and {@code port} as
-   * aliases.
-   */
+  /** Returns whether a parameter is set; {@code plug} and {@code port} are aliases. */
   private static boolean isConfigured(Map<String, String> parameters, String argument) {
     return PLUG_PARAMETERS.contains(argument)
         ? PLUG_PARAMETERS.stream().anyMatch(parameters::containsKey)
@@ -230,41 +208,31 @@ public final class DeviceActions {
         .run(device.agent(), device.actionName(action), parameters, Math.max(1, leftMs))
         .thenCompose(
             outcome -> {
-              boolean over = tries <= 1 || clock.nowMs() >= endMs;
-              boolean answered = outcome.succeeded() || isAnswer(action, outcome);
-              if (answered || over) {
-                return CompletableFuture.completedFuture(result(device, action, outcome));
+              boolean exhausted = tries <= 1 || clock.nowMs() >= endMs;
+              boolean reportsOff = action.equals("status") && outcome.exitCode() == STATUS_OFF;
+              if (outcome.succeeded() || reportsOff || exhausted) {
+                return completedFuture(result(device, action, outcome));
               }
               return attempt(device, action, parameters, endMs, tries - 1);
             });
   }
 
-  /**
-   * Returns whether {@code status} reported the target as off, which is a valid answer and not a
-   * failure.
-   */
-  private static boolean isAnswer(String action, ProcessOutcome outcome) {
-    return action.equals("status") && outcome.exitCode() == STATUS_OFF;
-  }
-
   private static Result result(FenceDevice device, String action, ProcessOutcome outcome) {
     String reason =
         switch (outcome.ending()) {
-          case TIMED_OUT -> "timed out after [" + outcome.elapsedMs() + " ms]";
+          case TIMED_OUT -> "timed out after " + outcome.elapsedMs() + " ms";
           case NOT_STARTED -> outcome.errors();
-          case EXITED -> "returned [" + outcome.exitCode() + "]" + lastLine(outcome.errors());
+          case EXITED -> "returned " + outcome.exitCode() + lastLine(outcome.errors());
         };
+    String failure = "'" + action + "' of device '" + device.id() + "' " + reason;
     return new Result(
         outcome.succeeded(),
-        outcome.succeeded() ? "" : "[" + action + "] of device [" + device.id() + "] " + reason,
+        outcome.succeeded() ? "" : failure,
         outcome.output(),
         outcome.exitCode());
   }
 
-  /**
-   * Returns the last line of the agent's error output, skipping the usage hint that fence-agents
-   * append.
-   */
+  /** Returns the last error line as a suffix, skipping the usage hint that agents append. */
   private static String lastLine(String errors) {
     String last = "";
     for (String line : errors.lines().toList()) {

@@ -13,10 +13,6 @@ public final class DeviceCheck {
   private final DeviceActions actions;
   private final DeviceTargets targets;
 
-  public DeviceCheck(FenceAgents agents, Clock clock) {
-    this(agents, clock, FencingPrecondition.NONE);
-  }
-
   public DeviceCheck(FenceAgents agents, Clock clock, FencingPrecondition precondition) {
     this.actions = new DeviceActions(agents, clock, precondition);
     this.targets = new DeviceTargets(actions, clock);
@@ -49,31 +45,23 @@ public final class DeviceCheck {
       if (!isCandidate(configured, device, node)) {
         continue;
       }
-      DeviceTargets.FencingCapability reach = targets.reach(device, node).join();
-      if (reach.reaches()) {
+      DeviceTargets.FencingCapability capability = targets.capability(device, node).join();
+      if (capability.reaches()) {
         Answer answer = ask(device, node, online);
         String other =
             answer.proves() ? findConflictingNode(configured, device, node, nodes) : null;
-        answers.add(
-            other == null
-                ? answer
-                : new Answer(
-                    device.id(),
-                    answer.power(),
-                    "it addresses the same machine for ["
-                        + other
-                        + "]; fix its pcmk_host_list, pcmk_host_map or plug"));
-      } else if (!reach.problem().isEmpty()) {
-        answers.add(new Answer(device.id(), Power.UNKNOWN, reach.problem()));
+        String conflict =
+            "it addresses the same machine for '%s'; fix its pcmk_host_list, pcmk_host_map or plug"
+                .formatted(other);
+        answers.add(other == null ? answer : new Answer(device.id(), answer.power(), conflict));
+      } else if (!capability.problem().isEmpty()) {
+        answers.add(new Answer(device.id(), Power.UNKNOWN, capability.problem()));
       }
     }
     return answers;
   }
 
-  /**
-   * Returns whether the results confirm all devices of a fencing level or, without levels, any one
-   * device.
-   */
+  /** Returns whether the results confirm a whole fencing level or, without levels, any device. */
   public static boolean proves(FencingConfiguration configured, String node, List<Answer> answers) {
     List<String> proven = answers.stream().filter(Answer::proves).map(Answer::device).toList();
     List<FencingLevel> levels = configured.levels(node);
@@ -96,10 +84,8 @@ public final class DeviceCheck {
       return new Answer(device.id(), Power.UNKNOWN, problem);
     }
     if (!actions.offers(device, "status").join() || !device.actionName("status").equals("status")) {
-      return new Answer(
-          device.id(),
-          Power.UNKNOWN,
-          "it cannot report the state of a node; test it with 'rulemaker fence node'");
+      String problem = "it cannot report the state of a node; test it with 'rulemaker fence node'";
+      return new Answer(device.id(), Power.UNKNOWN, problem);
     }
     DeviceActions.Result result = actions.perform(device, "status", node, TIMEOUT_MS).join();
     Power power = DeviceActions.power(result);
@@ -113,10 +99,7 @@ public final class DeviceCheck {
     return new Answer(device.id(), power, problem);
   }
 
-  /**
-   * Returns another node for which the device would switch the same machine, or null if there is
-   * none.
-   */
+  /** Returns another node for which the device would switch the same machine, or null. */
   private String findConflictingNode(
       FencingConfiguration configured, FenceDevice device, String node, List<String> nodes) {
     String address = actions.address(device, node).join();

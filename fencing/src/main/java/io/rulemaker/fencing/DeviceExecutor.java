@@ -2,10 +2,10 @@ package io.rulemaker.fencing;
 
 import io.rulemaker.cib.value.ExecutionStatus;
 import io.rulemaker.cib.value.ExitCode;
+import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.controller.port.Executor;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
-import io.rulemaker.scheduler.fence.DeviceResources;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -46,44 +46,36 @@ public final class DeviceExecutor implements Executor {
               OperationResult.failed(
                   ExitCode.NOT_IMPLEMENTED,
                   ExecutionStatus.NOT_SUPPORTED,
-                  "fence devices do not support [" + request.task() + "]"));
+                  "fence devices do not support '" + request.task() + "'"));
     }
   }
 
-  /**
-   * Registers the device and monitors it, so that an unresponsive device is not reported as
-   * started.
-   */
+  /** Registers the device and monitors it, so that an unresponsive device fails to start. */
   private void start(OperationRequest request, Consumer<OperationResult> whenDone) {
-    OperationResult registration = register(request);
-    if (registration.exitCode() == ExitCode.OK) {
-      monitor(request, whenDone);
-    } else {
-      whenDone.accept(registration);
-    }
-  }
-
-  private OperationResult register(OperationRequest request) {
     String agent = request.agent().type();
     if (!agents.has(agent)) {
-      return OperationResult.failed(
-          ExitCode.NOT_INSTALLED,
-          ExecutionStatus.NOT_INSTALLED,
-          "fence agent [" + agent + "] is not installed on this node");
+      String reason = "fence agent '" + agent + "' is not installed on this node";
+      whenDone.accept(
+          OperationResult.failed(ExitCode.NOT_INSTALLED, ExecutionStatus.NOT_INSTALLED, reason));
+      return;
     }
     try {
       device(request);
     } catch (IllegalArgumentException e) {
-      return OperationResult.failed(
-          ExitCode.NOT_CONFIGURED, ExecutionStatus.FATAL_ERROR, e.getMessage());
+      whenDone.accept(
+          OperationResult.failed(
+              ExitCode.NOT_CONFIGURED, ExecutionStatus.FATAL_ERROR, e.getMessage()));
+      return;
     }
     registered.add(request.resource());
-    return OperationResult.done(ExitCode.OK);
+    monitor(request, whenDone);
   }
 
   private static FenceDevice device(OperationRequest request) {
     return FenceDevice.of(
-        DeviceResources.id(request.resource()), request.agent().type(), request.parameters());
+        InstanceIds.stripInstanceNumber(request.resource()),
+        request.agent().type(),
+        request.parameters());
   }
 
   private void monitor(OperationRequest request, Consumer<OperationResult> whenDone) {
@@ -93,12 +85,12 @@ public final class DeviceExecutor implements Executor {
         .thenCompose(
             offers ->
                 actions.perform(device, offers ? "monitor" : "status", null, request.timeoutMs()))
-        .thenAccept(
+        .thenApply(
             result ->
-                whenDone.accept(
-                    result.succeeded()
-                        ? OperationResult.done(ExitCode.OK)
-                        : OperationResult.failed(
-                            ExitCode.ERROR, ExecutionStatus.ERROR, result.reason())));
+                result.succeeded()
+                    ? OperationResult.done(ExitCode.OK)
+                    : OperationResult.failed(
+                        ExitCode.ERROR, ExecutionStatus.ERROR, result.reason()))
+        .thenAccept(whenDone);
   }
 }

@@ -1,5 +1,7 @@
 package io.rulemaker.fencing;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.port.FencingRequest;
 import io.rulemaker.controller.port.FencingResult;
@@ -25,7 +27,7 @@ import java.util.function.Supplier;
 public final class DeviceFencer {
   private final Supplier<FencingConfiguration> configuration;
   private final DeviceTargets targets;
-  private final DeviceSequence turn;
+  private final DeviceSequence sequence;
   private final Unfencer unfencer;
   private final TaskTimer timers;
 
@@ -43,7 +45,7 @@ public final class DeviceFencer {
       DoubleSupplier random) {
     this.configuration = configuration;
     this.targets = targets;
-    this.turn = new DeviceSequence(actions, timers, random);
+    this.sequence = new DeviceSequence(actions, timers, random);
     this.unfencer = new Unfencer(actions, targets);
     this.timers = timers;
   }
@@ -52,25 +54,21 @@ public final class DeviceFencer {
    * Fences a node.
    *
    * @param rejoined completes when the target has rejoined; a wait for its watchdog then fails
-   * @param whenDone takes the result exactly once, on any thread, perhaps before this call returns
+   * @param whenDone receives the result exactly once, on any thread, perhaps before this call
+   *     returns
    */
   public void fence(
       FencingRequest request, CompletionStage<?> rejoined, Consumer<FencingResult> whenDone) {
     fence(configuration.get(), request, rejoined)
-        .exceptionally(DeviceFencer::broken)
+        .exceptionally(DeviceFencer::internalFailure)
         .thenAccept(whenDone);
-  }
-
-  /** Fences a node that cannot rejoin in the meantime. */
-  public void fence(FencingRequest request, Consumer<FencingResult> whenDone) {
-    fence(request, new CompletableFuture<>(), whenDone);
   }
 
   /** Fences a node with the devices of a proposed CIB that has not been stored yet. */
   void fenceWith(Element proposed, FencingRequest request, Consumer<FencingResult> whenDone) {
     List<String> problems = new ArrayList<>();
     fence(configuration.get().reread(proposed, problems::add), request, new CompletableFuture<>())
-        .exceptionally(DeviceFencer::broken)
+        .exceptionally(DeviceFencer::internalFailure)
         .thenApply(
             result ->
                 result.succeeded() || problems.isEmpty()
@@ -79,7 +77,7 @@ public final class DeviceFencer {
         .thenAccept(whenDone);
   }
 
-  private static FencingResult broken(Throwable problem) {
+  private static FencingResult internalFailure(Throwable problem) {
     return new FencingResult(Outcome.FAILED, String.valueOf(problem.getMessage()), null);
   }
 
@@ -109,7 +107,7 @@ public final class DeviceFencer {
         .thenCompose(
             power ->
                 required.isEmpty()
-                    ? CompletableFuture.completedFuture(power)
+                    ? completedFuture(power)
                     : unfencer.unfence(configured, required, request));
   }
 
@@ -120,25 +118,24 @@ public final class DeviceFencer {
   private CompletableFuture<FencingResult> tryUntilSuccess(
       FencingConfiguration configured, List<FenceDevice> skipped, FencingRequest request) {
     List<FencingLevel> levels = configured.levels(request.target());
-    List<CompletableFuture<FencingAttempt>> turns = new ArrayList<>();
+    List<CompletableFuture<FencingAttempt>> attempts = new ArrayList<>();
     if (levels.isEmpty()) {
       for (FenceDevice device : configured.devices()) {
         if (!skipped.contains(device)) {
-          turns.add(turn(device, request));
+          attempts.add(prepareAttempt(device, request));
         }
       }
     } else {
-      levels.forEach(level -> turns.add(turn(configured, level, skipped, request)));
+      levels.forEach(level -> attempts.add(prepareAttempt(configured, level, skipped, request)));
     }
     boolean onTarget = configured.isLocal(request.target());
-    CompletableFuture<FencingResult> result =
-        CompletableFuture.completedFuture(noDeviceResult(request));
-    for (CompletableFuture<FencingAttempt> next : turns) {
+    CompletableFuture<FencingResult> result = completedFuture(noDeviceResult(request));
+    for (CompletableFuture<FencingAttempt> next : attempts) {
       result =
           result.thenCompose(
               before ->
                   before.succeeded()
-                      ? CompletableFuture.completedFuture(before)
+                      ? completedFuture(before)
                       : next.thenCompose(ready -> attempt(ready, before, request, onTarget)));
     }
     return result;
@@ -152,15 +149,15 @@ public final class DeviceFencer {
    */
   private record FencingAttempt(List<FenceDevice> devices, String problem) {}
 
-  private CompletableFuture<FencingAttempt> turn(FenceDevice device, FencingRequest request) {
+  private CompletableFuture<FencingAttempt> prepareAttempt(
+      FenceDevice device, FencingRequest request) {
     return targets
-        .reach(device, request.target())
+        .capability(device, request.target())
         .thenApply(
-            reach ->
-                new FencingAttempt(reach.reaches() ? List.of(device) : List.of(), reach.problem()));
+            can -> new FencingAttempt(can.reaches() ? List.of(device) : List.of(), can.problem()));
   }
 
-  private CompletableFuture<FencingAttempt> turn(
+  private CompletableFuture<FencingAttempt> prepareAttempt(
       FencingConfiguration configured,
       FencingLevel level,
       List<FenceDevice> skipped,
@@ -170,18 +167,15 @@ public final class DeviceFencer {
       FenceDevice device = configured.device(id);
       if (device == null) {
         String problem =
-            "level ["
-                + level.index()
-                + "] includes ["
-                + id
-                + "], which this node is not allowed to use";
-        return CompletableFuture.completedFuture(new FencingAttempt(List.of(), problem));
+            "level %s includes '%s', which this node is not allowed to use"
+                .formatted(level.index(), id);
+        return completedFuture(new FencingAttempt(List.of(), problem));
       } else if (!skipped.contains(device)) {
         devices.add(device);
       }
     }
     String problem =
-        "not every device of level [" + level.index() + "] can fence [" + request.target() + "]";
+        "not every device of level " + level.index() + " can fence '" + request.target() + "'";
     return Futures.filter(devices, device -> targets.reaches(device, request.target()))
         .thenApply(
             usable ->
@@ -193,32 +187,32 @@ public final class DeviceFencer {
   private CompletableFuture<FencingResult> attempt(
       FencingAttempt next, FencingResult before, FencingRequest request, boolean onTarget) {
     if (!next.devices().isEmpty()) {
-      return turn.fence(next.devices(), request, onTarget)
-          .thenApply(result -> after(before, result));
+      return sequence
+          .fence(next.devices(), request, onTarget)
+          .thenApply(result -> carryOverRemaining(before, result));
     }
     // Prefer the error of an agent that ran over that of a device that could not be tried.
     boolean keep = next.problem().isEmpty() || before.device() != null;
-    return CompletableFuture.completedFuture(
-        keep ? before : after(before, new FencingResult(Outcome.FAILED, next.problem(), null)));
+    return completedFuture(
+        keep
+            ? before
+            : carryOverRemaining(before, new FencingResult(Outcome.FAILED, next.problem(), null)));
   }
 
   /**
    * Returns the new result. If it failed, carries over the devices that an earlier attempt left for
    * the target to run.
    */
-  private static FencingResult after(FencingResult before, FencingResult result) {
+  private static FencingResult carryOverRemaining(FencingResult before, FencingResult result) {
     return result.succeeded() || before.remaining().isEmpty()
         ? result
         : new FencingResult(result.outcome(), result.reason(), result.device(), before.remaining());
   }
 
   private static FencingResult noDeviceResult(FencingRequest request) {
-    return new FencingResult(
-        Outcome.NO_DEVICE,
-        "no fence device can fence ["
-            + request.target()
-            + "]; check pcmk_host_list and pcmk_host_map of the stonith resources",
-        null);
+    String reason = "no fence device can fence '" + request.target() + "'";
+    String remedy = "check pcmk_host_list and pcmk_host_map of the stonith resources";
+    return new FencingResult(Outcome.NO_DEVICE, reason + "; " + remedy, null);
   }
 
   /**
@@ -228,13 +222,13 @@ public final class DeviceFencer {
   private CompletableFuture<FencingResult> fallBackToWatchdog(
       FencingRequest request, FencingResult result, CompletionStage<?> rejoined) {
     if (result.succeeded() || request.watchdogMs() == 0) {
-      return CompletableFuture.completedFuture(result);
+      return completedFuture(result);
     }
     CompletableFuture<FencingResult> answer = new CompletableFuture<>();
     timers.after(
         request.watchdogMs(),
         () -> answer.complete(new FencingResult(Outcome.DONE, "", FencingResult.WATCHDOG)));
-    String reason = "[" + request.target() + "] rejoined before the watchdog wait ended";
+    String reason = "'" + request.target() + "' rejoined before the watchdog wait ended";
     rejoined.thenRun(
         () -> answer.complete(new FencingResult(Outcome.FAILED, reason, FencingResult.WATCHDOG)));
     return answer;

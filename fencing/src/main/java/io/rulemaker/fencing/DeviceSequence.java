@@ -1,5 +1,7 @@
 package io.rulemaker.fencing;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import io.rulemaker.controller.port.FencingRequest;
 import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.controller.port.FencingResult.Outcome;
@@ -17,22 +19,9 @@ import java.util.function.DoubleSupplier;
  * that may still be running. A failure of {@code on} is ignored, because the target runs no
  * resources by then.
  */
-final class DeviceSequence {
-  private final DeviceActions actions;
-  private final TaskTimer timers;
-  private final DoubleSupplier random;
+record DeviceSequence(DeviceActions actions, TaskTimer timers, DoubleSupplier random) {
 
-  DeviceSequence(DeviceActions actions, TaskTimer timers, DoubleSupplier random) {
-    this.actions = actions;
-    this.timers = timers;
-    this.random = random;
-  }
-
-  /**
-   * Fences the target; succeeds only if every device succeeded.
-   *
-   * @param onTarget whether this node is the target
-   */
+  /** Fences the target, which is this node if {@code onTarget}. Every device must succeed. */
   CompletableFuture<FencingResult> fence(
       List<FenceDevice> devices, FencingRequest request, boolean onTarget) {
     return action(devices, request.action())
@@ -40,21 +29,19 @@ final class DeviceSequence {
             action ->
                 Futures.filter(devices, device -> actions.runsOnTarget(device, action))
                     .thenCompose(
-                        bound ->
-                            bound.isEmpty() || onTarget
+                        targetOnly ->
+                            targetOnly.isEmpty() || onTarget
                                 ? run(devices, request, action)
-                                : done(mustRunOnTargetFailure(bound, action, request.target()))));
+                                : completedFuture(
+                                    mustRunOnTargetFailure(targetOnly, action, request.target()))));
   }
 
-  /**
-   * Returns the failure to report when devices must run on the target but this node is not the
-   * target.
-   */
+  /** Returns the failure of devices that must run on the target, if this is another node. */
   static FencingResult mustRunOnTargetFailure(
       List<FenceDevice> devices, String action, String target) {
     return new FencingResult(
         Outcome.NO_DEVICE,
-        "[%s] of device [%s] must run on [%s] itself, which is not an online member"
+        "'%s' of device '%s' must run on '%s' itself, which is not an online member"
             .formatted(action, names(devices), target),
         null,
         devices.stream().map(FenceDevice::id).toList());
@@ -62,11 +49,11 @@ final class DeviceSequence {
 
   private CompletableFuture<String> action(List<FenceDevice> devices, String requested) {
     if (!requested.equals("reboot")) {
-      return CompletableFuture.completedFuture(requested);
+      return completedFuture(requested);
     }
     FenceDevice first = devices.get(0);
     return devices.size() > 1
-        ? CompletableFuture.completedFuture("off")
+        ? completedFuture("off")
         : actions
             .offers(first, first.actionName("reboot"))
             .thenApply(can -> can ? "reboot" : "off");
@@ -74,13 +61,16 @@ final class DeviceSequence {
 
   private CompletableFuture<FencingResult> run(
       List<FenceDevice> devices, FencingRequest request, String action) {
-    boolean cycles = request.action().equals("reboot") && devices.size() > 1;
-    return all(devices, 0, request, action)
+    boolean powerCycles = request.action().equals("reboot") && devices.size() > 1;
+    return runFrom(devices, 0, request, action)
         .thenCompose(
-            off -> cycles && off.succeeded() ? powerOnAfterOff(devices, request, off) : done(off));
+            off ->
+                powerCycles && off.succeeded()
+                    ? powerOnAfterOff(devices, request, off)
+                    : completedFuture(off));
   }
 
-  private CompletableFuture<FencingResult> all(
+  private CompletableFuture<FencingResult> runFrom(
       List<FenceDevice> devices, int index, FencingRequest request, String action) {
     FenceDevice device = devices.get(index);
     return delay(device, request, index == 0)
@@ -88,11 +78,12 @@ final class DeviceSequence {
         .thenCompose(
             result -> {
               if (!result.succeeded()) {
-                return done(new FencingResult(Outcome.FAILED, result.reason(), device.id()));
+                return completedFuture(
+                    new FencingResult(Outcome.FAILED, result.reason(), device.id()));
               }
               return index + 1 < devices.size()
-                  ? all(devices, index + 1, request, action)
-                  : done(new FencingResult(Outcome.DONE, "", names(devices)));
+                  ? runFrom(devices, index + 1, request, action)
+                  : completedFuture(new FencingResult(Outcome.DONE, "", names(devices)));
             });
   }
 
@@ -104,11 +95,11 @@ final class DeviceSequence {
             ? 0
             : device.delayMs(request.target(), requestedMs, random.getAsDouble());
     if (delayMs == 0) {
-      return CompletableFuture.completedFuture(null);
+      return completedFuture(null);
     }
-    CompletableFuture<Void> over = new CompletableFuture<>();
-    timers.after(delayMs, () -> over.complete(null));
-    return over;
+    CompletableFuture<Void> elapsed = new CompletableFuture<>();
+    timers.after(delayMs, () -> elapsed.complete(null));
+    return elapsed;
   }
 
   private CompletableFuture<FencingResult> powerOnAfterOff(
@@ -124,16 +115,12 @@ final class DeviceSequence {
 
   private CompletableFuture<Boolean> restoresPower(FenceDevice device) {
     if (device.actionName("reboot").equals("off")) {
-      return CompletableFuture.completedFuture(
-          false); // the device is configured to leave the node off
+      return completedFuture(false); // The device is configured to leave the node off.
     }
     return actions
         .unfences(device)
-        .thenCombine(actions.runsOnTarget(device, "on"), (unfences, bound) -> !unfences && !bound);
-  }
-
-  private static CompletableFuture<FencingResult> done(FencingResult result) {
-    return CompletableFuture.completedFuture(result);
+        .thenCombine(
+            actions.runsOnTarget(device, "on"), (unfences, targetOnly) -> !unfences && !targetOnly);
   }
 
   static String names(List<FenceDevice> devices) {

@@ -1,10 +1,12 @@
 package io.rulemaker.fencing;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import io.rulemaker.controller.port.Clock;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Determines whether a device can fence a node (L-29). Target lists reported by agents are cached
@@ -16,7 +18,7 @@ public final class DeviceTargets {
 
   private final DeviceActions actions;
   private final Clock clock;
-  private final Map<String, CachedTargetList> listed = new HashMap<>();
+  private final Map<String, CachedTargetList> listed = new ConcurrentHashMap<>();
 
   public DeviceTargets(DeviceActions actions, Clock clock) {
     this.actions = actions;
@@ -39,26 +41,24 @@ public final class DeviceTargets {
 
   /** Returns whether a device can fence a node; false if that is unknown. */
   public CompletableFuture<Boolean> reaches(FenceDevice device, String node) {
-    return reach(device, node).thenApply(FencingCapability::reaches);
+    return capability(device, node).thenApply(FencingCapability::reaches);
   }
 
   /** Returns whether a device can fence a node; true if that is unknown. */
   CompletableFuture<Boolean> mayReach(FenceDevice device, String node) {
-    return reach(device, node).thenApply(reach -> reach.reaches() || !reach.problem().isEmpty());
+    return capability(device, node).thenApply(can -> can.reaches() || !can.problem().isEmpty());
   }
 
-  CompletableFuture<FencingCapability> reach(FenceDevice device, String node) {
+  CompletableFuture<FencingCapability> capability(FenceDevice device, String node) {
     return actions
         .offers(device, device.actionName("list"))
         .thenCompose(
             lists ->
                 switch (device.hostCheck(lists)) {
-                  case STATIC_LIST ->
-                      CompletableFuture.completedFuture(
-                          FencingCapability.known(device.lists(node)));
+                  case STATIC_LIST -> completedFuture(FencingCapability.known(device.lists(node)));
                   case DYNAMIC_LIST -> checkByList(device, node);
                   case STATUS -> checkByStatus(device, node);
-                  case NONE -> CompletableFuture.completedFuture(FencingCapability.known(true));
+                  case NONE -> completedFuture(FencingCapability.known(true));
                 });
   }
 
@@ -73,13 +73,11 @@ public final class DeviceTargets {
   }
 
   private CompletableFuture<FencingCapability> checkByList(FenceDevice device, String node) {
-    synchronized (listed) {
-      CachedTargetList known = listed.get(device.id());
-      if (known != null
-          && known.device().hasSameConfiguration(device)
-          && clock.nowMs() < known.untilMs()) {
-        return CompletableFuture.completedFuture(checkListed(known.names(), device, node));
-      }
+    CachedTargetList known = listed.get(device.id());
+    if (known != null
+        && known.device().hasSameConfiguration(device)
+        && clock.nowMs() < known.untilMs()) {
+      return completedFuture(checkListed(known.names(), device, node));
     }
     return actions
         .perform(device, "list", null, QUERY_TIMEOUT_MS)
@@ -89,17 +87,15 @@ public final class DeviceTargets {
                 return new FencingCapability(false, list.reason());
               }
               List<String> names = names(list.output());
-              synchronized (listed) {
-                listed.put(
-                    device.id(), new CachedTargetList(device, names, clock.nowMs() + CACHE_TTL_MS));
-              }
+              long untilMs = clock.nowMs() + CACHE_TTL_MS;
+              listed.put(device.id(), new CachedTargetList(device, names, untilMs));
               return checkListed(names, device, node);
             });
   }
 
   private static FencingCapability checkListed(
       List<String> names, FenceDevice device, String node) {
-    return FencingCapability.known(FenceDevice.containsIgnoringCase(names, device.portOf(node)));
+    return FencingCapability.known(names.stream().anyMatch(device.portOf(node)::equalsIgnoreCase));
   }
 
   /** Parses lines of the form {@code PORT,ALIAS} and returns only the ports. */

@@ -1,5 +1,8 @@
 package io.rulemaker.fencing;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.rulemaker.agents.AgentSettings;
 import io.rulemaker.agents.metadata.AgentMetadata;
 import io.rulemaker.agents.metadata.MetadataException;
 import io.rulemaker.agents.metadata.MetadataReader;
@@ -11,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -21,22 +25,14 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class FenceAgents {
   private static final long METADATA_TIMEOUT_MS = 10_000;
-  private static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
-
-  private static final Map<String, String> ENVIRONMENT =
-      Map.of("PATH", PATH, "HOME", "/root", "LC_ALL", "C.UTF-8");
 
   private final Path directory;
   private final AgentHost host;
   private final Map<String, AgentMetadata> known = new ConcurrentHashMap<>();
 
-  /**
-   * Creates an instance for the agents in a local directory.
-   *
-   * @param directory usually {@code /usr/sbin}
-   */
+  /** Creates an instance for the agents in a local directory, usually {@code /usr/sbin}. */
   public FenceAgents(Path directory, ProcessRunner processes) {
-    this(directory, AgentHost.local(processes));
+    this(directory, processes::run);
   }
 
   /** Creates an instance for the agents in a directory on the given host. */
@@ -63,7 +59,7 @@ public final class FenceAgents {
   public CompletableFuture<AgentMetadata> metadata(String agent) {
     AgentMetadata cached = known.get(agent);
     if (cached != null) {
-      return CompletableFuture.completedFuture(cached);
+      return completedFuture(cached);
     }
     CompletableFuture<AgentMetadata> answer = new CompletableFuture<>();
     run(agent, "metadata", Map.of(), METADATA_TIMEOUT_MS)
@@ -82,24 +78,19 @@ public final class FenceAgents {
     return answer;
   }
 
-  /**
-   * Runs an action.
-   *
-   * @param agent the agent name, such as {@code fence_ipmilan}
-   * @param action the action name that the agent expects
-   * @param parameters the agent's parameters
-   * @param timeoutMs the time after which the agent is killed, in ms
-   */
+  /** Runs an action of an agent such as {@code fence_ipmilan}, and kills it after the timeout. */
   CompletableFuture<ProcessOutcome> run(
       String agent, String action, Map<String, String> parameters, long timeoutMs) {
     if (!has(agent)) {
-      return notStarted("fence agent [" + agent + "] is not installed on this node");
+      return notStarted("fence agent '" + agent + "' is not installed on this node");
     }
     if (GlueAgents.isPlugin(agent)) {
       return runPlugin(agent, action, parameters, timeoutMs);
     }
     List<String> command = List.of(directory.resolve(agent).toString());
-    return run(new ProcessSpec(command, ENVIRONMENT, input(action, parameters), timeoutMs));
+    return run(
+        new ProcessSpec(
+            command, AgentSettings.BASE_ENVIRONMENT, input(action, parameters), timeoutMs));
   }
 
   private CompletableFuture<ProcessOutcome> runPlugin(
@@ -107,11 +98,11 @@ public final class FenceAgents {
     List<String> command =
         new ArrayList<>(List.of(directory.resolve(GlueAgents.PROGRAM).toString()));
     if (!command.addAll(GlueAgents.arguments(plugin, action, parameters.get("nodename")))) {
-      return notStarted("fence agent [" + plugin + "] has no action [" + action + "]");
+      return notStarted("fence agent '" + plugin + "' has no action '" + action + "'");
     }
     Map<String, String> environment = new TreeMap<>(parameters);
     environment.keySet().removeIf(name -> name.contains("="));
-    environment.putAll(ENVIRONMENT);
+    environment.putAll(AgentSettings.BASE_ENVIRONMENT);
     return run(new ProcessSpec(command, environment, "", timeoutMs));
   }
 
@@ -122,27 +113,19 @@ public final class FenceAgents {
   }
 
   private static CompletableFuture<ProcessOutcome> notStarted(String reason) {
-    return CompletableFuture.completedFuture(
-        new ProcessOutcome(ProcessOutcome.Ending.NOT_STARTED, -1, "", reason, 0));
+    return completedFuture(ProcessOutcome.notStarted(reason));
   }
 
   private static String input(String action, Map<String, String> parameters) {
     StringBuilder input = new StringBuilder();
-    new TreeMap<>(parameters)
-        .forEach(
-            (name, value) -> {
-              // A line break in a value would inject a parameter that the operator did not
-              // configure.
-              if (!name.equals("action")
-                  && !name.contains("=")
-                  && !containsLineBreak(name + value)) {
-                input.append(name).append('=').append(value).append('\n');
-              }
-            });
+    for (String name : new TreeSet<>(parameters.keySet())) {
+      String line = name + "=" + parameters.get(name);
+      // A line break would inject a parameter that the operator did not configure.
+      boolean singleLine = !line.contains("\n") && !line.contains("\r");
+      if (singleLine && !name.equals("action") && !name.contains("=")) {
+        input.append(line).append('\n');
+      }
+    }
     return input.append("action=").append(action).append('\n').toString();
-  }
-
-  private static boolean containsLineBreak(String text) {
-    return text.indexOf('\n') >= 0 || text.indexOf('\r') >= 0;
   }
 }

@@ -5,6 +5,7 @@ import io.rulemaker.scheduler.fence.HostMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -20,7 +21,6 @@ public final class FenceDevice {
   private final Map<String, String> parameters;
   private final HostMap map;
   private final List<String> hosts;
-  private final boolean providesUnfencing;
 
   /** How the cluster determines whether a device can fence a node ({@code pcmk_host_check}). */
   public enum HostCheck {
@@ -35,15 +35,15 @@ public final class FenceDevice {
   }
 
   private FenceDevice(String id, String agent, Map<String, String> configured) {
-    this.providesUnfencing = "unfencing".equalsIgnoreCase(configured.get("provides"));
+
     this.id = id;
     this.agent = agent;
     this.settings = new TreeMap<>();
     this.parameters = new TreeMap<>();
     configured.forEach(
         (name, value) -> {
-          boolean ours = name.startsWith("pcmk_") || name.equals("provides");
-          (ours ? settings : parameters).put(name, value);
+          boolean isSetting = name.startsWith("pcmk_") || name.equals("provides");
+          (isSetting ? settings : parameters).put(name, value);
         });
     // The deprecated way to keep a fenced node off.
     if ("off".equals(parameters.get("action"))) {
@@ -57,7 +57,6 @@ public final class FenceDevice {
   /**
    * Creates a device from its parameters.
    *
-   * @param id the resource id
    * @param agent the agent name, such as {@code fence_ipmilan}
    * @param configured all parameters, both the agent's own and those that begin with {@code pcmk_}
    * @throws IllegalArgumentException with a user-facing message if the host map is malformed
@@ -76,7 +75,7 @@ public final class FenceDevice {
 
   /** Returns whether the configuration requires this device to unfence a node that joins. */
   boolean providesUnfencing() {
-    return providesUnfencing;
+    return "unfencing".equalsIgnoreCase(settings.get("provides"));
   }
 
   /** Returns whether another device has the same agent and parameters. */
@@ -91,11 +90,7 @@ public final class FenceDevice {
     return parameters;
   }
 
-  /**
-   * Returns how the cluster determines the targets of this device.
-   *
-   * @param agentLists whether the agent supports the {@code list} action
-   */
+  /** Returns how the targets are determined, given whether the agent supports {@code list}. */
   public HostCheck hostCheck(boolean agentLists) {
     return switch (settings.getOrDefault("pcmk_host_check", "").toLowerCase(Locale.ROOT)) {
       case "static-list" -> HostCheck.STATIC_LIST;
@@ -113,29 +108,19 @@ public final class FenceDevice {
 
   /** Returns whether the configuration names a node as a target. */
   public boolean lists(String node) {
-    return containsIgnoringCase(hosts, node) || containsIgnoringCase(map.ports().keySet(), node);
+    return hosts.stream().anyMatch(node::equalsIgnoreCase) || lookUp(map, node).isPresent();
   }
 
-  static boolean containsIgnoringCase(Iterable<String> names, String node) {
-    for (String name : names) {
-      if (name.equalsIgnoreCase(node)) {
-        return true;
-      }
-    }
-    return false;
+  private static Optional<List<String>> lookUp(HostMap map, String node) {
+    return map.ports().keySet().stream()
+        .filter(node::equalsIgnoreCase)
+        .findFirst()
+        .map(map.ports()::get);
   }
 
-  /**
-   * Returns the device's name for a node: its mapped ports joined by commas, or the node name if it
-   * is not mapped.
-   */
+  /** Returns the device's name for a node: its mapped ports, joined by commas, or else its name. */
   public String portOf(String node) {
-    for (Map.Entry<String, List<String>> entry : map.ports().entrySet()) {
-      if (entry.getKey().equalsIgnoreCase(node)) {
-        return String.join(",", entry.getValue());
-      }
-    }
-    return node;
+    return lookUp(map, node).map(ports -> String.join(",", ports)).orElse(node);
   }
 
   /**
@@ -172,33 +157,25 @@ public final class FenceDevice {
    *
    * @param requestedMs the delay of the request in ms; a negative value disables the device's own
    *     delays
-   * @param probability a random number in [0, 1)
+   * @param fraction a random number in [0, 1)
    */
-  public long delayMs(String target, long requestedMs, double probability) {
+  public long delayMs(String target, long requestedMs, double fraction) {
     if (requestedMs < 0) {
       return 0;
     }
     long base = baseDelayMs(target);
     long max = Durations.interval(settings.getOrDefault("pcmk_delay_max", "0")).orElse(0);
-    long random = max > base ? (long) (probability * (max - base)) : 0;
+    long random = max > base ? (long) (fraction * (max - base)) : 0;
     return requestedMs + base + random;
   }
 
-  /**
-   * Parses {@code pcmk_delay_base}, either as one value ({@code 5s}) or per node ({@code
-   * n1:5s;n2:10s}).
-   */
+  /** Parses {@code pcmk_delay_base}: one value ({@code 5s}), or one per node ({@code n1:5s}). */
   private long baseDelayMs(String target) {
     String text = settings.getOrDefault("pcmk_delay_base", "0");
-    if (!text.contains(":")) {
-      return Durations.interval(text).orElse(0);
+    if (text.contains(":")) {
+      text = lookUp(HostMap.parse(text), target).map(values -> values.get(0)).orElse("0");
     }
-    for (Map.Entry<String, List<String>> entry : HostMap.parse(text).ports().entrySet()) {
-      if (entry.getKey().equalsIgnoreCase(target)) {
-        return Durations.interval(entry.getValue().get(0)).orElse(0);
-      }
-    }
-    return 0;
+    return Durations.interval(text).orElse(0);
   }
 
   private int number(String setting, int absent) {

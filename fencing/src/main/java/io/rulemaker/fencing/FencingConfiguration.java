@@ -18,28 +18,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** The devices and topology levels that one node may use (L-28, L-31, L-32). Immutable. */
-public final class FencingConfiguration {
+/**
+ * The devices and topology levels that one node may use (L-28, L-31, L-32).
+ *
+ * @param devices the devices that this node may use, in order of preference
+ * @param foreignDevices the devices that only other nodes may use
+ * @param nowSeconds the time at which rules were evaluated, in epoch seconds
+ */
+public record FencingConfiguration(
+    String node,
+    List<FenceDevice> devices,
+    List<FenceDevice> foreignDevices,
+    FencingTopology topology,
+    long nowSeconds) {
   /** A configuration without devices: no target can be fenced. */
   public static final FencingConfiguration NONE = ofDevices(List.of());
 
-  private final String node;
-  private final List<FenceDevice> devices;
-  private final List<FenceDevice> foreignDevices;
-  private final FencingTopology topology;
-  private final long nowSeconds;
-
-  private FencingConfiguration(
-      String node,
-      List<FenceDevice> devices,
-      List<FenceDevice> foreignDevices,
-      FencingTopology topology,
-      long nowSeconds) {
-    this.node = node;
-    this.devices = List.copyOf(devices);
-    this.foreignDevices = List.copyOf(foreignDevices);
-    this.topology = topology;
-    this.nowSeconds = nowSeconds;
+  public FencingConfiguration {
+    devices = List.copyOf(devices);
+    foreignDevices = List.copyOf(foreignDevices);
   }
 
   /** Creates a configuration without a topology from devices in order of preference. */
@@ -74,7 +71,7 @@ public final class FencingConfiguration {
           foreign.add(device);
         }
       } catch (IllegalArgumentException e) {
-        problems.accept("fence device [" + id + "] is ignored: " + e.getMessage());
+        problems.accept("fence device '" + id + "' is ignored: " + e.getMessage());
       }
     }
     return new FencingConfiguration(
@@ -109,16 +106,6 @@ public final class FencingConfiguration {
     return of(cib, nowSeconds, node, problems);
   }
 
-  /** Returns all devices that this node may use, in order of preference. */
-  public List<FenceDevice> devices() {
-    return devices;
-  }
-
-  /** Returns the devices that only other nodes may use. */
-  List<FenceDevice> foreignDevices() {
-    return foreignDevices;
-  }
-
   /** Returns whether the target is the node that uses this configuration. */
   boolean isLocal(String target) {
     return node.equalsIgnoreCase(target);
@@ -126,12 +113,7 @@ public final class FencingConfiguration {
 
   /** Returns the device with the given id, or null if this node may not use it. */
   FenceDevice device(String id) {
-    for (FenceDevice device : devices) {
-      if (device.id().equals(id)) {
-        return device;
-      }
-    }
-    return null;
+    return devices.stream().filter(device -> device.id().equals(id)).findFirst().orElse(null);
   }
 
   /** Returns the levels for a node in ascending order; empty if any device may be tried. */

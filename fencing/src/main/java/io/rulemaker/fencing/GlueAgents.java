@@ -13,10 +13,7 @@ import java.util.stream.Stream;
  * stonith} program, which reads their parameters from the environment.
  */
 public final class GlueAgents {
-  /**
-   * The program that runs the plugins. It is installed in the same directory as the other fence
-   * agents.
-   */
+  /** The program that runs the plugins. It is in the same directory as the other fence agents. */
   static final String PROGRAM = "stonith";
 
   /** The name prefix of script plugins. */

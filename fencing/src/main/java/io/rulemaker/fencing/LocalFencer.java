@@ -19,7 +19,7 @@ public final class LocalFencer {
   private final TaskTimer timers;
   private final Consumer<FencingFinished> results;
 
-  /** By fencing target: completed when that node rejoins. */
+  /** For each fencing target, a future that completes when the node rejoins. */
   private final Map<String, CompletableFuture<Void>> rejoins = new ConcurrentHashMap<>();
 
   private long highestTerm;
@@ -58,7 +58,7 @@ public final class LocalFencer {
     }
   }
 
-  /** Fails the fencing actions in progress that can only wait for the watchdog of a node. */
+  /** Fails the fencing actions that are only waiting for a node's watchdog, as it has rejoined. */
   public void cancelWatchdogWait(String node) {
     CompletableFuture<Void> rejoined = rejoins.remove(node);
     if (rejoined != null) {

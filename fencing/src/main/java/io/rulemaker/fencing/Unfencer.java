@@ -1,5 +1,7 @@
 package io.rulemaker.fencing;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import io.rulemaker.controller.port.FencingRequest;
 import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.controller.port.FencingResult.Outcome;
@@ -13,19 +15,9 @@ import java.util.concurrent.CompletableFuture;
  * constraint can ban a node from using a device. The result lists the remaining devices, and the
  * leader passes them to the next node.
  */
-final class Unfencer {
-  private final DeviceActions actions;
-  private final DeviceTargets targets;
+record Unfencer(DeviceActions actions, DeviceTargets targets) {
 
-  Unfencer(DeviceActions actions, DeviceTargets targets) {
-    this.actions = actions;
-    this.targets = targets;
-  }
-
-  /**
-   * Returns the devices that must unfence the target, including those that only other nodes may
-   * use.
-   */
+  /** Returns the devices that must unfence the target, including those of other nodes. */
   CompletableFuture<List<FenceDevice>> required(
       FencingConfiguration configured, FencingRequest request) {
     List<FenceDevice> all = new ArrayList<>(configured.devices());
@@ -49,7 +41,7 @@ final class Unfencer {
     if (configured.devices().contains(device)) {
       return targets.mayReach(device, target);
     }
-    return CompletableFuture.completedFuture(
+    return completedFuture(
         device.hostCheck(false) != FenceDevice.HostCheck.STATIC_LIST || device.lists(target));
   }
 
@@ -65,24 +57,26 @@ final class Unfencer {
     String target = request.target();
     if (!configured.devices().contains(device)) {
       String reason =
-          "no online member that is allowed to use device [" + device.id() + "] could run it";
-      return CompletableFuture.completedFuture(new FencingResult(Outcome.NO_DEVICE, reason, null));
+          "no online member that is allowed to use device '" + device.id() + "' could run it";
+      return completedFuture(new FencingResult(Outcome.NO_DEVICE, reason, null));
     }
     return actions
         .runsOnTarget(device, "on")
         .thenCompose(
-            bound ->
-                bound && !configured.isLocal(target)
-                    ? CompletableFuture.completedFuture(
+            targetOnly ->
+                targetOnly && !configured.isLocal(target)
+                    ? completedFuture(
                         DeviceSequence.mustRunOnTargetFailure(List.of(device), "on", target))
-                    : actions
-                        .perform(device, "on", target, request.timeoutMs())
-                        .thenApply(
-                            on ->
-                                new FencingResult(
-                                    on.succeeded() ? Outcome.DONE : Outcome.FAILED,
-                                    on.reason(),
-                                    device.id())));
+                    : switchOn(device, request));
+  }
+
+  private CompletableFuture<FencingResult> switchOn(FenceDevice device, FencingRequest request) {
+    return actions
+        .perform(device, "on", request.target(), request.timeoutMs())
+        .thenApply(
+            on ->
+                new FencingResult(
+                    on.succeeded() ? Outcome.DONE : Outcome.FAILED, on.reason(), device.id()));
   }
 
   private static FencingResult summary(List<FenceDevice> devices, List<FencingResult> results) {

@@ -8,6 +8,7 @@ import io.rulemaker.controller.port.FencingRequest;
 import io.rulemaker.controller.port.FencingResult;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** Tests the sequence of agent calls made when node n2 is fenced. */
@@ -32,7 +33,7 @@ class AgentCallsTest {
               return () -> {};
             },
             () -> 0)
-        .fence(request, results::add);
+        .fence(request, new CompletableFuture<>(), results::add);
     return results.get(0);
   }
 
@@ -105,7 +106,7 @@ class AgentCallsTest {
   }
 
   @Test
-  void leavesDevicesThisNodeCannotRunForNextNode() {
+  void reportsDevicesThatAnotherNodeMustRun() {
     String configuration =
         FABRIC
             + LOCAL

@@ -16,7 +16,8 @@ class DeviceCheckTest {
 
   private static boolean verifies(FenceAgents agents, String configuration, boolean online) {
     FencingConfiguration devices = FakeAgents.configuration("n1", configuration);
-    DeviceCheck check = new DeviceCheck(agents, System::currentTimeMillis);
+    DeviceCheck check =
+        new DeviceCheck(agents, System::currentTimeMillis, FencingPrecondition.NONE);
     return DeviceCheck.proves(
         devices, "n2", check.ask(devices, "n2", online, List.of("n1", "n2", "n3")));
   }

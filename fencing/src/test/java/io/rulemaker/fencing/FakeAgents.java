@@ -58,7 +58,7 @@ final class FakeAgents implements AgentHost {
   @Override
   public void run(ProcessSpec spec, Consumer<ProcessOutcome> whenDone) {
     Map<String, String> input = new HashMap<>();
-    // As in the library of the real agents, the last line for plug or port wins.
+    // As with real fence agents, the last plug or port line takes precedence.
     spec.input()
         .lines()
         .map(line -> line.replaceFirst("^port=", "plug=").split("=", 2))

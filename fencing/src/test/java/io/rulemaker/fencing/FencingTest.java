@@ -45,7 +45,7 @@ class FencingTest {
   private DeviceActions actions;
 
   @BeforeEach
-  void findTheAgentOfTheTest() throws URISyntaxException, IOException {
+  void setUpTestAgent() throws URISyntaxException, IOException {
     Path directory = Path.of(FencingTest.class.getResource("/agents").toURI());
     assertTrue(directory.resolve("fence_test").toFile().setExecutable(true));
     agents = new FenceAgents(directory, processes);
@@ -55,7 +55,7 @@ class FencingTest {
   }
 
   @AfterEach
-  void endProcesses() {
+  void closeRunner() {
     processes.close();
   }
 
@@ -92,7 +92,10 @@ class FencingTest {
   private static CompletableFuture<FencingResult> ask(
       DeviceFencer fencer, String target, String action) {
     CompletableFuture<FencingResult> answer = new CompletableFuture<>();
-    fencer.fence(new FencingRequest(target, action, 5_000, 0, 0), answer::complete);
+    fencer.fence(
+        new FencingRequest(target, action, 5_000, 0, 0),
+        new CompletableFuture<>(),
+        answer::complete);
     return answer;
   }
 
@@ -125,7 +128,7 @@ class FencingTest {
     assertTrue(fence("n1", "off", device("fail", "1")).succeeded());
     FencingResult failed = fence("n2", "off", device("fail", "99"));
     assertEquals(FencingResult.Outcome.FAILED, failed.outcome());
-    assertEquals("[off] of device [power] returned [1]: connection refused", failed.reason());
+    assertEquals("'off' of device 'power' returned 1: connection refused", failed.reason());
   }
 
   @Test
@@ -144,15 +147,19 @@ class FencingTest {
   void reportsNoDeviceForUnknownTarget() {
     FencingResult result = fence("n9", "off", device());
     assertEquals(FencingResult.Outcome.NO_DEVICE, result.outcome());
-    assertTrue(result.reason().contains("[n9]"));
+    assertTrue(result.reason().contains("'n9'"));
+  }
+
+  private DeviceActions.Power status(String node) {
+    return DeviceActions.power(actions.perform(device(), "status", node, 5_000).join());
   }
 
   @Test
   void queriesPowerStatusAndTargetList() {
     FenceDevice listing = FenceDevice.of("power", "fence_test", Map.of("dir", power.toString()));
-    assertEquals(DeviceActions.Power.ON, actions.status(device(), "n1", 5_000).join());
+    assertEquals(DeviceActions.Power.ON, status("n1"));
     fence("n1", "off", device());
-    assertEquals(DeviceActions.Power.OFF, actions.status(device(), "n1", 5_000).join());
+    assertEquals(DeviceActions.Power.OFF, status("n1"));
     DeviceTargets targets = new DeviceTargets(actions, System::currentTimeMillis);
     assertTrue(targets.reaches(listing, "p2").join());
     assertFalse(targets.reaches(listing, "n2").join());
@@ -160,7 +167,8 @@ class FencingTest {
 
   @Test
   void deviceCheckQueriesWithoutSwitchingPower() throws IOException {
-    DeviceCheck check = new DeviceCheck(agents, System::currentTimeMillis);
+    DeviceCheck check =
+        new DeviceCheck(agents, System::currentTimeMillis, FencingPrecondition.NONE);
     FencingConfiguration configured = FencingConfiguration.ofDevices(List.of(device()));
     assertTrue(check.ask(configured, "n1", true, List.of()).get(0).proves());
     assertEquals(List.of(), check.ask(configured, "n9", true, List.of()));
@@ -224,7 +232,7 @@ class FencingTest {
     var missing = FenceDevice.of("x", "fence_nosuch", Map.of("pcmk_host_list", "n1"));
     FencingResult result = fence("n1", "off", missing);
     assertEquals(
-        "fence agent [fence_nosuch] of device [x] is not installed on this node", result.reason());
+        "fence agent 'fence_nosuch' of device 'x' is not installed on this node", result.reason());
   }
 
   private String powerResource(String id, String more) {
@@ -410,7 +418,7 @@ class FencingTest {
 
   private static FencingResult ask(DeviceFencer fencer, FencingRequest request) {
     CompletableFuture<FencingResult> answer = new CompletableFuture<>();
-    fencer.fence(request, answer::complete);
+    fencer.fence(request, new CompletableFuture<>(), answer::complete);
     return answer.orTimeout(20, TimeUnit.SECONDS).join();
   }
 }

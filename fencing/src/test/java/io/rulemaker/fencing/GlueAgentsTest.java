@@ -61,7 +61,10 @@ class GlueAgentsTest {
     DeviceActions actions = new DeviceActions(agents, System::currentTimeMillis);
     CompletableFuture<FencingResult> result = new CompletableFuture<>();
     new DeviceFencer(() -> board(user), actions, new DeviceTargets(actions, () -> 0), null, () -> 0)
-        .fence(new FencingRequest(target, action, 20_000, 0, 0), result::complete);
+        .fence(
+            new FencingRequest(target, action, 20_000, 0, 0),
+            new CompletableFuture<>(),
+            result::complete);
     return result.join();
   }
 
@@ -78,7 +81,8 @@ class GlueAgentsTest {
   @Test
   void rejectedLoginFailsFencingAndDeviceCheck() {
     assertEquals(FencingResult.Outcome.FAILED, fence("stranger", "n2", "off").outcome());
-    DeviceCheck check = new DeviceCheck(agents, System::currentTimeMillis);
+    DeviceCheck check =
+        new DeviceCheck(agents, System::currentTimeMillis, FencingPrecondition.NONE);
     assertFalse(check.ask(board("stranger"), "n2", true, List.of()).get(0).proves());
     assertTrue(check.ask(board("admin"), "n2", true, List.of()).get(0).proves());
   }

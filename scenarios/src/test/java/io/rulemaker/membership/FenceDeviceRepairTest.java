@@ -86,7 +86,7 @@ class FenceDeviceRepairTest {
     assertTrue(
         assertInstanceOf(Reply.Refused.class, reply)
             .text()
-            .contains("no fence device can fence [b]"),
+            .contains("no fence device can fence 'b'"),
         reply.toString());
     cluster.machine("b").start();
     cluster.settle();

@@ -66,7 +66,7 @@ class UnfencingTest {
     cluster.until(() -> history("c").contains("reboot done"));
     Reply reply = cluster.machine("a").answer(new Command.FenceNow("c", "on"));
     String why = assertInstanceOf(Reply.Refused.class, reply).toString();
-    assertTrue(why.contains("must run on [c] itself"), why);
+    assertTrue(why.contains("must run on 'c' itself"), why);
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.rulemaker.fencing.sbd;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Durations;
+import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.fencing.FenceDevice;
 import io.rulemaker.scheduler.config.Parameters;
 import io.rulemaker.scheduler.model.Cluster;
@@ -56,7 +57,7 @@ public record SbdDevice(
       Map<String, String> parameters = Parameters.of(cluster, resource, cluster.nodes.named(node));
       FenceDevice device;
       try {
-        String id = resource.id.replaceFirst(":\\d+$", "");
+        String id = InstanceIds.stripInstanceNumber(resource.id);
         device = FenceDevice.of(id, resource.config.agent().type(), parameters);
       } catch (IllegalArgumentException e) {
         continue; // The fencer does not use a malformed device, and logs why.
@@ -69,8 +70,7 @@ public record SbdDevice(
   }
 
   private static List<Primitive> resources(Cluster cluster) {
-    return cluster.resources.stream()
-        .flatMap(resource -> resource.primitives().stream())
+    return cluster.primitives().stream()
         .filter(each -> each.config.fenceDevice() && isSbdAgent(each.config.agent().type()))
         .filter(each -> each.config.requestedRole() != Role.STOPPED)
         .toList();

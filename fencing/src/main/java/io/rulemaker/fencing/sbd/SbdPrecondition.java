@@ -1,5 +1,7 @@
 package io.rulemaker.fencing.sbd;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import io.rulemaker.agents.process.ProcessRunner;
 import io.rulemaker.cib.Element;
 import io.rulemaker.fencing.FenceDevice;
@@ -18,19 +20,10 @@ public final class SbdPrecondition implements FencingPrecondition {
   private final SbdDiskReader reader;
   private final Supplier<CompletableFuture<ClusterState>> state;
 
-  /**
-   * This node's view of the cluster state.
-   *
-   * @param cib the CIB, including the status section
-   * @param cluster the cluster as observed from that CIB
-   */
+  /** This node's CIB, including its status, and the cluster as observed from it. */
   public record ClusterState(Element cib, Cluster cluster) {}
 
-  /**
-   * Creates the precondition.
-   *
-   * @param state supplies the current cluster state; called for each action of an SBD device
-   */
+  /** Creates the precondition; {@code state} is called for each action of an SBD device. */
   public SbdPrecondition(ProcessRunner processes, Supplier<CompletableFuture<ClusterState>> state) {
     this.reader = new SbdDiskReader(processes);
     this.state = state;
@@ -69,7 +62,7 @@ public final class SbdPrecondition implements FencingPrecondition {
     Node node = now.cluster().nodes.named(target);
     return node != null && (node.online() || !node.active.isEmpty())
         ? rejected("it has not reported a running sbd daemon")
-        : CompletableFuture.completedFuture(Optional.empty());
+        : completedFuture(Optional.empty());
   }
 
   /**
@@ -91,6 +84,6 @@ public final class SbdPrecondition implements FencingPrecondition {
   }
 
   private static CompletableFuture<Optional<String>> rejected(String reason) {
-    return CompletableFuture.completedFuture(Optional.of(reason));
+    return completedFuture(Optional.of(reason));
   }
 }

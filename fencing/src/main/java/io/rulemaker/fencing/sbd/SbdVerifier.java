@@ -20,10 +20,7 @@ public final class SbdVerifier {
     this.reader = new SbdDiskReader(processes);
   }
 
-  /**
-   * Reads the device's disks and checks them against the daemon's state. May block for several
-   * seconds.
-   */
+  /** Checks the device's disks against the daemon's state. May block for several seconds. */
   public SbdReport verify(SbdDevice device, SbdDaemon daemon) {
     List<String> paths = device.disks();
     return verify(device.slot(), paths, reader.read(paths).join(), daemon);

@@ -40,7 +40,6 @@ public final class LinuxWatchdog implements WatchdogDevice {
   private final LibC libc;
   private int descriptor = -1;
 
-  /** The functions of the C library. */
   interface LibC extends Library {
     int open(String path, int flags, Object... mode) throws LastErrorException;
 
@@ -61,15 +60,14 @@ public final class LinuxWatchdog implements WatchdogDevice {
     this.path = path;
     if (!Files.isWritable(path)) {
       throw new IOException(
-          "watchdog ["
-              + path
-              + "] does not exist or is not writable; load a driver (modprobe softdog), or correct"
-              + " 'watchdog' in node.yaml");
+          "watchdog '%s' does not exist or is not writable; load a driver (modprobe softdog), or"
+                  .formatted(path)
+              + " correct 'watchdog' in node.yaml");
     }
     try {
       this.libc = Native.load("c", LibC.class);
     } catch (LinkageError e) {
-      throw new IOException("cannot load the C library for watchdog [" + path + "]: " + e, e);
+      throw new IOException("cannot load the C library for watchdog '" + path + "': " + e, e);
     }
   }
 

@@ -2,10 +2,7 @@ package io.rulemaker.fencing.watchdog;
 
 import java.io.IOException;
 
-/**
- * A device that resets the machine unless it is fed in time. It stays armed after the process
- * exits.
- */
+/** A device that resets the machine unless it is fed in time, even after the process exits. */
 public interface WatchdogDevice {
   /**
    * Opens the device, which arms and feeds it.

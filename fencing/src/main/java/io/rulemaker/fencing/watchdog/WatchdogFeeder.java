@@ -74,10 +74,7 @@ public final class WatchdogFeeder {
     joined = true;
   }
 
-  /**
-   * Returns the confirmed watchdog timeout that the node can guarantee to the cluster, in ms; 0 if
-   * there is none.
-   */
+  /** Returns the timeout that the node can guarantee to the cluster, in ms; 0 if there is none. */
   public synchronized long confirmedTimeoutMs() {
     return state == null ? 0 : state.timeoutMs();
   }
@@ -86,19 +83,19 @@ public final class WatchdogFeeder {
    * Feeds the device if permitted. Call this every {@link FailureTimeout#WATCHDOG_FEED_INTERVAL_MS}
    * on the member's thread, so that a hung member causes a reset.
    */
-  public synchronized void tick(SelfFencing duty) {
+  public synchronized void tick(SelfFencing selfFencing) {
     if (stopped) {
       return;
     }
-    required = duty.mode() == Mode.REQUIRED;
+    required = selfFencing.mode() == Mode.REQUIRED;
     try {
       if (!joined && idle.getAsBoolean()) {
         disarm();
       } else if (state != null) {
-        feedUntilDeadline(duty);
+        feedUntilDeadline(selfFencing);
       } else if (joined) {
         arm();
-        feedUntilDeadline(duty);
+        feedUntilDeadline(selfFencing);
       }
     } catch (IOException e) {
       warn("Cannot use watchdog " + device + ": " + e.getMessage());
@@ -106,17 +103,15 @@ public final class WatchdogFeeder {
   }
 
   private void arm() throws IOException {
-    // Persist first, so that the device is never armed without the next process being able to
-    // detect it.
+    // Persist first, so that the next process always knows that the device is armed.
     store.save(new WatchdogState(0, NO_DEADLINE));
     long confirmedTimeoutMs = device.open(requestedMs);
     open = true;
     state = new WatchdogState(confirmedTimeoutMs, NO_DEADLINE);
     if (confirmedTimeoutMs == 0) {
       warn(
-          "Watchdog "
-              + device
-              + " does not report its timeout, or stops when the service dies."
+          "Watchdog %s does not report its timeout, or stops when the service dies."
+                  .formatted(device)
               + " It cannot fence this node; use another driver, such as softdog");
     } else if (requestedMs != 0 && confirmedTimeoutMs != requestedMs) {
       warn(
@@ -125,9 +120,9 @@ public final class WatchdogFeeder {
     }
   }
 
-  private void feedUntilDeadline(SelfFencing duty) throws IOException {
+  private void feedUntilDeadline(SelfFencing selfFencing) throws IOException {
     long nowMs = clock.getAsLong();
-    state = new WatchdogState(state.timeoutMs(), deadline(duty, nowMs));
+    state = new WatchdogState(state.timeoutMs(), deadline(selfFencing, nowMs));
     if (nowMs <= state.feedUntilMs()) {
       openIfClosed();
       device.feed();
@@ -135,7 +130,7 @@ public final class WatchdogFeeder {
       lastWarning = null;
     } else {
       warn(
-          (duty.standing() == Standing.FENCED
+          (selfFencing.standing() == Standing.FENCED
                   ? "This node is being fenced"
                   : "This node runs resources without a quorate leader")
               + ": the watchdog will reset the machine");
@@ -143,17 +138,17 @@ public final class WatchdogFeeder {
     }
   }
 
-  private long deadline(SelfFencing duty, long nowMs) {
-    boolean bound =
-        duty.mode() == Mode.REQUIRED
-            || (duty.mode() == Mode.ENDING && state.feedUntilMs() != NO_DEADLINE);
-    if (!bound || state.timeoutMs() == 0) {
+  private long deadline(SelfFencing selfFencing, long nowMs) {
+    boolean mustSelfFence =
+        selfFencing.mode() == Mode.REQUIRED
+            || (selfFencing.mode() == Mode.ENDING && state.feedUntilMs() != NO_DEADLINE);
+    if (!mustSelfFence || state.timeoutMs() == 0) {
       return NO_DEADLINE;
     }
     boolean safe =
-        duty.standing() == Standing.COUNTED_ON
-            || (duty.standing() == Standing.ALONE && idle.getAsBoolean());
-    long afterGraceMs = nowMs + duty.timeout().selfFencingGraceMs(state.timeoutMs());
+        selfFencing.standing() == Standing.COUNTED_ON
+            || (selfFencing.standing() == Standing.ALONE && idle.getAsBoolean());
+    long afterGraceMs = nowMs + selfFencing.timeout().selfFencingGraceMs(state.timeoutMs());
     return safe ? afterGraceMs : Math.min(state.feedUntilMs(), afterGraceMs);
   }
 

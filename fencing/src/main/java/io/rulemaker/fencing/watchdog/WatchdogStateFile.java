@@ -43,7 +43,7 @@ public final class WatchdogStateFile implements WatchdogState.Store {
     try {
       return Optional.of(new WatchdogState(Long.parseLong(fields[1]), Long.parseLong(fields[2])));
     } catch (NumberFormatException | ArrayIndexOutOfBoundsException e) {
-      throw new IOException("watchdog state [" + file + "] is corrupt; reboot this machine", e);
+      throw new IOException("watchdog state '" + file + "' is corrupt; reboot this machine", e);
     }
   }
 

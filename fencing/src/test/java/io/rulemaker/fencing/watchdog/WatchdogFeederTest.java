@@ -115,7 +115,7 @@ class WatchdogFeederTest {
     IOException error =
         assertThrows(IOException.class, () -> new LinuxWatchdog(directory.resolve("none")));
 
-    assertTrue(error.getMessage().contains("none] does not exist"), error.getMessage());
+    assertTrue(error.getMessage().contains("none' does not exist"), error.getMessage());
   }
 
   private WatchdogFeeder newProcess() throws IOException {
