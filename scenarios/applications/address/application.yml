@@ -1,4 +1,4 @@
-title: A virtual address
+title: A virtual IP address
 recipe: {ip: 10.77.0.100}
 packages: [resource-agents, iputils-ping]
 needs: [/usr/lib/ocf/resource.d/heartbeat/IPaddr2, ping]

@@ -1,4 +1,4 @@
-title: A file system on a disk that both nodes reach
+title: A file system on a shared disk
 recipe: {device: /shared/data.img, folder: /srv/one, options: loop}
 packages: [resource-agents, psmisc]
 needs: [/usr/lib/ocf/resource.d/heartbeat/Filesystem, fuser, mkfs.ext4]

@@ -1,4 +1,4 @@
-title: MariaDB, its address and its disk
+title: MariaDB with a virtual IP address and a shared disk
 recipe: {ip: 10.77.0.100, device: /shared/mariadb.img, mount-options: loop, config: /etc/mysql/cluster.cnf, options: --max-connections=50}
 packages: [resource-agents, mariadb-server]
 needs: [/usr/lib/ocf/resource.d/heartbeat/mysql, mariadbd, mariadb-install-db, mkfs.ext4]

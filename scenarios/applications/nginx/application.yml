@@ -1,4 +1,4 @@
-title: nginx at its virtual address
+title: nginx with a virtual IP address
 recipe: {ip: 10.77.0.100, config: /etc/nginx/site1.conf, name: site}
 packages: [resource-agents, nginx-light, curl]
 needs: [/usr/lib/ocf/resource.d/heartbeat/nginx, nginx, curl]

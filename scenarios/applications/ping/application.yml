@@ -1,4 +1,4 @@
-title: An address where the network is reached
+title: A virtual IP address that follows network connectivity
 recipe: {ip: 10.77.0.100, hosts: 10.77.0.254}
 packages: [resource-agents, pacemaker-resource-agents, iputils-ping]
 needs: [/usr/lib/ocf/resource.d/pacemaker/ping, ping]

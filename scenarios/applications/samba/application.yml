@@ -1,4 +1,4 @@
-title: Samba, its address and its files
+title: Samba with a virtual IP address and a shared file system
 recipe: {ip: 10.77.0.100, device: /shared/samba.img, options: loop, names: "lsb:nmbd", service: "lsb:smbd"}
 packages: [resource-agents, samba, smbclient]
 needs: [/etc/init.d/smbd, /etc/init.d/nmbd, smbclient, mkfs.ext4]

@@ -1,4 +1,4 @@
-title: A service of the system (nginx by its init script) at a virtual address
+title: A system service (nginx, through its init script) with a virtual IP address
 recipe: {ip: 10.77.0.100, service: "lsb:nginx", name: site}
 packages: [resource-agents, nginx-light, curl]
 needs: [/etc/init.d/nginx, nginx, curl]

@@ -1,4 +1,4 @@
-title: Tomcat at its virtual address
+title: Tomcat with a virtual IP address
 recipe: {ip: 10.77.0.100, options: -Xmx64m, name: shop}
 packages: [resource-agents, tomcat10, default-jre-headless, curl, wget]
 needs: [/usr/lib/ocf/resource.d/heartbeat/tomcat, /usr/share/tomcat10, java, curl, wget]

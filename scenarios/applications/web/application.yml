@@ -1,4 +1,4 @@
-title: Apache at its virtual address
+title: Apache with a virtual IP address
 recipe: {ip: 10.77.0.100, config: /etc/apache2/site1.conf, name: site}
 packages: [resource-agents, apache2-bin, curl]
 needs: [/usr/lib/ocf/resource.d/heartbeat/apache, apache2, curl]

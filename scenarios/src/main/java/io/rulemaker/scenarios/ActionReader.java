@@ -127,7 +127,7 @@ final class ActionReader extends JsonDeserializer<WrittenStep> {
         }
       } catch (IllegalArgumentException e) {
         throw JsonMappingException.wrapWithPath(
-            JsonMappingException.from(parser, "[" + key + "]: " + e.getMessage()), this, key);
+            JsonMappingException.from(parser, "'" + key + "': " + e.getMessage()), this, key);
       } catch (JsonMappingException e) {
         throw JsonMappingException.wrapWithPath(e, this, key);
       }
@@ -176,27 +176,13 @@ final class ActionReader extends JsonDeserializer<WrittenStep> {
     words.put("online", nodes(n -> new SetNodeAttribute(n, "standby", "off")));
     words.put("maintenance", nodes(n -> new SetNodeAttribute(n, "maintenance", "true")));
     words.put("ready", nodes(n -> new SetNodeAttribute(n, "maintenance", "false")));
-    words.put(
-        "attribute",
-        as(
-            TransientAttribute.class,
-            v ->
-                new SetTransientAttribute(
-                    required("node", v.node), required("name", v.name), orEmpty(v.value))));
-    words.put(
-        "node-attribute",
-        as(
-            NodeAttribute.class,
-            v -> new SetNodeAttribute(v.node, required("name", v.name), orEmpty(v.value))));
+    words.put("attribute", as(TransientAttribute.class, ActionReader::transientAttribute));
+    words.put("node-attribute", as(NodeAttribute.class, ActionReader::nodeAttribute));
 
     Keyword crash = text(resource -> crash(new Crash(resource, null, null)));
     words.put("service-fails", either(crash, Crash.class, ActionReader::crash));
     words.put("operation-fails", as(Failure.class, v -> fail(v, false)));
-    words.put(
-        "operation-hangs",
-        as(
-            Hang.class,
-            v -> fail(new Failure(v.resource, v.node, v.operation, null, null, v.times), true)));
+    words.put("operation-hangs", as(Hang.class, ActionReader::hang));
     words.put("repair", scope(v -> new Repair(v.resource, v.node)));
     words.put("cleanup", scope(v -> new CleanUp(v.resource, v.node, true)));
     words.put("refresh", scope(v -> new CleanUp(v.resource, v.node, false)));
@@ -229,6 +215,19 @@ final class ActionReader extends JsonDeserializer<WrittenStep> {
     return new Cut(required("from", link.from), required("to", link.to), link.oneWay);
   }
 
+  private static StepAction transientAttribute(TransientAttribute v) {
+    return new SetTransientAttribute(
+        required("node", v.node), required("name", v.name), orEmpty(v.value));
+  }
+
+  private static StepAction nodeAttribute(NodeAttribute v) {
+    return new SetNodeAttribute(v.node, required("name", v.name), orEmpty(v.value));
+  }
+
+  private static StepAction hang(Hang v) {
+    return fail(new Failure(v.resource, v.node, v.operation, null, null, v.times), true);
+  }
+
   private static StepAction flap(Flap flap) {
     return new FlapLinks(required("node", flap.node), ms(flap.down, 2_000), ms(flap.up, 2_000));
   }
@@ -237,7 +236,7 @@ final class ActionReader extends JsonDeserializer<WrittenStep> {
     long forwardMs = ms(step.forward, 0);
     long backMs = ms(step.back, 0);
     if ((forwardMs == 0) == (backMs == 0)) {
-      throw new IllegalArgumentException("specify either [forward] or [back], such as 1h");
+      throw new IllegalArgumentException("specify either 'forward' or 'back', such as 1h");
     }
     return new StepClocks(required("node", step.node), forwardMs - backMs);
   }
@@ -311,7 +310,7 @@ final class ActionReader extends JsonDeserializer<WrittenStep> {
 
   private static <T> T required(String key, T value) {
     if (isMissing(value)) {
-      throw new IllegalArgumentException("[" + key + "] is required");
+      throw new IllegalArgumentException("'" + key + "' is required");
     }
     return value;
   }

@@ -21,10 +21,7 @@ public sealed interface Expectation {
   /** Expects the cluster status to show a resource as running on exactly these nodes. */
   record Believed(int line, String resource, Set<String> nodes) implements Expectation {}
 
-  /**
-   * Expects the cluster status to show a node in a state such as {@code online}, {@code offline} or
-   * {@code standby}.
-   */
+  /** Expects the cluster status to show a node in a state such as {@code standby}. */
   record NodeState(int line, String node, String state) implements Expectation {}
 
   /** Expects exactly these nodes to have been fenced in this step. */
@@ -48,10 +45,7 @@ public sealed interface Expectation {
   /** Expects the fail count of a resource on a node to have this value; 0 means no failures. */
   record FailCount(int line, String resource, String node, String count) implements Expectation {}
 
-  /**
-   * Expects the cluster status to show a resource with a flag: {@code blocked}, {@code unmanaged}
-   * or {@code failed}.
-   */
+  /** Expects the cluster status to show a resource as blocked, unmanaged or failed. */
   record Flagged(int line, String resource, String flag) implements Expectation {}
 
   /** Expects the cluster to have quorum, or not to have it. */

@@ -1,19 +1,18 @@
 package io.rulemaker.scenarios;
 
+import io.rulemaker.scenarios.virtual.Timing;
 import java.util.List;
 
 /**
  * A failure scenario.
  *
  * @param file the scenario's path, used in messages
- * @param title a one-line title
  * @param cluster the inline CIB text, or null if the CIB is in a separate file
  * @param clusterName the path of the CIB file, or the location of the inline CIB
  * @param policies files or directories containing user policies
  * @param nodes the nodes that are up at the start; empty for all configured nodes
  * @param quorum the quorum settings; null for the defaults of {@code cluster init}
- * @param timing the durations of operations; null for the defaults
- * @param steps the steps in order
+ * @param timing the durations of operations, fencing and failure detection
  */
 public record Scenario(
     String file,
@@ -23,22 +22,18 @@ public record Scenario(
     List<String> policies,
     List<String> nodes,
     Quorum quorum,
-    Times timing,
+    Timing timing,
     List<Step> steps) {
 
   /** The quorum settings (specification chapter 10, L-33). */
   public record Quorum(
       boolean twoNode, boolean waitForAll, boolean autoTieBreaker, String tieBreaker) {}
 
-  /** Durations in ms. A negative value selects the default. */
-  public record Times(
-      long operationMs, long monitorMs, long fencingMs, long lossMs, long rebootMs) {}
-
   /**
    * A step of a scenario.
    *
    * @param line the step's line in the file
-   * @param name the step's title
+   * @param name the step's title; null if it has none
    * @param actions the actions, which happen simultaneously
    * @param expected the expectations to check once the cluster has converged
    */

@@ -7,7 +7,7 @@ import io.rulemaker.common.yaml.YamlException;
 import io.rulemaker.common.yaml.YamlFile;
 import io.rulemaker.scenarios.Scenario.Quorum;
 import io.rulemaker.scenarios.Scenario.Step;
-import io.rulemaker.scenarios.Scenario.Times;
+import io.rulemaker.scenarios.virtual.Timing;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,10 +26,10 @@ public final class ScenarioReader {
       List<String> policies,
       List<String> nodes,
       Quorum quorum,
-      Timing timing,
+      WrittenTiming timing,
       List<WrittenStep> steps) {}
 
-  private record Timing(
+  private record WrittenTiming(
       Duration operation, Duration monitor, Duration fencing, Duration loss, Duration reboot) {}
 
   @JsonDeserialize(using = ActionReader.class)
@@ -62,39 +62,38 @@ public final class ScenarioReader {
       throw yaml.invalid("/cluster", "is required; specify a CIB file or an inline configuration");
     }
     boolean inline = isDocument(cluster);
-    if (!inline && !Files.isReadable(sibling(file, cluster))) {
+    if (!inline && !Files.isReadable(file.toAbsolutePath().resolveSibling(cluster))) {
       throw yaml.error(
           "/cluster",
-          "cannot read [" + cluster + "]; specify a path relative to the scenario file");
+          "cannot read '" + cluster + "'; specify a path relative to the scenario file");
     }
     return new Scenario(
         file.toString(),
         Objects.requireNonNullElse(written.title(), file.toString()),
         inline ? cluster : null,
-        inline ? file + ":" + yaml.line("/cluster") : sibling(file, cluster).normalize().toString(),
-        written.policies().stream()
-            .map(policy -> sibling(file, policy).normalize().toString())
-            .toList(),
+        inline ? file + ":" + yaml.line("/cluster") : resolve(file, cluster),
+        written.policies().stream().map(policy -> resolve(file, policy)).toList(),
         written.nodes(),
         written.quorum(),
-        times(written.timing()),
+        timing(written.timing()),
         steps(written.steps(), yaml));
   }
 
-  private static Path sibling(Path file, String name) {
-    return file.toAbsolutePath().resolveSibling(name);
+  private static String resolve(Path file, String name) {
+    return file.toAbsolutePath().resolveSibling(name).normalize().toString();
   }
 
-  private static Times times(Timing timing) {
-    if (timing == null) {
-      return new Times(-1, -1, -1, -1, -1);
+  private static Timing timing(WrittenTiming written) {
+    Timing usual = Timing.USUAL;
+    if (written == null) {
+      return usual;
     }
-    return new Times(
-        ms(timing.operation(), -1),
-        ms(timing.monitor(), -1),
-        ms(timing.fencing(), -1),
-        ms(timing.loss(), -1),
-        ms(timing.reboot(), -1));
+    return new Timing(
+        ms(written.operation(), usual.operationMs()),
+        ms(written.monitor(), usual.monitorMs()),
+        ms(written.fencing(), usual.fencingMs()),
+        ms(written.loss(), usual.lossMs()),
+        ms(written.reboot(), usual.rebootMs()));
   }
 
   private static List<Step> steps(List<WrittenStep> written, YamlFile yaml) throws YamlException {

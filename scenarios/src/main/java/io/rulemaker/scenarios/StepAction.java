@@ -17,9 +17,7 @@ public sealed interface StepAction {
    */
   record Cut(List<String> from, List<String> to, boolean oneWay) implements StepAction {}
 
-  /**
-   * Restores the connectivity of nodes and removes added latency. An empty list means all nodes.
-   */
+  /** Restores the connectivity and normal latency of nodes; an empty list means all nodes. */
   record Heal(List<String> nodes) implements StepAction {}
 
   /** Adds latency, in ms, to messages from and to nodes. */
@@ -34,10 +32,7 @@ public sealed interface StepAction {
   /** Adds latency, in ms, to each disk write of nodes. */
   record SlowDisks(List<String> nodes, long byMs) implements StepAction {}
 
-  /**
-   * Isolates nodes for {@code downMs}, reconnects them for {@code upMs}, and then leaves them
-   * isolated.
-   */
+  /** Isolates nodes for {@code downMs}, reconnects them for {@code upMs}, then isolates them. */
   record FlapLinks(List<String> nodes, long downMs, long upMs) implements StepAction {}
 
   /** Takes a backup on a node, replacing the previous backup. */

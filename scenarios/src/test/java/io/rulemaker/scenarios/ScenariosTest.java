@@ -48,7 +48,7 @@ class ScenariosTest {
   }
 
   @Test
-  void includesUserClusterAndPatternScenarios() throws IOException {
+  void findsScenariosInAllExampleDirectories() throws IOException {
     List<String> directories =
         files().stream()
             .map(file -> HERE.relativize(file).getName(0).toString())

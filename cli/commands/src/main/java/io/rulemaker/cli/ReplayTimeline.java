@@ -33,8 +33,7 @@ final class ReplayTimeline implements ReplayListener {
 
   @Override
   public void begins(Scenario scenario) {
-    long lossMs = scenario.timing().lossMs();
-    builder = new TimelineBuilder(lossMs < 0 ? Timing.USUAL.lossMs() : lossMs);
+    builder = new TimelineBuilder(scenario.timing().lossMs());
   }
 
   @Override

@@ -57,7 +57,7 @@ class ReplayCommandTest {
     assertEquals(2, lines.length, out.toString());
     assertTrue(lines[0].startsWith("FAILED  a small one"));
     assertTrue(
-        lines[1].endsWith("s.yaml:10: step 1: expected [db runs on n2], actual [db runs on n1]"));
+        lines[1].endsWith("s.yaml:10: step 1: expected 'db runs on n2', actual 'db runs on n1'"));
   }
 
   @Test

@@ -18,7 +18,6 @@ import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -42,14 +41,13 @@ public final class PolicyTestFile {
     this.yaml = yaml;
     this.cases = yaml.bind(Case[].class);
     if (cases.length == 0 || Arrays.asList(cases).contains(null)) {
-      throw yaml.error("", "expected a list of test cases with [name], [given] and [expect]");
+      throw yaml.error("", "expected a list of test cases with 'name', 'given' and 'expect'");
     }
   }
 
   /**
    * The outcome of one test case.
    *
-   * @param name the case name
    * @param failures the unmet expectations, one line each; empty if the case passed
    * @param concluding the rules that drew at least one conclusion
    */
@@ -72,7 +70,7 @@ public final class PolicyTestFile {
 
   private Outcome run(String name, Case test, String at, PolicySet policies) throws YamlException {
     if (test.expect().isEmpty() && test.never().isEmpty()) {
-      throw yaml.error(at, "the test case checks nothing; add [expect] or [never]");
+      throw yaml.error(at, "the test case checks nothing; add 'expect' or 'never'");
     }
     List<Object> facts = new ArrayList<>();
     for (JsonNode given : test.given()) {
@@ -104,9 +102,7 @@ public final class PolicyTestFile {
     return new Outcome(name, failures, conclusions.rules());
   }
 
-  /**
-   * Returns the conclusions of the user rules and of the phases whose built-in rules they override.
-   */
+  /** Returns the conclusions of the user rules, and of the phases whose rules they override. */
   private static Conclusions conclusions(PolicySet policies, List<Object> facts) {
     Conclusions conclusions = policies.deriveUser(facts);
     for (Phase phase : Phase.values()) {
@@ -119,7 +115,7 @@ public final class PolicyTestFile {
 
   private Map.Entry<String, JsonNode> onlyEntry(String at, JsonNode node) throws YamlException {
     if (!node.isObject() || node.size() != 1) {
-      throw yaml.error(at, "expected one 'Record: {component: value}', but found [" + node + "]");
+      throw yaml.error(at, "expected one 'Record: {component: value}', but found '" + node + "'");
     }
     return node.properties().iterator().next();
   }
@@ -148,7 +144,7 @@ public final class PolicyTestFile {
               : "";
       throw yaml.error(
           at,
-          "invalid value [%s] for [%s] of %s; see docs/reference/vocabulary.md"
+          "invalid value '%s' for '%s' of %s; see docs/reference/vocabulary.md"
               .formatted(values.path(component).asText(), component, entry.getKey()));
     }
   }
@@ -157,18 +153,17 @@ public final class PolicyTestFile {
     return Vocabulary.ofBuiltInRules(name)
         .orElseThrow(
             () ->
-                yaml.error(at, "unknown record [" + name + "]; see docs/reference/vocabulary.md"));
+                yaml.error(at, "unknown record '" + name + "'; see docs/reference/vocabulary.md"));
   }
 
   /** Returns whether the named components are equal; objects and lists are compared as a whole. */
   private static boolean matchesExpected(JsonNode expected, JsonNode actual) {
-    for (Iterator<String> names = expected.fieldNames(); names.hasNext(); ) {
-      String component = names.next();
-      JsonNode value = actual.get(component);
+    for (Map.Entry<String, JsonNode> component : expected.properties()) {
+      JsonNode wanted = component.getValue();
+      JsonNode value = actual.get(component.getKey());
       if (value == null
-          || !value.asText().equals(expected.get(component).asText())
-          || value.isContainerNode()
-              && !value.toString().equals(expected.get(component).toString())) {
+          || !value.asText().equals(wanted.asText())
+          || value.isContainerNode() && !value.toString().equals(wanted.toString())) {
         return false;
       }
     }

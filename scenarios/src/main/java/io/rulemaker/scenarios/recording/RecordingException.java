@@ -1,9 +1,6 @@
 package io.rulemaker.scenarios.recording;
 
-/**
- * Thrown when a recording cannot be read. The message is a single line for the user, with file and
- * line number.
- */
+/** Thrown when a recording cannot be read. The message is one line and names file and line. */
 public final class RecordingException extends Exception {
   private static final long serialVersionUID = 1L;
 

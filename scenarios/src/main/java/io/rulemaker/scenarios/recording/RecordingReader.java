@@ -1,6 +1,5 @@
 package io.rulemaker.scenarios.recording;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rulemaker.controller.Recording;
 import io.rulemaker.transport.Envelope;
@@ -33,7 +32,7 @@ public final class RecordingReader implements AutoCloseable {
   private final WireFormat wire = new WireFormat();
   private final RecordingHeader header;
   private long lines;
-  private boolean over;
+  private boolean atEnd;
 
   /**
    * Opens a recording.
@@ -77,35 +76,40 @@ public final class RecordingReader implements AutoCloseable {
     }
   }
 
-  /** Returns the header. */
   public RecordingHeader header() {
     return header;
   }
 
   private RecordingHeader readHeader() throws RecordingException {
     byte[] line = nextLine();
-    RecordingHeader read = null;
+    RecordingHeader read;
     try {
       read = line == null ? null : new ObjectMapper().readValue(line, RecordingHeader.class);
-    } catch (JsonProcessingException e) {
-      throw new RecordingException(
-          file + ":1: not a recording; expected a file written by 'rulemaker record'", e);
     } catch (IOException e) {
-      throw new RecordingException(file + ":1: " + e.getMessage(), e);
+      throw notARecording(e);
     }
     if (read == null || !RecordingHeader.FORMAT.equals(read.format())) {
-      throw new RecordingException(
-          file + ":1: not a recording; expected a file written by 'rulemaker record'", null);
+      throw notARecording(null);
     }
     if (read.schema() < 1 || read.schema() > RecordingHeader.SCHEMA) {
+      String problem =
+          "unsupported recording schema %s: expected 1 to %s; replay it with the version that"
+              + " wrote it (%s)";
       throw new RecordingException(
-          String.format(
-              "%s:1: unsupported recording schema %s: expected 1 to %s; replay it with the"
-                  + " version that wrote it (%s)",
-              file, read.schema(), RecordingHeader.SCHEMA, read.by()),
+          place() + ": " + problem.formatted(read.schema(), RecordingHeader.SCHEMA, read.by()),
           null);
     }
     return read;
+  }
+
+  private RecordingException notARecording(Exception cause) {
+    return new RecordingException(
+        file + ":1: not a recording; expected a file written by 'rulemaker record'", cause);
+  }
+
+  /** Returns the error for the line that was read last. */
+  RecordingException corrupt(String problem, Throwable cause) {
+    return new RecordingException(place() + ": corrupt recording: " + problem, cause);
   }
 
   /**
@@ -123,21 +127,20 @@ public final class RecordingReader implements AutoCloseable {
         }
         notices.accept(place() + ": skipped an entry written by a newer version");
       } catch (WireException e) {
-        throw new RecordingException(
-            file + ":" + lines + ": corrupt recording: " + e.getMessage(), e);
+        throw corrupt(e.getMessage(), e);
       }
     }
     return null;
   }
 
   /** Returns the file name and number of the line read last. */
-  String place() {
+  private String place() {
     return file + ":" + lines;
   }
 
   /** Returns the next complete line without its terminator, or null if there is none. */
   private byte[] nextLine() throws RecordingException {
-    if (over) {
+    if (atEnd) {
       return null;
     }
     lines++;
@@ -151,14 +154,13 @@ public final class RecordingReader implements AutoCloseable {
         line.write(next);
       }
     } catch (EOFException e) {
-      over = true;
+      atEnd = true;
       notices.accept(file + ": truncated: the recorder was killed or is still running");
       return null;
     } catch (IOException e) {
-      throw new RecordingException(
-          file + ":" + lines + ": corrupt recording: " + e.getMessage(), e);
+      throw corrupt(e.getMessage(), e);
     }
-    over = true;
+    atEnd = true;
     if (line.size() > 0) {
       notices.accept(place() + ": skipped a truncated line");
     }

@@ -37,16 +37,11 @@ public final class RecordingReplay {
     void segment(SegmentBegun beginning);
 
     /**
-     * Called after a decision has been recomputed.
-     *
-     * @param atMs the time of the recorded decision, in ms since 1970
+     * Called after a decision has been recomputed; {@code atMs} is its recorded time since 1970.
      */
     void decided(long atMs, Recording.Decided then, DecisionDifference difference);
 
-    /**
-     * Called when the rest of the segment cannot be compared, because the replay makes decisions at
-     * different points.
-     */
+    /** Called when the replay decides at other points, so the rest of the segment is skipped. */
     void lost(long atMs, String why);
   }
 
@@ -58,11 +53,7 @@ public final class RecordingReplay {
     }
   }
 
-  /**
-   * Creates a replay.
-   *
-   * @param policies the policies used to recompute the decisions
-   */
+  /** Creates a replay that recomputes the decisions with the given policies. */
   public RecordingReplay(PolicySet policies, Listener listener) {
     this.scheduler = new Scheduler(policies);
     this.listener = listener;
@@ -84,8 +75,7 @@ public final class RecordingReplay {
         }
       } catch (RuntimeException | StackOverflowError e) {
         String why = String.valueOf(e).lines().findFirst().orElse("");
-        throw new RecordingException(
-            reader.place() + ": corrupt recording: cannot recompute this step: " + why, e);
+        throw reader.corrupt("cannot recompute this step: " + why, e);
       }
     }
     return new Result(segments, steps, decisions, differences);
@@ -101,8 +91,7 @@ public final class RecordingReplay {
       long seconds = Math.floorDiv(atMs, 1000L);
       before = scheduler.schedule(new ClusterSnapshot(beginning.cib().copy(), seconds));
     }
-    // The policies at recording time determined which events trigger a decision; only the decisions
-    // are recomputed.
+    // Only the decisions are recomputed, not the choice of the events that trigger them.
     controller = Controller.resume(this::decide, PolicySet.builtIn(), beginning, before);
   }
 

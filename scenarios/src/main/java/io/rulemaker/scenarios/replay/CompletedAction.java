@@ -10,7 +10,6 @@ import io.rulemaker.scenarios.virtual.ActualState;
  * @param node the node on which it ran, or the fencing target
  * @param intervalMs the interval of a recurring operation, in ms; otherwise 0
  * @param ok whether the result is the one that the cluster expected
- * @param result a description of the result
  */
 public record CompletedAction(
     String task, String resource, String node, long intervalMs, boolean ok, String result) {

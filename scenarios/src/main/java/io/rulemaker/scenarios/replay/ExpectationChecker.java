@@ -27,23 +27,22 @@ import java.util.function.Function;
 
 /** Compares the expectations of a step with the state of the cluster. */
 record ExpectationChecker(
-    ActualState world, View view, Element cib, StepLog log, Set<String> fenced, boolean quorate) {
-  /**
-   * The outcome of checking one expectation.
-   *
-   * @param line the expectation's line in the scenario
-   * @param expected a description of the expected state
-   * @param actual a description of the actual state
-   * @param met whether the expectation was met
-   */
-  public record Outcome(int line, String expected, String actual, boolean met) {}
+    ActualState actualState,
+    View view,
+    Element cib,
+    StepLog log,
+    Set<String> fenced,
+    boolean quorate) {
+  /** The outcome of checking the expectation on a line of the scenario. */
+  record Outcome(int line, String expected, String actual, boolean met) {}
 
   Outcome check(Expectation expectation) {
     if (expectation instanceof Running e) {
-      return places(e.line(), e.resource(), "runs on", e.nodes(), world::nodesOf);
+      return places(e.line(), e.resource(), "runs on", e.nodes(), actualState::nodesOf);
     }
     if (expectation instanceof Promoted e) {
-      return places(e.line(), e.resource(), "is promoted on", e.nodes(), world::promotedNodesOf);
+      return places(
+          e.line(), e.resource(), "is promoted on", e.nodes(), actualState::promotedNodesOf);
     }
     if (expectation instanceof Unpromoted e) {
       return places(e.line(), e.resource(), "runs unpromoted on", e.nodes(), this::unpromotedNodes);
@@ -68,10 +67,8 @@ record ExpectationChecker(
     if (expectation instanceof Flagged e) {
       boolean flagged =
           primitives(e.resource()).stream().anyMatch(p -> view.hasStatusFlag(p, e.flag()));
-      return outcome(
-          e.line(),
-          e.resource() + " is " + e.flag(),
-          e.resource() + (flagged ? " is " : " is not ") + e.flag());
+      String actual = e.resource() + (flagged ? " is " : " is not ") + e.flag();
+      return outcome(e.line(), e.resource() + " is " + e.flag(), actual);
     }
     if (expectation instanceof Quorum e) {
       return outcome(
@@ -83,7 +80,7 @@ record ExpectationChecker(
   private Outcome actions(Expectation expectation) {
     if (expectation instanceof Done e) {
       boolean met = log.actions().stream().anyMatch(action -> action.matches(e.pattern()));
-      return new Outcome(e.line(), "done: " + e.pattern(), met ? "done" : listed(), met);
+      return new Outcome(e.line(), "done: " + e.pattern(), met ? "done" : describeActions(), met);
     }
     if (expectation instanceof NotDone e) {
       List<CompletedAction> found =
@@ -91,24 +88,21 @@ record ExpectationChecker(
       return new Outcome(e.line(), "not done: " + e.pattern(), "done: " + found, found.isEmpty());
     }
     if (expectation instanceof Order e) {
-      return new Outcome(
-          e.line(),
-          "in this order: " + String.join(", ", e.patterns()),
-          listed(),
-          inOrder(e.patterns()));
+      String expected = "in this order: " + String.join(", ", e.patterns());
+      return new Outcome(e.line(), expected, describeActions(), inOrder(e.patterns()));
     }
     if (expectation instanceof NothingMoved e) {
-      List<CompletedAction> found =
-          log.actions().stream().filter(CompletedAction::changes).toList();
-      return new Outcome(e.line(), "nothing moved", "done: " + found, found.isEmpty());
+      return new Outcome(e.line(), "nothing moved", "done: " + changes(), changes().isEmpty());
     }
     throw new IllegalArgumentException("Unsupported expectation: " + expectation);
   }
 
-  private String listed() {
-    List<CompletedAction> changes =
-        log.actions().stream().filter(CompletedAction::changes).toList();
-    return changes.isEmpty() ? "no actions were executed" : "done: " + changes;
+  private String describeActions() {
+    return changes().isEmpty() ? "no actions were executed" : "done: " + changes();
+  }
+
+  private List<CompletedAction> changes() {
+    return log.actions().stream().filter(CompletedAction::changes).toList();
   }
 
   private boolean inOrder(List<String> patterns) {
@@ -127,7 +121,7 @@ record ExpectationChecker(
       String verb,
       Set<String> expected,
       Function<String, Set<String>> where) {
-    Set<String> actual = together(resource, where);
+    Set<String> actual = commonNodes(resource, where);
     return new Outcome(
         line,
         resource + " " + verb + " " + nodes(expected),
@@ -140,25 +134,20 @@ record ExpectationChecker(
   }
 
   /** Returns the nodes on which all parts of a resource are active. */
-  private Set<String> together(String resource, Function<String, Set<String>> where) {
-    Set<String> together = null;
-    for (String primitive : primitives(resource)) {
-      Set<String> nodes = new TreeSet<>(where.apply(primitive));
-      if (together == null) {
-        together = nodes;
-      } else {
-        together.retainAll(nodes);
-      }
-    }
-    return together == null ? Set.of() : together;
+  private Set<String> commonNodes(String resource, Function<String, Set<String>> where) {
+    List<String> primitives = primitives(resource);
+    Set<String> common = new TreeSet<>(where.apply(primitives.get(0)));
+    primitives.forEach(primitive -> common.retainAll(where.apply(primitive)));
+    return common;
   }
 
   /** Lists the locations of a resource's primitives if they are not all on the same nodes. */
-  private String parts(String resource, Function<String, Set<String>> where, Set<String> together) {
+  private String parts(
+      String resource, Function<String, Set<String>> where, Set<String> commonNodes) {
     List<String> apart = new ArrayList<>();
     for (String primitive : primitives(resource)) {
       Set<String> nodes = where.apply(primitive);
-      if (!nodes.equals(together)) {
+      if (!nodes.equals(commonNodes)) {
         apart.add(primitive + ": " + nodes(nodes));
       }
     }
@@ -170,8 +159,8 @@ record ExpectationChecker(
   }
 
   private Set<String> unpromotedNodes(String primitive) {
-    Set<String> nodes = new TreeSet<>(world.nodesOf(primitive));
-    nodes.removeAll(world.promotedNodesOf(primitive));
+    Set<String> nodes = new TreeSet<>(actualState.nodesOf(primitive));
+    nodes.removeAll(actualState.promotedNodesOf(primitive));
     return nodes;
   }
 
@@ -186,11 +175,7 @@ record ExpectationChecker(
         explanations.add(why.what() + ": " + why.because());
       }
     }
-    for (String cause : log.causes()) {
-      if (cause.contains(e.subject())) {
-        explanations.add(cause);
-      }
-    }
+    log.causes().stream().filter(cause -> cause.contains(e.subject())).forEach(explanations::add);
     String text = e.text().toLowerCase(Locale.ROOT);
     boolean met = explanations.stream().anyMatch(s -> s.toLowerCase(Locale.ROOT).contains(text));
     return new Outcome(

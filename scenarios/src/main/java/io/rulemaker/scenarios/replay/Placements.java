@@ -9,43 +9,22 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Lists where resources are actually running and notes where the cluster status disagrees. */
-record Placements(Element cib, ActualState world, View view) {
-  /**
-   * Returns the location of each top-level resource, or of its primitives if their locations
-   * differ.
-   */
+record Placements(Element cib, ActualState actualState, View view) {
+  /** Returns the location of each top-level resource, or of its primitives if they differ. */
   List<ResourceLocation> all() {
     List<ResourceLocation> placements = new ArrayList<>();
     for (Map.Entry<String, List<String>> entry : View.resources(cib).entrySet()) {
-      List<ResourceLocation> parts = new ArrayList<>();
-      for (String primitive : entry.getValue()) {
-        parts.add(of(primitive));
-      }
-      if (together(parts)) {
-        ResourceLocation first = parts.get(0);
-        placements.add(
-            new ResourceLocation(entry.getKey(), first.nodes(), first.promoted(), first.remark()));
-      } else {
-        placements.addAll(parts);
-      }
+      List<ResourceLocation> parts = entry.getValue().stream().map(this::of).toList();
+      List<ResourceLocation> merged =
+          parts.stream().map(part -> part.withResource(entry.getKey())).distinct().toList();
+      placements.addAll(merged.size() == 1 ? merged : parts);
     }
     return placements;
   }
 
-  private static boolean together(List<ResourceLocation> parts) {
-    for (ResourceLocation part : parts) {
-      if (!part.nodes().equals(parts.get(0).nodes())
-          || !part.promoted().equals(parts.get(0).promoted())
-          || !part.remark().equals(parts.get(0).remark())) {
-        return false;
-      }
-    }
-    return !parts.isEmpty();
-  }
-
   private ResourceLocation of(String primitive) {
-    Set<String> promoted = new TreeSet<>(world.promotedNodesOf(primitive));
-    Set<String> running = new TreeSet<>(world.nodesOf(primitive));
+    Set<String> promoted = new TreeSet<>(actualState.promotedNodesOf(primitive));
+    Set<String> running = new TreeSet<>(actualState.nodesOf(primitive));
     String remark = remark(primitive, running);
     running.removeAll(promoted);
     return new ResourceLocation(primitive, List.copyOf(running), List.copyOf(promoted), remark);

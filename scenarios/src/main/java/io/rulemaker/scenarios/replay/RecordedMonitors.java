@@ -2,6 +2,7 @@ package io.rulemaker.scenarios.replay;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.AgentId;
+import io.rulemaker.cib.value.Integers;
 import io.rulemaker.cib.value.TransitionKey;
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.port.OperationRequest;
@@ -15,20 +16,13 @@ import java.util.Map;
 final class RecordedMonitors {
   private RecordedMonitors() {}
 
-  /**
-   * Returns the actions that restart a node's recorded recurring operations, for the services
-   * running there.
-   */
+  /** Returns the actions that restart the recurring operations of the services on a node. */
   static List<PerformOperation> of(Element cib, String node, ActualState actualState) {
     List<PerformOperation> actions = new ArrayList<>();
     for (Element state : cib.getOrCreateChild("status").children("node_state")) {
-      Element lrm = state.child("lrm");
-      Element resources = lrm == null ? null : lrm.child("lrm_resources");
-      if (resources == null || !node.equals(state.get("uname", state.id()))) {
-        continue;
-      }
-      for (Element resource : resources.children("lrm_resource")) {
-        if (actualState.service(node, resource.id()) != null) {
+      for (Element resource : state.descendants("lrm_resource")) {
+        if (node.equals(state.get("uname", state.id()))
+            && actualState.service(node, resource.id()) != null) {
           resource.children("lrm_rsc_op").forEach(entry -> add(actions, node, resource, entry));
         }
       }
@@ -38,8 +32,8 @@ final class RecordedMonitors {
 
   private static void add(
       List<PerformOperation> actions, String node, Element resource, Element entry) {
-    long intervalMs = number(entry.get("interval"));
-    long exitCode = number(entry.get("rc-code"));
+    long intervalMs = Integers.parse(entry.get("interval")).orElse(0);
+    int exitCode = Integers.parse(entry.get("rc-code"), 0);
     if (intervalMs == 0 || !"0".equals(entry.get("op-status"))) {
       return;
     }
@@ -54,16 +48,7 @@ final class RecordedMonitors {
             Map.of(),
             OperationRequest.DEFAULT_TIMEOUT_MS,
             0);
-    actions.add(
-        new PerformOperation(
-            new TransitionKey(0, 0, (int) exitCode, SimulatedService.RECORDED), 0, node, request));
-  }
-
-  private static long number(String text) {
-    try {
-      return text == null ? 0 : Long.parseLong(text.trim());
-    } catch (NumberFormatException e) {
-      return 0; // treat an unparsable entry as non-recurring
-    }
+    TransitionKey key = new TransitionKey(0, 0, exitCode, SimulatedService.RECORDED);
+    actions.add(new PerformOperation(key, 0, node, request));
   }
 }

@@ -20,16 +20,14 @@ import io.rulemaker.scenarios.Expectation;
 import io.rulemaker.scenarios.Scenario;
 import io.rulemaker.scenarios.Scenario.Step;
 import io.rulemaker.scenarios.ScenarioException;
-import io.rulemaker.scenarios.ScenarioReader;
 import io.rulemaker.scenarios.StepAction;
 import io.rulemaker.scenarios.replay.ExpectationChecker.Outcome;
 import io.rulemaker.scenarios.replay.ReplayResult.Failure;
 import io.rulemaker.scenarios.replay.ReplayedCluster.NotConvergedException;
 import io.rulemaker.scenarios.replay.StepRunner.InapplicableStepException;
 import io.rulemaker.scenarios.virtual.ActualState;
-import io.rulemaker.scenarios.virtual.SimulatedFenceDevices;
+import io.rulemaker.scenarios.virtual.CibQueries;
 import io.rulemaker.scenarios.virtual.SimulatedService;
-import io.rulemaker.scenarios.virtual.Timing;
 import io.rulemaker.scenarios.virtual.Watcher;
 import io.rulemaker.scheduler.config.FailureTimeout;
 import io.rulemaker.scheduler.config.TimeoutCheck;
@@ -49,7 +47,7 @@ public final class Replay implements Watcher {
 
   private final Scenario scenario;
   private final ReplayListener listener;
-  private final Timing timing;
+
   private final StepLog log = new StepLog();
   private final List<Failure> failures = new ArrayList<>();
   private final long startMs;
@@ -64,12 +62,12 @@ public final class Replay implements Watcher {
   private Replay(Scenario scenario, ReplayListener listener) throws ScenarioException {
     this.scenario = scenario;
     this.listener = listener;
-    this.cib = clusterOf(scenario);
-    this.timing = timingOf(scenario.timing());
+    this.cib = load(scenario.clusterName(), scenario.cluster());
     String recorded = cib.get("execution-date", "");
     this.startMs = recorded.matches("\\d{1,12}") ? Long.parseLong(recorded) * 1000 : START_MS;
     this.cluster =
-        new ReplayedCluster(cib, policiesOf(scenario), votes(), timing, startMs, this::note);
+        new ReplayedCluster(
+            cib, policiesOf(scenario), quorum(), scenario.timing(), startMs, this::note);
     cluster.virtual().watch(this);
   }
 
@@ -85,7 +83,7 @@ public final class Replay implements Watcher {
 
   private ReplayResult run() throws ScenarioException {
     listener.begins(scenario);
-    steps();
+    runSteps();
     ReplayResult result =
         new ReplayResult(
             scenario.file(),
@@ -100,7 +98,7 @@ public final class Replay implements Watcher {
     return result;
   }
 
-  private QuorumCounter.Settings votes() {
+  private QuorumCounter.Settings quorum() {
     Set<String> nodes = configuredNodes();
     boolean two = nodes.size() == 2;
     Scenario.Quorum rule =
@@ -126,10 +124,7 @@ public final class Replay implements Watcher {
     }
   }
 
-  /**
-   * Reports a lost member on the first view that omits it. A member that is isolated but still up
-   * is not reported.
-   */
+  /** Reports a lost member on the first view that omits it, unless it is only isolated. */
   private void viewed(String node, List<String> members) {
     List<String> lost =
         connected.stream()
@@ -164,10 +159,7 @@ public final class Replay implements Watcher {
     }
   }
 
-  /**
-   * Adds the name of the deciding node, because several nodes make decisions in a partitioned
-   * cluster.
-   */
+  /** Adds the name of the deciding node, because each partition may make decisions. */
   private static Effect.Decided withLeader(Effect.Decided decided, SimulatedService by) {
     List<String> causes = new ArrayList<>(decided.causes());
     causes.add("decided by " + by.node());
@@ -187,10 +179,6 @@ public final class Replay implements Watcher {
     return cluster.virtual().actualState();
   }
 
-  private SimulatedFenceDevices fencer() {
-    return cluster.virtual().fencer();
-  }
-
   private void note(String text) {
     listener.note(timeMs(), text);
   }
@@ -200,10 +188,9 @@ public final class Replay implements Watcher {
     listener.acted(timeMs(), action);
   }
 
-  private void steps() throws ScenarioException {
+  private void runSteps() throws ScenarioException {
     StepRunner runner =
-        new StepRunner(
-            cluster, timing, this::document, what -> listener.happened(timeMs(), what), this::note);
+        new StepRunner(cluster, scenario, what -> listener.happened(timeMs(), what), this::note);
     int number = 0;
     try {
       start();
@@ -212,7 +199,7 @@ public final class Replay implements Watcher {
         number++;
         if (number > 1 || !step.actions().isEmpty()) {
           log.clear();
-          fencer().drainFencedNodes();
+          cluster.virtual().fencer().drainFencedNodes();
         }
         listener.step(timeMs(), number, title(step));
         run(step, runner);
@@ -220,7 +207,7 @@ public final class Replay implements Watcher {
       }
     } catch (NotConvergedException e) {
       int line = number == 0 ? 1 : scenario.steps().get(number - 1).line();
-      fail(line, number, "the cluster converges", e.getMessage() + causes());
+      report(number, new Outcome(line, "the cluster converges", e.getMessage() + causes(), false));
     }
   }
 
@@ -266,24 +253,15 @@ public final class Replay implements Watcher {
     listener.converged(timeMs(), placements(view));
     for (String violation : actualState().drainViolations()) {
       if (!isExpected(violation, step)) {
-        fail(step.line(), number, "no safety violation", violation);
+        report(number, new Outcome(step.line(), "no safety violation", violation, false));
       }
     }
-    ExpectationChecker check =
-        new ExpectationChecker(
-            actualState(),
-            view,
-            cluster.cib(),
-            log,
-            fencer().drainFencedNodes(),
-            cluster.quorate());
+    Set<String> fenced = cluster.virtual().fencer().drainFencedNodes();
+    ExpectationChecker checker =
+        new ExpectationChecker(actualState(), view, cluster.cib(), log, fenced, cluster.quorate());
     for (Expectation expectation : step.expected()) {
-      Outcome outcome = check.check(expectation);
       checks++;
-      listener.checked(outcome.line(), outcome.expected(), outcome.actual(), outcome.met());
-      if (!outcome.met()) {
-        failures.add(new Failure(outcome.line(), number, outcome.expected(), outcome.actual()));
-      }
+      report(number, checker.check(expectation));
     }
   }
 
@@ -307,9 +285,11 @@ public final class Replay implements Watcher {
     return new Placements(cluster.cib(), actualState(), view).all();
   }
 
-  private void fail(int line, int number, String expected, String actual) {
-    listener.checked(line, expected, actual, false);
-    failures.add(new Failure(line, number, expected, actual));
+  private void report(int step, Outcome outcome) {
+    listener.checked(outcome.line(), outcome.expected(), outcome.actual(), outcome.met());
+    if (!outcome.met()) {
+      failures.add(new Failure(outcome.line(), step, outcome.expected(), outcome.actual()));
+    }
   }
 
   private static String title(Step step) {
@@ -325,8 +305,7 @@ public final class Replay implements Watcher {
 
   private Set<String> configuredNodes() {
     Set<String> names = new TreeSet<>();
-    Element nodes = cib.getOrCreateChild("configuration").getOrCreateChild("nodes");
-    for (Element node : nodes.children("node")) {
+    for (Element node : CibQueries.section(cib, "nodes").children("node")) {
       if (!"remote".equals(node.get("type"))) {
         names.add(node.get("uname"));
       }
@@ -334,45 +313,13 @@ public final class Replay implements Watcher {
     return names;
   }
 
-  private static Timing timingOf(Scenario.Times times) {
-    Timing usual = Timing.USUAL;
-    return new Timing(
-        times.operationMs() < 0 ? usual.operationMs() : times.operationMs(),
-        times.monitorMs() < 0 ? usual.monitorMs() : times.monitorMs(),
-        times.fencingMs() < 0 ? usual.fencingMs() : times.fencingMs(),
-        times.lossMs() < 0 ? usual.lossMs() : times.lossMs(),
-        times.rebootMs());
-  }
-
-  private static Element clusterOf(Scenario scenario) throws ScenarioException {
-    String text = scenario.cluster();
-    return upgraded(
-        scenario.clusterName(),
-        () ->
-            text == null
-                ? ClusterReader.read(Path.of(scenario.clusterName()), Status.NONE)
-                : ClusterReader.parse(text, scenario.clusterName(), Status.NONE));
-  }
-
-  /** Loads a configuration that a step gives inline or by file name. */
-  private Element document(String name) throws ScenarioException {
-    if (ScenarioReader.isDocument(name)) {
-      return upgraded(
-          scenario.file(), () -> ClusterReader.parse(name, scenario.file(), Status.NONE));
-    }
-    Path path = Path.of(scenario.file()).toAbsolutePath().resolveSibling(name);
-    return upgraded(path.toString(), () -> ClusterReader.read(path, Status.NONE));
-  }
-
-  /** Supplies a parsed CIB. */
-  @FunctionalInterface
-  private interface Source {
-    Element read() throws CibException;
-  }
-
-  private static Element upgraded(String name, Source source) throws ScenarioException {
+  /** Loads and upgrades a configuration: the inline text or, if that is null, the named file. */
+  static Element load(String name, String inline) throws ScenarioException {
     try {
-      Element document = source.read();
+      Element document =
+          inline == null
+              ? ClusterReader.read(Path.of(name), Status.NONE)
+              : ClusterReader.parse(inline, name, Status.NONE);
       SchemaUpgrade.upgrade(document, notice -> {});
       List<String> errors = TimeoutCheck.errors(document, FailureTimeout.MIN_MS);
       if (!errors.isEmpty()) {

@@ -28,10 +28,7 @@ public interface ReplayListener {
   /** Called when the controller receives or sends a message. */
   default void onMessage(long timeMs, Message message) {}
 
-  /**
-   * Called when the cluster resumes from a recorded state, with the nodes on which each service
-   * runs.
-   */
+  /** Called when the cluster resumes from a recorded state, with the nodes of each service. */
   default void resumes(Map<String, Set<String>> places) {}
 
   /** Called when the cluster has made a decision. */

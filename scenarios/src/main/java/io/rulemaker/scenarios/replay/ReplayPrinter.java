@@ -58,14 +58,14 @@ public final class ReplayPrinter implements ReplayListener {
     int whats = why.stream().mapToInt(w -> w.what().length()).max().orElse(0);
     for (ExplainedEffect reason : why) {
       String line = pad(reason.subject(), subjects) + "  " + pad(reason.what(), whats);
-      more(reason.because().isEmpty() ? line : line + "  " + reason.because());
+      continuation(reason.because().isEmpty() ? line : line + "  " + reason.because());
     }
   }
 
   @Override
   public void acted(long timeMs, CompletedAction action) {
-    boolean dull = action.ok() && !action.changes();
-    if (!dull) {
+    boolean routine = action.ok() && !action.changes();
+    if (!routine) {
       line(timeMs, action.ok() ? "done" : "FAILED", action + ": " + action.result());
     }
   }
@@ -100,10 +100,10 @@ public final class ReplayPrinter implements ReplayListener {
       return;
     }
     line(timeMs, "now", changed.get(0));
-    changed.subList(1, changed.size()).forEach(this::more);
+    changed.subList(1, changed.size()).forEach(this::continuation);
     int others = placements.size() - changed.size();
     if (others > 0) {
-      more("(" + others + (others == 1 ? " other unchanged)" : " others unchanged)"));
+      continuation("(" + others + (others == 1 ? " other unchanged)" : " others unchanged)"));
     }
   }
 
@@ -113,8 +113,8 @@ public final class ReplayPrinter implements ReplayListener {
       lines.accept("          " + pad("as expected", WIDTH) + "  " + expected);
     } else {
       lines.accept("   " + pad("NOT AS EXPECTED", WIDTH + 7) + "  line " + line + ":");
-      lines.accept("          " + pad("", WIDTH) + "  expected: " + expected);
-      lines.accept("          " + pad("", WIDTH) + "  actual:   " + actual);
+      continuation("expected: " + expected);
+      continuation("actual:   " + actual);
     }
   }
 
@@ -124,35 +124,19 @@ public final class ReplayPrinter implements ReplayListener {
     verdict(result).forEach(lines);
   }
 
-  /**
-   * Formats the result of a scenario, followed by each failure with the line of its expectation.
-   */
+  /** Formats the result of a scenario, followed by each failure with its line number. */
   public static List<String> verdict(ReplayResult result) {
     List<String> lines = new ArrayList<>();
-    lines.add(
-        (result.passed() ? "PASSED" : "FAILED")
-            + "  "
-            + result.title()
-            + "  ("
-            + result.steps()
-            + " steps, "
-            + result.decisions()
-            + " decisions, "
-            + result.actions()
-            + " actions, "
-            + result.checks()
-            + " checks"
-            + (result.passed() ? "" : ", " + result.failures().size() + " failed")
-            + ")");
+    String verdict = result.passed() ? "PASSED" : "FAILED";
+    String counts =
+        "%s steps, %s decisions, %s actions, %s checks"
+            .formatted(result.steps(), result.decisions(), result.actions(), result.checks());
+    String failed = result.passed() ? "" : ", " + result.failures().size() + " failed";
+    lines.add(verdict + "  " + result.title() + "  (" + counts + failed + ")");
     for (ReplayResult.Failure failure : result.failures()) {
       lines.add(
-          "%s:%s: step %s: expected [%s], actual [%s]"
-              .formatted(
-                  result.file(),
-                  failure.line(),
-                  failure.step(),
-                  failure.expected(),
-                  failure.actual()));
+          "%s:%s: step %s: ".formatted(result.file(), failure.line(), failure.step())
+              + "expected '%s', actual '%s'".formatted(failure.expected(), failure.actual()));
     }
     return lines;
   }
@@ -161,7 +145,7 @@ public final class ReplayPrinter implements ReplayListener {
     lines.accept(time(timeMs) + "  " + pad(kind, WIDTH) + "  " + text);
   }
 
-  private void more(String text) {
+  private void continuation(String text) {
     lines.accept("          " + pad("", WIDTH) + "  " + text);
   }
 

@@ -6,9 +6,6 @@ import java.util.List;
  * The result of a replay.
  *
  * @param file the scenario's path
- * @param title the scenario's title
- * @param steps the number of steps
- * @param decisions the number of decisions
  * @param actions the number of actions, excluding monitors
  * @param checks the number of expectations checked
  * @param failures unmet expectations and invariant violations
@@ -24,14 +21,7 @@ public record ReplayResult(
     List<Failure> failures,
     long virtualMs) {
 
-  /**
-   * An unmet expectation.
-   *
-   * @param line the line in the scenario file
-   * @param step the step number
-   * @param expected a description of the expected state
-   * @param actual a description of the actual state
-   */
+  /** An unmet expectation, with its line in the scenario file and the number of its step. */
   public record Failure(int line, int step, String expected, String actual) {}
 
   public ReplayResult {

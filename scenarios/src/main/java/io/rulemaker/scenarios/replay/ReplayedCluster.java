@@ -41,22 +41,18 @@ final class ReplayedCluster {
 
   private static final long CONVERGENCE_TIMEOUT_MS = 4 * 3_600_000L;
 
-  /** The interval between convergence checks, in ms. */
+  /** The interval between convergence checks. */
   private static final long POLL_INTERVAL_MS = 20;
 
-  /**
-   * How long the cluster must stay idle to count as converged, in ms. Longer than any message is in
-   * flight.
-   */
+  /** How long the cluster must be idle to count as converged; longer than any message takes. */
   private static final long IDLE_PERIOD_MS = 100;
 
-  /** The client timeout for a command, in ms. */
-  private static final long TIMEOUT_MS = 60_000;
+  private static final long COMMAND_TIMEOUT_MS = 60_000;
 
   private final VirtualCluster cluster;
   private final Consumer<String> notes;
   private final Map<Decision, List<ExplainedEffect>> reasons = new IdentityHashMap<>();
-  private final Set<Problem> known = new HashSet<>();
+  private final Set<Problem> reportedProblems = new HashSet<>();
   private final Element initial;
   private MemberDocument backup;
   private int decisions;
@@ -65,8 +61,8 @@ final class ReplayedCluster {
   static final class NotConvergedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    NotConvergedException(String message) {
-      super(message);
+    NotConvergedException(String reason) {
+      super("the cluster did not converge: " + reason);
     }
   }
 
@@ -118,7 +114,7 @@ final class ReplayedCluster {
   List<ExplainedEffect> reasonsOf(Decision decision) {
     decisions++;
     decision.cluster().problems.stream()
-        .filter(problem -> problem.isCausedByPolicy() && known.add(problem))
+        .filter(problem -> problem.isCausedByPolicy() && reportedProblems.add(problem))
         .forEach(problem -> notes.accept(problem.toString()));
     return reasons.remove(decision);
   }
@@ -203,7 +199,7 @@ final class ReplayedCluster {
     SimulatedMachine machine = cluster.machine(node);
     machine.service().ask(new Command.Happen(new Event.ShutdownRequested(node)), reply -> {});
     settle();
-    long endMs = cluster.time().nowMs() + TIMEOUT_MS;
+    long endMs = cluster.time().nowMs() + COMMAND_TIMEOUT_MS;
     while (machine.serves() && cluster.next(endMs)) {
       // run until the service has left the cluster
     }
@@ -218,7 +214,7 @@ final class ReplayedCluster {
 
   /** Waits for a leader, sends it a command, and waits for the reply. */
   void ask(Command command) {
-    long endMs = cluster.time().nowMs() + TIMEOUT_MS;
+    long endMs = cluster.time().nowMs() + COMMAND_TIMEOUT_MS;
     Reply.State state = state();
     while (state == null && !up().isEmpty() && cluster.next(endMs)) {
       state = state();
@@ -233,7 +229,7 @@ final class ReplayedCluster {
   /** Sends a command to a member and waits for the reply. */
   void ask(SimulatedMachine member, Command command) {
     Reply[] answer = new Reply[1];
-    long endMs = cluster.time().nowMs() + TIMEOUT_MS;
+    long endMs = cluster.time().nowMs() + COMMAND_TIMEOUT_MS;
     member.service().ask(command, reply -> answer[0] = reply);
     while (answer[0] == null && cluster.next(endMs)) {
       // run until the command has been persisted and answered
@@ -250,10 +246,8 @@ final class ReplayedCluster {
     long busyMs = cluster.time().nowMs();
     while (cluster.time().nowMs() - busyMs < IDLE_PERIOD_MS) {
       if (cluster.time().nowMs() > endMs) {
-        throw new NotConvergedException(
-            "the cluster did not converge: actions are still pending after "
-                + CONVERGENCE_TIMEOUT_MS / 60_000
-                + " min");
+        long minutes = CONVERGENCE_TIMEOUT_MS / 60_000;
+        throw new NotConvergedException("actions are still pending after " + minutes + " min");
       }
       run(POLL_INTERVAL_MS, before, "in this step");
       busyMs = isClusterIdle() ? busyMs : cluster.time().nowMs();
@@ -298,8 +292,7 @@ final class ReplayedCluster {
     long endMs = cluster.time().nowMs() + ms;
     while (cluster.next(endMs)) {
       if (decisions - before > MAX_DECISIONS) {
-        throw new NotConvergedException(
-            "the cluster did not converge: " + MAX_DECISIONS + " decisions " + when);
+        throw new NotConvergedException(MAX_DECISIONS + " decisions " + when);
       }
     }
   }

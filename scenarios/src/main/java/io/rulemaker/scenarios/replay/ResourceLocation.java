@@ -14,18 +14,17 @@ import java.util.List;
 public record ResourceLocation(
     String resource, List<String> nodes, List<String> promoted, String remark) {
 
+  ResourceLocation withResource(String id) {
+    return new ResourceLocation(id, nodes, promoted, remark);
+  }
+
   /** Formats the location as one line. */
   public String text() {
-    StringBuilder text = new StringBuilder(resource).append(": ");
+    String where = nodes.isEmpty() ? "stopped" : String.join(", ", nodes);
     if (!promoted.isEmpty()) {
-      text.append("promoted on ").append(String.join(", ", promoted));
-      if (!nodes.isEmpty()) {
-        text.append(", running on ");
-      }
+      String others = nodes.isEmpty() ? "" : ", running on " + where;
+      where = "promoted on " + String.join(", ", promoted) + others;
     }
-    if (!nodes.isEmpty() || promoted.isEmpty()) {
-      text.append(nodes.isEmpty() ? "stopped" : String.join(", ", nodes));
-    }
-    return remark.isEmpty() ? text.toString() : text + " (" + remark + ")";
+    return resource + ": " + where + (remark.isEmpty() ? "" : " (" + remark + ")");
   }
 }

@@ -2,6 +2,7 @@ package io.rulemaker.scenarios.replay;
 
 import io.rulemaker.analysis.explain.ExplainedEffect;
 import io.rulemaker.cib.value.ExecutionStatus;
+import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.ExitText;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
@@ -9,6 +10,8 @@ import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Set;
 
 /** Collects the actions, reasons and decision causes of a step. */
 final class StepLog {
@@ -43,49 +46,45 @@ final class StepLog {
   /** Adds the result of an operation. */
   CompletedAction add(Event.OperationFinished event) {
     OperationRequest request = event.request();
-    boolean probe = request.probes();
-    CompletedAction action =
+    String task = request.probes() ? "probe" : request.task();
+    boolean ok = request.probes() ? isValidProbeResult(event.result()) : isExpected(event);
+    String result = describe(event.result());
+    return add(
         new CompletedAction(
-            probe ? "probe" : request.task(),
-            request.resource(),
-            request.node(),
-            request.intervalMs(),
-            probe ? found(event.result()) : expected(event),
-            words(event.result()));
-    actions.add(action);
-    return action;
+            task, request.resource(), request.node(), request.intervalMs(), ok, result));
   }
 
-  private static boolean found(OperationResult result) {
-    int exitCode = result.exitCode();
+  private static boolean isValidProbeResult(OperationResult result) {
     return result.status() == ExecutionStatus.DONE
-        && (exitCode == 0 || exitCode == 7 || exitCode == 8);
+        && Set.of(ExitCode.OK, ExitCode.NOT_RUNNING, ExitCode.PROMOTED).contains(result.exitCode());
   }
 
-  private static boolean expected(Event.OperationFinished event) {
+  private static boolean isExpected(Event.OperationFinished event) {
     return event.result().status() == ExecutionStatus.CANCELLED
         || (event.result().status() == ExecutionStatus.DONE
             && event.result().exitCode() == event.key().targetRc());
   }
 
-  private static String words(OperationResult result) {
+  private static String describe(OperationResult result) {
     String text =
         switch (result.status()) {
           case DONE -> ExitText.of(result.exitCode());
           case TIMEOUT -> "Timed out";
           case CANCELLED -> "Cancelled";
-          default -> result.status().name().toLowerCase(java.util.Locale.ROOT).replace('_', ' ');
+          default -> result.status().name().toLowerCase(Locale.ROOT).replace('_', ' ');
         };
     return result.exitReason().isEmpty() ? text : text + " (" + result.exitReason() + ")";
   }
 
   /** Adds the result of a fencing operation. */
   CompletedAction add(Event.FencingFinished event) {
-    String task = event.request().action().equals("on") ? "unfence" : "fence";
+    String task = event.request().unfences() ? "unfence" : "fence";
     boolean ok = event.result().succeeded();
-    CompletedAction action =
-        new CompletedAction(
-            task, "", event.request().target(), 0, ok, ok ? "OK" : event.result().reason());
+    String result = ok ? "OK" : event.result().reason();
+    return add(new CompletedAction(task, "", event.request().target(), 0, ok, result));
+  }
+
+  private CompletedAction add(CompletedAction action) {
     actions.add(action);
     return action;
   }

@@ -5,12 +5,12 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.NameValueBlocks;
 import io.rulemaker.cib.value.Score;
 import io.rulemaker.scenarios.virtual.ActualState;
+import io.rulemaker.scenarios.virtual.CibQueries;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
-import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The cluster's own view of its state, read from the status and configuration in its CIB. */
 final class View {
@@ -32,8 +34,7 @@ final class View {
   /** Returns the configured top-level resources, each with its primitives. */
   static Map<String, List<String>> resources(Element cib) {
     Map<String, List<String>> resources = new LinkedHashMap<>();
-    Element section = cib.getOrCreateChild("configuration").getOrCreateChild("resources");
-    for (Element top : section.children()) {
+    for (Element top : CibQueries.section(cib, "resources").children()) {
       if (!top.is("template")) {
         resources.put(top.id(), primitives(top));
       }
@@ -41,41 +42,28 @@ final class View {
     return resources;
   }
 
-  /**
-   * Returns the primitives of a resource at any nesting level, or the given id itself if the
-   * resource is unknown.
-   */
+  /** Returns the primitives of a resource at any level, or the id itself if it is unknown. */
   static List<String> primitives(Element cib, String resource) {
-    List<String> found = new ArrayList<>();
-    cib.getOrCreateChild("configuration")
-        .getOrCreateChild("resources")
-        .walk(
-            element -> {
-              if (resource.equals(element.id()) && found.isEmpty()) {
-                found.addAll(primitives(element));
-              }
-            });
-    return found.isEmpty() ? List.of(resource) : found;
+    return find(cib, resource)
+        .map(View::primitives)
+        .filter(ids -> !ids.isEmpty())
+        .findFirst()
+        .orElse(List.of(resource));
   }
 
   /** Returns whether a resource is configured at any level. */
   static boolean isConfigured(Element cib, String resource) {
-    boolean[] found = {false};
-    cib.getOrCreateChild("configuration")
-        .getOrCreateChild("resources")
-        .walk(element -> found[0] |= resource.equals(element.id()));
-    return found[0];
+    return find(cib, resource).findAny().isPresent();
+  }
+
+  private static Stream<Element> find(Element cib, String id) {
+    List<Element> elements = new ArrayList<>();
+    CibQueries.section(cib, "resources").walk(elements::add);
+    return elements.stream().filter(element -> id.equals(element.id()));
   }
 
   private static List<String> primitives(Element resource) {
-    List<String> ids = new ArrayList<>();
-    resource.walk(
-        element -> {
-          if (element.is("primitive")) {
-            ids.add(element.id());
-          }
-        });
-    return ids;
+    return resource.descendants("primitive").stream().map(Element::id).toList();
   }
 
   /** Returns the nodes on which each service runs according to the cluster status. */
@@ -83,47 +71,27 @@ final class View {
     return ServiceLocations.of(cluster);
   }
 
-  /**
-   * Returns the nodes on which a primitive or its instances run according to the cluster status.
-   */
+  /** Returns the nodes on which a primitive or its instances run according to the status. */
   Set<String> nodesOf(String primitive) {
-    Set<String> nodes = new TreeSet<>();
-    for (Primitive instance : instances(primitive)) {
-      for (Node node : instance.seen.activeOn) {
-        if (node.online() || node.unclean()) {
-          nodes.add(node.name);
-        }
-      }
-    }
-    return nodes;
+    return instances(primitive)
+        .flatMap(instance -> instance.seen.activeOn.stream())
+        .filter(node -> node.online() || node.unclean())
+        .map(node -> node.name)
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   /** Returns whether the cluster shows a flag for a primitive, or one of its instances. */
   boolean hasStatusFlag(String primitive, String flag) {
-    for (Primitive instance : instances(primitive)) {
-      boolean flagged =
-          switch (flag) {
-            case "blocked" -> instance.isBlocked();
-            case "unmanaged" -> !instance.isManaged();
-            default -> instance.hasFailed();
-          };
-      if (flagged) {
-        return true;
-      }
-    }
-    return false;
+    return switch (flag) {
+      case "blocked" -> instances(primitive).anyMatch(Primitive::isBlocked);
+      case "unmanaged" -> !instances(primitive).allMatch(Primitive::isManaged);
+      default -> instances(primitive).anyMatch(Primitive::hasFailed);
+    };
   }
 
-  private List<Primitive> instances(String primitive) {
-    List<Primitive> instances = new ArrayList<>();
-    for (Resource top : cluster.resources) {
-      for (Primitive instance : top.primitives()) {
-        if (ActualState.isInstanceOfResource(primitive, instance.id)) {
-          instances.add(instance);
-        }
-      }
-    }
-    return instances;
+  private Stream<Primitive> instances(String primitive) {
+    return cluster.primitives().stream()
+        .filter(instance -> ActualState.isInstanceOfResource(primitive, instance.id));
   }
 
   /** Returns the name of a node's state, or null if there is no such node. */
@@ -147,9 +115,7 @@ final class View {
     return node.standby() || node.standbyOnFail() ? "standby" : "online";
   }
 
-  /**
-   * Returns a resource's fail count on a node, summed over all operations: a number or INFINITY.
-   */
+  /** Returns a resource's fail count on a node over all operations: a number or INFINITY. */
   String failCount(String resource, String nodeName) {
     int sum = 0;
     for (Element state : cib.getOrCreateChild("status").children("node_state")) {
@@ -168,27 +134,19 @@ final class View {
 
   /** Returns the names of the online cluster members. */
   List<String> onlineNodes() {
-    List<String> names = new ArrayList<>();
-    for (Node node : cluster.nodes) {
-      if (!node.remote && node.online()) {
-        names.add(node.name);
-      }
-    }
-    return names;
+    return cluster.nodes.stream()
+        .filter(node -> !node.remote && node.online())
+        .map(node -> node.name)
+        .toList();
   }
 
   /** Initializes the simulated actual state from the cluster status. */
   void transferTo(ActualState actualState) {
-    for (Resource top : cluster.resources) {
-      for (Primitive instance : top.primitives()) {
-        for (Node node : instance.seen.activeOn) {
-          boolean promoted = instance.role() == Role.PROMOTED;
-          if (node.online()) {
-            actualState.place(
-                node.name, instance.historyId(), new ActualState.Service(promoted, 0));
-          }
-        }
-      }
+    for (Primitive instance : cluster.primitives()) {
+      ActualState.Service service = new ActualState.Service(instance.role() == Role.PROMOTED, 0);
+      instance.seen.activeOn.stream()
+          .filter(Node::online)
+          .forEach(node -> actualState.place(node.name, instance.historyId(), service));
     }
   }
 }

@@ -1,17 +1,20 @@
 package io.rulemaker.scenarios.virtual;
 
+import static java.util.stream.Collectors.toCollection;
+
 import io.rulemaker.cib.value.ExecutionStatus;
 import io.rulemaker.cib.value.ExitCode;
+import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * The actual state of the simulated services, independent of the cluster status: where they run,
@@ -34,27 +37,35 @@ public final class ActualState {
     }
   }
 
-  private final Map<String, Map<String, Service>> services = new TreeMap<>();
-  private final Map<String, OperationRequest> starts = new LinkedHashMap<>();
-  private final Map<String, Set<Long>> monitorIntervalsMs = new LinkedHashMap<>();
+  /** A resource or clone instance on a node. */
+  private record Key(String node, String resource) {
+    Key(OperationRequest request) {
+      this(request.node(), request.resource());
+    }
+
+    /** Returns whether this is the given resource on the given node; null matches any. */
+    boolean matches(String otherResource, String otherNode) {
+      return (otherNode == null || otherNode.equals(node))
+          && (otherResource == null || isInstanceOfResource(otherResource, resource));
+    }
+  }
+
+  private final Map<Key, Service> services = new HashMap<>();
+  private final Map<Key, OperationRequest> starts = new HashMap<>();
+  private final Map<Key, Long> longestMonitorIntervalsMs = new HashMap<>();
   private final List<AgentFault> faults = new ArrayList<>();
   private final List<String> violations = new ArrayList<>();
 
-  /**
-   * Returns whether an instance id belongs to the named resource, as {@code db:0} belongs to {@code
-   * db}.
-   */
+  /** Returns whether an id is the named resource or, like {@code db:0}, one of its instances. */
   public static boolean isInstanceOfResource(String name, String instance) {
-    return instance.equals(name)
-        || (instance.startsWith(name + ":")
-            && instance.substring(name.length() + 1).matches("\\d+"));
+    return instance.equals(name) || InstanceIds.stripInstanceNumber(instance).equals(name);
   }
 
   /** Applies an operation with no injected fault and returns the agent's result. */
   public OperationResult perform(OperationRequest request) {
     Service now = service(request.node(), request.resource());
-    if (now != null && !isMeant(request)) {
-      return OperationResult.done(missed(request));
+    if (now != null && !targetsRunningService(request)) {
+      return OperationResult.done(exitCodeWithoutService(request));
     }
     switch (request.type()) {
       case START -> start(request);
@@ -72,64 +83,53 @@ public final class ActualState {
         remove(request.meta().getOrDefault("migrate_source", ""), request.resource());
         start(request);
       }
-      default -> {} // migrate_to, notify, reload-agent …: no change
+      default -> {} // Other tasks, such as notify, change nothing.
     }
     return OperationResult.done(ExitCode.OK);
   }
 
-  /**
-   * Returns whether a request addresses the running service, that is, uses the agent and parameters
-   * that started it.
-   */
-  private boolean isMeant(OperationRequest request) {
-    OperationRequest startRequest = starts.get(key(request.node(), request.resource()));
+  /** Returns whether a request uses the agent and parameters that started the service. */
+  private boolean targetsRunningService(OperationRequest request) {
+    OperationRequest startRequest = starts.get(new Key(request));
     return startRequest == null
         || request.task().startsWith("reload")
         || startRequest.isFor(request);
   }
 
-  /**
-   * Returns the exit code of an agent that does not find the running service. A stop appears to
-   * succeed.
-   */
-  private int missed(OperationRequest request) {
-    switch (request.type()) {
-      case START, STOP, MIGRATE_FROM -> {
-        violations.add(
-            request.key()
-                + " on "
-                + request.node()
-                + " was not for what runs there: that has another agent or other parameters, and"
-                + " no operation will stop it");
-        return ExitCode.OK;
-      }
-      default -> {
-        return ExitCode.NOT_RUNNING;
-      }
+  /** Returns the exit code of an agent that misses the running service. A stop seems to succeed. */
+  private int exitCodeWithoutService(OperationRequest request) {
+    if (!request.is(Task.START) && !request.is(Task.STOP) && !request.is(Task.MIGRATE_FROM)) {
+      return ExitCode.NOT_RUNNING;
     }
+    violations.add(
+        "%s on %s did not use the agent and parameters of the running service, so no operation"
+                .formatted(request.key(), request.node())
+            + " will stop it");
+    return ExitCode.OK;
   }
 
   /** Consumes a matching injected fault and returns its result, or null if there is none. */
   public OperationResult fault(OperationRequest request) {
     if (request.recurring()) {
-      monitorIntervalsMs
-          .computeIfAbsent(key(request.node(), request.resource()), k -> new TreeSet<>())
-          .add(request.intervalMs());
+      longestMonitorIntervalsMs.merge(new Key(request), request.intervalMs(), Math::max);
     }
     for (int i = 0; i < faults.size(); i++) {
       AgentFault fault = faults.get(i);
-      if (fault.times() != 0 && fault.concerns(request)) {
-        faults.set(i, fault.times() < 0 ? fault : fault.once());
+      if (fault.times() != 0 && fault.matches(request)) {
+        faults.set(i, fault.times() < 0 ? fault : fault.withOneFewer());
         if (fault.hangs()) {
-          return OperationResult.failed(
-              ExitCode.ERROR,
-              ExecutionStatus.TIMEOUT,
-              "the agent did not end within [" + request.timeoutMs() + " ms] and was killed");
+          return timedOut(request);
         }
         return OperationResult.failed(fault.exitCode(), ExecutionStatus.DONE, fault.reason());
       }
     }
     return null;
+  }
+
+  /** Returns the result of an operation whose agent hangs. */
+  static OperationResult timedOut(OperationRequest request) {
+    String reason = "the agent did not exit within " + request.timeoutMs() + " ms and was killed";
+    return OperationResult.failed(ExitCode.ERROR, ExecutionStatus.TIMEOUT, reason);
   }
 
   /**
@@ -152,30 +152,26 @@ public final class ActualState {
 
   private void put(OperationRequest request, Service service) {
     if (!request.agent().standard().equals("stonith")) {
-      starts.put(key(request.node(), request.resource()), request);
+      starts.put(new Key(request), request);
     }
     place(request.node(), request.resource(), service);
   }
 
   /** Marks a service as running on a node. */
   public void place(String node, String resource, Service service) {
-    services.computeIfAbsent(node, n -> new TreeMap<>()).put(resource, service);
+    services.put(new Key(node, resource), service);
   }
 
   private void remove(String node, String resource) {
-    services.computeIfPresent(
-        node,
-        (name, running) -> {
-          running.remove(resource);
-          return running;
-        });
-    starts.remove(key(node, resource));
-    monitorIntervalsMs.remove(key(node, resource));
+    Key key = new Key(node, resource);
+    services.remove(key);
+    starts.remove(key);
+    longestMonitorIntervalsMs.remove(key);
   }
 
   /** Returns the service with exactly this name on a node; null if it does not run. */
   public Service service(String node, String resource) {
-    return services.getOrDefault(node, Map.of()).get(resource);
+    return services.get(new Key(node, resource));
   }
 
   /**
@@ -187,48 +183,36 @@ public final class ActualState {
    */
   public Set<String> injectServiceFailure(String resource, String node, int exitCode) {
     Set<String> broken = new TreeSet<>();
-    services.forEach(
-        (place, running) -> {
-          if (node == null || node.equals(place)) {
-            for (String instance : List.copyOf(running.keySet())) {
-              if (isInstanceOfResource(resource, instance)) {
-                broken.add(place);
-                running.put(instance, new Service(running.get(instance).promoted(), exitCode));
-              }
-            }
-          }
-        });
-    broken.forEach(place -> services.get(place).values().removeIf(ActualState::isDead));
+    for (Key key : find(resource, node)) {
+      broken.add(key.node());
+      if (exitCode == ExitCode.NOT_RUNNING) {
+        services.remove(key);
+      } else {
+        services.put(key, new Service(services.get(key).promoted(), exitCode));
+      }
+    }
     return broken;
   }
 
-  private static boolean isDead(Service service) {
-    return service.brokenWith() == ExitCode.NOT_RUNNING;
+  /** Returns the running instances of a resource on a node; null matches any. */
+  private List<Key> find(String resource, String node) {
+    return services.keySet().stream().filter(key -> key.matches(resource, node)).toList();
   }
 
   /** Returns the longest monitor interval of a service, in ms, or 0 if it is not monitored. */
   public long longestMonitorIntervalMs(String resource, String node) {
-    long longest = 0;
-    for (Map.Entry<String, Set<Long>> entry : monitorIntervalsMs.entrySet()) {
-      String[] parts = entry.getKey().split("\n");
-      if (parts[0].equals(node) && isInstanceOfResource(resource, parts[1])) {
-        for (long interval : entry.getValue()) {
-          longest = Math.max(longest, interval);
-        }
-      }
-    }
-    return longest;
-  }
-
-  private static String key(String node, String resource) {
-    return node + "\n" + resource;
+    return longestMonitorIntervalsMs.entrySet().stream()
+        .filter(entry -> entry.getKey().matches(resource, node))
+        .mapToLong(Map.Entry::getValue)
+        .max()
+        .orElse(0);
   }
 
   /** Terminates all services on a node that lost power. */
   public void powerOff(String node) {
-    services.remove(node);
-    starts.keySet().removeIf(key -> key.startsWith(node + "\n"));
-    monitorIntervalsMs.keySet().removeIf(key -> key.startsWith(node + "\n"));
+    services.keySet().removeIf(key -> key.node().equals(node));
+    starts.keySet().removeIf(key -> key.node().equals(node));
+    longestMonitorIntervalsMs.keySet().removeIf(key -> key.node().equals(node));
   }
 
   /** Injects an agent fault. */
@@ -236,27 +220,15 @@ public final class ActualState {
     faults.add(0, fault);
   }
 
-  /**
-   * Repairs services and agents.
-   *
-   * @param resource the resource, or null for all resources
-   * @param node the node, or null for all nodes
-   */
+  /** Repairs services and agents. Null means all resources or all nodes. */
   public void repair(String resource, String node) {
     faults.removeIf(
         fault ->
             (resource == null || resource.equals(fault.resource()))
                 && (node == null || fault.node() == null || node.equals(fault.node())));
-    services.forEach(
-        (place, running) -> {
-          if (node == null || node.equals(place)) {
-            running.replaceAll(
-                (id, service) ->
-                    resource == null || isInstanceOfResource(resource, id)
-                        ? new Service(service.promoted(), 0)
-                        : service);
-          }
-        });
+    for (Key key : find(resource, node)) {
+      services.put(key, new Service(services.get(key).promoted(), 0));
+    }
   }
 
   /** Returns the nodes on which a resource is actually running, healthy or not. */
@@ -269,22 +241,16 @@ public final class ActualState {
     return nodes(resource, Service::promoted);
   }
 
-  private Set<String> nodes(String resource, java.util.function.Predicate<Service> condition) {
-    Set<String> nodes = new TreeSet<>();
-    services.forEach(
-        (node, running) ->
-            running.forEach(
-                (instance, service) -> {
-                  if (isInstanceOfResource(resource, instance) && condition.test(service)) {
-                    nodes.add(node);
-                  }
-                }));
-    return nodes;
+  private Set<String> nodes(String resource, Predicate<Service> condition) {
+    return find(resource, null).stream()
+        .filter(key -> condition.test(services.get(key)))
+        .map(Key::node)
+        .collect(toCollection(TreeSet::new));
   }
 
   /** Returns the services on a node. */
   public Set<String> servicesOn(String node) {
-    return services.getOrDefault(node, Map.of()).keySet();
+    return find(null, node).stream().map(Key::resource).collect(toCollection(TreeSet::new));
   }
 
   /** Returns and clears the invariant violations recorded since the last call. */

@@ -9,8 +9,6 @@ import io.rulemaker.controller.port.OperationRequest;
  * @param node the affected node, or null for all nodes
  * @param task the operation; {@code monitor} means recurring monitors, {@code probe} non-recurring
  *     ones
- * @param exitCode the agent's exit code
- * @param hangs whether the agent hangs
  * @param reason the exit reason; may be empty
  * @param times the number of occurrences; negative for unlimited
  */
@@ -23,18 +21,14 @@ public record AgentFault(
     String reason,
     int times) {
 
-  boolean concerns(OperationRequest request) {
+  boolean matches(OperationRequest request) {
     return ActualState.isInstanceOfResource(resource, request.resource())
         && (node == null || node.equals(request.node()))
-        && task.equals(task(request));
-  }
-
-  private static String task(OperationRequest request) {
-    return request.probes() ? "probe" : request.task();
+        && task.equals(request.probes() ? "probe" : request.task());
   }
 
   /** Returns a copy with one fewer remaining occurrence. */
-  AgentFault once() {
+  AgentFault withOneFewer() {
     return new AgentFault(resource, node, task, exitCode, hangs, reason, times - 1);
   }
 }

@@ -10,15 +10,17 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Helper methods that query a CIB for the simulation. */
+/** Reads options, nodes and resources from the CIB of a simulated cluster. */
 public final class CibQueries {
-  /**
-   * The prefix of the dummy cluster option that each simulated change adds so that it can be
-   * identified later.
-   */
+  /** The prefix of the dummy cluster option that identifies each simulated change. */
   public static final String MARKER_PREFIX = "change-";
 
   private CibQueries() {}
+
+  /** Returns a section of the configuration, creating it if necessary. */
+  public static Element section(Element cib, String tag) {
+    return cib.getOrCreateChild("configuration").getOrCreateChild(tag);
+  }
 
   public static boolean fencingEnabled(Element cib) {
     return !"false".equals(property(cib, "stonith-enabled"));
@@ -26,13 +28,13 @@ public final class CibQueries {
 
   /** Returns the value of a cluster option; null if it is not set. */
   public static String property(Element cib, String name) {
-    Element options = cib.getOrCreateChild("configuration").getOrCreateChild("crm_config");
+    Element options = section(cib, "crm_config");
     return NameValueBlocks.get(options, "cluster_property_set", name);
   }
 
   /** Returns the markers of the simulated changes that a configuration contains. */
   public static Set<String> markers(Element cib) {
-    Element options = cib.getOrCreateChild("configuration").getOrCreateChild("crm_config");
+    Element options = section(cib, "crm_config");
     Set<String> markers =
         new TreeSet<>(NameValueBlocks.all(options, "cluster_property_set").keySet());
     markers.removeIf(name -> !name.startsWith(MARKER_PREFIX));
@@ -41,7 +43,7 @@ public final class CibQueries {
 
   /** Returns whether a node is in the configuration. Executors are added when they first join. */
   public static boolean hasNode(Element cib, String name) {
-    return cib.getOrCreateChild("configuration").getOrCreateChild("nodes").children("node").stream()
+    return section(cib, "nodes").children("node").stream()
         .anyMatch(node -> name.equals(node.get("uname")));
   }
 
@@ -51,35 +53,24 @@ public final class CibQueries {
         new AgentId(primitive.get("class"), primitive.get("provider"), primitive.get("type")));
   }
 
-  /**
-   * Returns the top-level resources that can be moved: primitives and groups, excluding fence
-   * devices.
-   */
+  /** Returns the top-level primitives and groups, excluding fence devices. */
   public static List<String> movableResources(Element cib) {
-    List<String> ids = new ArrayList<>();
-    for (Element top :
-        cib.getOrCreateChild("configuration").getOrCreateChild("resources").children()) {
-      boolean device = "stonith".equals(top.get("class"));
-      if ((top.is("primitive") || top.is("group")) && !device) {
-        ids.add(top.id());
-      }
-    }
-    return ids;
+    return section(cib, "resources").children().stream()
+        .filter(top -> (top.is("primitive") || top.is("group")) && !isFenceDevice(top))
+        .map(Element::id)
+        .toList();
   }
 
   /** Returns all primitives that are neither fence devices nor connections. */
   public static List<String> services(Element cib) {
-    List<String> ids = new ArrayList<>();
-    cib.getOrCreateChild("configuration")
-        .getOrCreateChild("resources")
-        .walk(
-            element -> {
-              boolean device = "stonith".equals(element.get("class"));
-              if (element.is("primitive") && !device && !isConnection(element)) {
-                ids.add(element.id());
-              }
-            });
-    return ids;
+    return section(cib, "resources").descendants("primitive").stream()
+        .filter(primitive -> !isFenceDevice(primitive) && !isConnection(primitive))
+        .map(Element::id)
+        .toList();
+  }
+
+  private static boolean isFenceDevice(Element resource) {
+    return "stonith".equals(resource.get("class"));
   }
 
   /** Returns the node states in a canonical text form. */

@@ -19,10 +19,7 @@ public class RandomChoices {
     this.random = random;
   }
 
-  /**
-   * Returns an independent random source, so that one component does not affect the sequence of
-   * another.
-   */
+  /** Returns an independent source, so that one component does not affect another's choices. */
   public RandomChoices split() {
     return new RandomChoices(random.split());
   }
@@ -68,24 +65,17 @@ public class RandomChoices {
     return skewedLow(300, 4_000);
   }
 
-  /**
-   * Returns the time that a member takes to detect that another member's process has exited, in ms.
-   */
+  /** Returns how long a member takes to detect that another member's process has exited, in ms. */
   public long exitDetectionMs() {
     return between(20, 400);
   }
 
-  /**
-   * Returns the time that a machine takes to boot after a reset, in ms; negative if it stays off.
-   */
+  /** Returns how long a machine takes to boot after a reset, in ms; negative if it stays off. */
   public long rebootMs() {
     return between(2_000, 12_000);
   }
 
-  /**
-   * Returns the time that a member with this failure timeout takes to detect an unresponsive peer,
-   * in ms.
-   */
+  /** Returns how long a member with this failure timeout takes to detect a silent peer, in ms. */
   public long lossMs(long timeoutMs) {
     return timeoutMs * between(40, 95) / 100;
   }

@@ -3,6 +3,7 @@ package io.rulemaker.scenarios.virtual;
 import io.rulemaker.cib.value.ExecutionStatus;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.Task;
+import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.Executor;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
@@ -19,14 +20,11 @@ import java.util.function.Consumer;
  * strictest interpretation, so it exposes members that assume a shorter window.
  */
 public final class SimulatedAgents implements Executor {
-  private final ActualState actualState;
+  private final SimulatedMachine machine;
+  private final VirtualCluster cluster;
   private final TaskTimer power;
   private final RandomChoices random;
-  private final FaultRates faultRates;
-  private final Watcher watcher;
-  private final PromotionScoreAttribute scores;
-  private final String machine;
-  private int underWay;
+  private int operationsInProgress;
 
   /** The resources with a running agent, and the calls that wait for it after a service restart. */
   private final Map<String, List<Runnable>> waiting = new HashMap<>();
@@ -37,32 +35,18 @@ public final class SimulatedAgents implements Executor {
     public int hangs;
   }
 
-  /**
-   * Creates the agents of a machine.
-   *
-   * @param power a timer whose tasks run only while the machine has power
-   */
-  SimulatedAgents(
-      String machine,
-      ActualState actualState,
-      TaskTimer power,
-      RandomChoices random,
-      FaultRates faultRates,
-      Watcher watcher,
-      PromotionScoreAttribute scores) {
+  /** Creates the agents of a machine for its current boot. */
+  SimulatedAgents(SimulatedMachine machine, RandomChoices random) {
     this.machine = machine;
-    this.actualState = actualState;
-    this.power = power;
+    this.cluster = machine.cluster();
+    this.power = machine.power();
     this.random = random;
-    this.faultRates = faultRates;
-    this.watcher = watcher;
-    this.scores = scores;
   }
 
   @Override
   public void perform(OperationRequest request, Consumer<OperationResult> whenDone) {
     if (!request.agent().isPossible()) {
-      String why = "[" + request.agent() + "] is not installed";
+      String why = "'" + request.agent() + "' is not installed";
       OperationResult missing =
           OperationResult.failed(ExitCode.NOT_INSTALLED, ExecutionStatus.NOT_INSTALLED, why);
       power.after(1, () -> whenDone.accept(missing));
@@ -70,7 +54,7 @@ public final class SimulatedAgents implements Executor {
     }
 
     try {
-      watcher.called(machine, request);
+      cluster.notifyWatchers(watcher -> watcher.called(machine.name(), request));
     } catch (InvariantViolation violation) {
       // Rethrow asynchronously; the executor would otherwise report it as a failed operation.
       power.after(
@@ -88,30 +72,34 @@ public final class SimulatedAgents implements Executor {
       return;
     }
     waiting.put(request.resource(), new ArrayList<>());
-    boolean hangs = random.permille(faultRates.hangs);
-    boolean fails = !hangs && random.permille(faultRates.failures);
-    // even a failed operation may have taken effect
-    boolean works = !hangs && !fails || random.percent(50);
-    boolean first = entersState(request) || isMonitor(request) && random.percent(50);
-    OperationResult fault = works ? actualState.fault(request) : null;
+    boolean hangs = random.permille(cluster.faultRates().hangs);
+    boolean fails = !hangs && random.permille(cluster.faultRates().failures);
+
+    // Even a failed operation may take effect.
+    boolean takesEffect = !hangs && !fails || random.percent(50);
+    boolean appliesAtStart = entersState(request) || request.is(Task.MONITOR) && random.percent(50);
+    OperationResult fault = takesEffect ? cluster.actualState().fault(request) : null;
     OperationResult early =
-        fault != null ? fault : works && first ? actualState.perform(request) : null;
+        fault != null
+            ? fault
+            : takesEffect && appliesAtStart ? cluster.actualState().perform(request) : null;
     hangs |= early != null && early.status() == ExecutionStatus.TIMEOUT;
     long durationMs =
         hangs
             ? request.timeoutMs()
             : Math.min(random.operationMs(request.task()), request.timeoutMs());
-    int work = request.recurring() ? 0 : 1;
-    underWay += work;
+    int counted = request.recurring() ? 0 : 1;
+    operationsInProgress += counted;
     boolean hung = hangs;
     power.after(
         durationMs,
         () -> {
-          underWay -= work;
-          OperationResult done = works && early == null ? actualState.perform(request) : early;
+          operationsInProgress -= counted;
+          OperationResult done =
+              takesEffect && early == null ? cluster.actualState().perform(request) : early;
           OperationResult result = result(request, done, hung, fails).after(durationMs);
-          scores.after(request, result.exitCode());
-          watcher.ended(machine, request, result);
+          updatePromotionScore(request, result.exitCode());
+          cluster.notifyWatchers(watcher -> watcher.ended(machine.name(), request, result));
           waiting.remove(request.resource()).forEach(Runnable::run);
           whenDone.accept(result);
         });
@@ -119,7 +107,7 @@ public final class SimulatedAgents implements Executor {
 
   /** Returns whether a non-recurring operation is in progress. */
   boolean isBusy() {
-    return underWay > 0;
+    return operationsInProgress > 0;
   }
 
   private static boolean entersState(OperationRequest request) {
@@ -129,18 +117,35 @@ public final class SimulatedAgents implements Executor {
     };
   }
 
-  private static boolean isMonitor(OperationRequest request) {
-    return request.is(Task.MONITOR);
+  /** Sets the promotion score after an operation, as the agent of a promotable resource does. */
+  private void updatePromotionScore(OperationRequest request, int exitCode) {
+    if (!request.meta().containsKey("promoted_max") || !machine.serves()) {
+      return;
+    }
+    String name = "master-" + request.resource();
+    Consumer<String> setScore =
+        score ->
+            machine.service().happened(new Event.AttributeChanged(request.node(), name, score));
+    if (request.probes() && (exitCode == ExitCode.OK || exitCode == ExitCode.PROMOTED)) {
+      // Restore the lost score of an instance that is found running.
+      setScore.accept(exitCode == ExitCode.PROMOTED ? "10" : "5");
+    } else if (exitCode == ExitCode.OK) {
+      switch (request.type()) {
+        case START, DEMOTE -> setScore.accept("5");
+        case PROMOTE -> setScore.accept("10");
+        case STOP -> setScore.accept(null);
+        default -> {} // Only role changes affect the score.
+      }
+    }
   }
 
   private static OperationResult result(
       OperationRequest request, OperationResult done, boolean hangs, boolean fails) {
     if (hangs) {
-      return OperationResult.failed(
-          ExitCode.ERROR,
-          ExecutionStatus.TIMEOUT,
-          "the agent did not end within [" + request.timeoutMs() + " ms] and was killed");
+      return ActualState.timedOut(request);
     }
-    return fails ? OperationResult.failed(ExitCode.ERROR, ExecutionStatus.DONE, "bad luck") : done;
+    return fails
+        ? OperationResult.failed(ExitCode.ERROR, ExecutionStatus.DONE, "injected fault")
+        : done;
   }
 }

@@ -29,14 +29,9 @@ public final class SimulatedDisk {
   private long extraLatencyMs;
   private boolean busy;
 
-  /** A write in progress; {@code whenDone} receives null on success, otherwise the error. */
   private record Write(MemberDocument document, Consumer<String> whenDone) {}
 
-  /**
-   * Creates a disk.
-   *
-   * @param document its initial content; null for an empty disk
-   */
+  /** Creates a disk that holds the given document, or an empty one if that is null. */
   public SimulatedDisk(TaskTimer time, RandomChoices random, MemberDocument document) {
     this.time = time;
     this.random = random;
@@ -55,7 +50,7 @@ public final class SimulatedDisk {
     try {
       return store.load().orElse(null);
     } catch (StoreException e) {
-      throw new InvariantViolation("a service cannot read its own files: " + e.getMessage(), e);
+      throw new InvariantViolation("cannot load the stored configuration: " + e.getMessage(), e);
     }
   }
 
@@ -63,7 +58,7 @@ public final class SimulatedDisk {
     return new FileConfigurationStore(
         new Directory(),
         warning -> {
-          throw new InvariantViolation("a stored configuration is damaged: " + warning);
+          throw new InvariantViolation("a stored configuration is corrupt: " + warning);
         });
   }
 
@@ -95,11 +90,7 @@ public final class SimulatedDisk {
     return full || extraLatencyMs > 0;
   }
 
-  /**
-   * Starts writing a document.
-   *
-   * @param whenDone receives null when the document is durable, otherwise the error
-   */
+  /** Starts a write; {@code whenDone} receives null once it is durable, otherwise the error. */
   public void store(MemberDocument document, Consumer<String> whenDone) {
     pending.add(new Write(document, whenDone));
     next();

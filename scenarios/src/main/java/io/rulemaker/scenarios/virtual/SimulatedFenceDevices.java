@@ -134,7 +134,7 @@ public final class SimulatedFenceDevices {
 
   private ProcessOutcome apply(String action, String target) {
     if (broken.contains(target)) {
-      return new ProcessOutcome(Ending.EXITED, 1, "", "the fence device does not answer", 0);
+      return new ProcessOutcome(Ending.EXITED, 1, "", "the fence device did not respond", 0);
     }
     if (!action.equals("on")) {
       fenced.add(target);

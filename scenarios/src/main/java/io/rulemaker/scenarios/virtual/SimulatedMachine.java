@@ -3,7 +3,6 @@ package io.rulemaker.scenarios.virtual;
 import io.rulemaker.agents.StartedResourceStore;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Effect;
-import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Members;
 import io.rulemaker.controller.QuorumCounter;
 import io.rulemaker.controller.port.MemberDocument;
@@ -24,11 +23,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
-/**
- * A simulated machine with a power supply, a disk and resource agents, on which the cluster service
- * can run.
- */
+/** A simulated machine with a power supply, a disk, resource agents and a cluster service. */
 public final class SimulatedMachine {
   /** Ten times the rate at which NTP may slew a clock. */
   private static final int MAX_DRIFT_PPM = 5_000;
@@ -52,30 +49,20 @@ public final class SimulatedMachine {
   private final Map<String, OperationRequest> started = new TreeMap<>();
   private SimulatedAgents agents;
   private SimulatedService service;
-  private final List<Runnable> held = new ArrayList<>();
+  private final List<Runnable> deferredTasks = new ArrayList<>();
   private boolean on;
   private boolean frozen;
   private int bootCount;
   private boolean broken;
   private long localFailureTimeoutMs = FailureTimeout.DEFAULT.ms();
 
-  /** Creates a member machine with the given CIB on its disk. */
-  public SimulatedMachine(
-      VirtualCluster cluster, String name, MemberDocument document, RandomChoices random) {
-    this(cluster, name, cluster.quorum(), document, random);
-  }
-
-  /** Creates a member machine with its own member list in its node file. */
+  /**
+   * Creates a machine that is powered off.
+   *
+   * @param votes true for a member, false for an executor
+   * @param document the content of its disk; null for an empty disk
+   */
   SimulatedMachine(
-      VirtualCluster cluster,
-      String name,
-      QuorumCounter.Settings quorum,
-      MemberDocument document,
-      RandomChoices random) {
-    this(cluster, name, true, quorum, document, random);
-  }
-
-  private SimulatedMachine(
       VirtualCluster cluster,
       String name,
       boolean votes,
@@ -93,13 +80,6 @@ public final class SimulatedMachine {
     this.driftPpm = clockErrorMs == 0 ? 0 : random.between(-MAX_DRIFT_PPM, MAX_DRIFT_PPM);
   }
 
-  /** Creates an executor machine. */
-  public static SimulatedMachine executor(
-      VirtualCluster cluster, String name, RandomChoices random) {
-    MemberDocument empty = new MemberDocument(0, 0, new Element("cib"));
-    return new SimulatedMachine(cluster, name, false, cluster.quorum(), empty, random);
-  }
-
   public VirtualCluster cluster() {
     return cluster;
   }
@@ -114,7 +94,7 @@ public final class SimulatedMachine {
   }
 
   /** Updates the member list in this machine's node file, as the node service does. */
-  void know(Members members) {
+  void updateMembers(Members members) {
     Map<String, Integer> votes = new TreeMap<>();
     members.names().forEach(one -> votes.put(one, quorum.votes().getOrDefault(one, 1)));
     quorum =
@@ -128,7 +108,7 @@ public final class SimulatedMachine {
             quorum.allowDownscale());
   }
 
-  /** Edits this executor's file and restarts it if the file names none of the current members. */
+  /** Updates the node file and restarts this executor if the file lists no current member. */
   void reconfigureIfStranded(Set<String> members) {
     if (Collections.disjoint(quorum.members(), members)) {
       quorum = new QuorumCounter.Settings(members, false, false, false, null);
@@ -146,9 +126,7 @@ public final class SimulatedMachine {
     return random;
   }
 
-  /**
-   * Sets {@code loss-detection} in this machine's node file, in ms. Takes effect at the next start.
-   */
+  /** Sets {@code loss-detection} in the node file, in ms. Takes effect at the next start. */
   public void setLocalFailureTimeout(long ms) {
     localFailureTimeoutMs = ms;
   }
@@ -161,12 +139,12 @@ public final class SimulatedMachine {
     return disk;
   }
 
-  public SimulatedAgents agents() {
+  SimulatedAgents agents() {
     return agents;
   }
 
   /** Returns the store of started resources, which is held in memory and lost on power-off. */
-  public StartedResourceStore started() {
+  StartedResourceStore started() {
     return new StartedResourceStore() {
       @Override
       public List<OperationRequest> load() {
@@ -239,39 +217,33 @@ public final class SimulatedMachine {
   public TaskTimer power() {
     int boot = bootCount;
     return (delayMs, task) ->
-        cluster
-            .time()
-            .after(
-                toTrueTimeMs(delayMs),
-                () -> {
-                  if (on && bootCount == boot && frozen) {
-                    held.add(task);
-                  } else if (on && bootCount == boot) {
-                    task.run();
-                  }
-                });
+        cluster.time().after(toTrueTimeMs(delayMs), () -> runIfPowered(boot, task));
   }
 
-  /**
-   * Converts a delay on this machine's clock to true time, rounding up so that no timer fires
-   * early.
-   */
+  private void runIfPowered(int boot, Runnable task) {
+    if (!on || bootCount != boot) {
+      return;
+    }
+    if (frozen) {
+      deferredTasks.add(task);
+    } else {
+      task.run();
+    }
+  }
+
+  /** Converts a delay on this machine's clock to true time, rounding up so no timer fires early. */
   private long toTrueTimeMs(long delayMs) {
     return driftPpm == 0 || delayMs == 0
         ? delayMs
         : delayMs * 1_000_000 / (1_000_000 + driftPpm) + 2;
   }
 
-  /**
-   * Freezes or resumes processes.
-   *
-   * @param host true to affect all processes, false for only the cluster service
-   */
+  /** Freezes or resumes all processes if {@code host}, otherwise only the cluster service. */
   public void freeze(boolean stopped, boolean host) {
     frozen = stopped && host;
     if (!frozen) {
-      List<Runnable> due = List.copyOf(held);
-      held.clear();
+      List<Runnable> due = List.copyOf(deferredTasks);
+      deferredTasks.clear();
       due.forEach(Runnable::run);
     }
     if (serves()) {
@@ -282,7 +254,7 @@ public final class SimulatedMachine {
   /** Marks the machine as broken: it does not boot until it is repaired. */
   public void setBroken(boolean now) {
     if (now) {
-      powerOff("it is broken");
+      powerOff("hardware failure");
     }
     broken = now;
   }
@@ -294,20 +266,8 @@ public final class SimulatedMachine {
     }
     on = true;
     bootCount++;
-    cluster.trace().log(name, () -> "is switched on");
-    agents =
-        new SimulatedAgents(
-            name,
-            cluster.actualState(),
-            power(),
-            random.split(),
-            cluster.faultRates(),
-            cluster.watcher(),
-            (node, attribute, score) -> {
-              if (serves()) {
-                service.happened(new Event.AttributeChanged(node, attribute, score));
-              }
-            });
+    log(() -> "powered on");
+    agents = new SimulatedAgents(this, random.split());
   }
 
   /** Powers off the machine, terminating everything that runs on it. */
@@ -315,15 +275,15 @@ public final class SimulatedMachine {
     if (!on) {
       return;
     }
-    cluster.trace().log(name, () -> "loses its power: " + why);
+    log(() -> "powered off: " + why);
     on = false;
     frozen = false;
-    held.clear();
+    deferredTasks.clear();
     watchdog.losePower();
     disk.crash();
     started.clear();
     cluster.actualState().powerOff(name);
-    cluster.watcher().poweredOff(name);
+    cluster.notifyWatchers(watcher -> watcher.poweredOff(name));
     if (serves()) {
       service.kill();
     }
@@ -355,7 +315,7 @@ public final class SimulatedMachine {
       return;
     }
     String instance = name + "-" + cluster.nextIncarnation(name);
-    cluster.trace().log(name, () -> "the service starts as " + instance);
+    log(() -> "service started as " + instance);
     MemberSettings settings =
         new MemberSettings(name, VirtualCluster.NAME, quorum, localFailureTimeoutMs, instance);
     service = new SimulatedService(this, instance, program.apply(settings));
@@ -374,16 +334,19 @@ public final class SimulatedMachine {
   /** Kills the service. Its resources keep running. */
   public void kill() {
     if (serves()) {
-      cluster.trace().log(name, () -> "the service is killed");
+      log(() -> "service killed");
       service.kill();
     }
   }
 
   /** Handles a service that exited on its own. */
   public void left(MemberOutput.Leave leave) {
-    cluster
-        .trace()
-        .log(name, () -> "leaves " + (leave.clean() ? "clean" : "at once") + ": " + leave.reason());
-    cluster.watcher().left(name, leave);
+    log(() -> "left " + (leave.clean() ? "cleanly" : "immediately") + ": " + leave.reason());
+    cluster.notifyWatchers(watcher -> watcher.left(name, leave));
+  }
+
+  /** Adds an event on this machine to the trace. */
+  void log(Supplier<String> event) {
+    cluster.trace().log(name, event);
   }
 }

@@ -21,37 +21,37 @@ import java.util.Set;
  * and with a delay.
  */
 public final class SimulatedNetwork {
-  /** The number of recent messages that are kept for tests. */
-  private static final int REMEMBERED = 300;
+  /** The number of recent messages that are retained for tests and fuzzers. */
+  private static final int MAX_RETAINED_MESSAGES = 300;
 
   private final VirtualTime time;
   private final RandomChoices random;
   private final Trace trace;
-  private final List<End> ends = new ArrayList<>();
-  private final Set<Line> cut = new HashSet<>();
-  private final Map<Way, Deque<Runnable>> held = new HashMap<>();
-  private final Map<Way, Long> lastArrivalMs = new HashMap<>();
+  private final List<Endpoint> endpoints = new ArrayList<>();
+  private final Set<Link> cut = new HashSet<>();
+  private final Map<Channel, Deque<Runnable>> held = new HashMap<>();
+  private final Map<Channel, Long> lastArrivalMs = new HashMap<>();
   private final Deque<Message> sent = new ArrayDeque<>();
   private final Map<String, Long> extraLatencyMs = new HashMap<>();
-  private final Set<String> unaware = new HashSet<>();
+  private final Set<String> frozenViews = new HashSet<>();
 
   /** The isolated machines. A machine appears several times if its faults overlap. */
   private final List<String> isolated = new ArrayList<>();
 
   private Set<String> cutOff = Set.of();
   private boolean brokers;
-  private End transactionOwner;
+  private Endpoint transactionOwner;
   private int duplicatesPermille;
   private boolean acceptsUnknownSenders = true;
   private int dropPermille;
   private long slowestMs = 3;
-  private long numbers;
+  private long attachCount;
 
   /** A directed link between two machines. */
-  private record Line(String from, String to) {}
+  private record Link(String from, String to) {}
 
   /** A directed link between two endpoints, which are compared by identity. */
-  private record Way(End from, End to) {}
+  private record Channel(Endpoint from, Endpoint to) {}
 
   /** The network's interface to a service. */
   public interface Receiver {
@@ -60,8 +60,7 @@ public final class SimulatedNetwork {
     void received(String sender, Message message);
 
     /**
-     * Called when the brokers reject a message of this leader because another member has become
-     * leader.
+     * Called when the brokers reject this leader's message, because another member has taken over.
      */
     default void outranked() {}
 
@@ -73,27 +72,27 @@ public final class SimulatedNetwork {
   }
 
   /** The network endpoint of one service, from the time it joins until it exits. */
-  public final class End {
+  public final class Endpoint {
     private final String machine;
     private final Receiver receiver;
-    private final long born = ++numbers;
-    private final Set<End> sees = new LinkedHashSet<>();
-    private final Map<End, Boolean> expected = new HashMap<>();
+    private final long joinOrder = ++attachCount;
+    private final Set<Endpoint> view = new LinkedHashSet<>();
+    private final Map<Endpoint, Boolean> pendingChanges = new HashMap<>();
     private boolean attached = true;
     private boolean viewUpdatePending;
     private boolean brokersDisconnected;
     private boolean leads;
     private long views;
 
-    private End(String machine, Receiver receiver) {
+    private Endpoint(String machine, Receiver receiver) {
       this.machine = machine;
       this.receiver = receiver;
     }
 
     /** Returns the names of all connected members, oldest first. */
     List<String> members() {
-      return sees.stream()
-          .sorted(Comparator.comparingLong(e -> e.born))
+      return view.stream()
+          .sorted(Comparator.comparingLong(e -> e.joinOrder))
           .map(e -> e.machine)
           .distinct()
           .toList();
@@ -101,12 +100,11 @@ public final class SimulatedNetwork {
 
     /** Sends a message to one member. The message is dropped if that member is not in the view. */
     void send(String to, Message message) {
-      End target = null;
-      for (End end : sees) {
-        if (end.machine.equals(to) && (target == null || end.born > target.born)) {
-          target = end;
-        }
-      }
+      Endpoint target =
+          view.stream()
+              .filter(end -> end.machine.equals(to))
+              .max(Comparator.comparingLong(end -> end.joinOrder))
+              .orElse(null);
       if (target != null && attached) {
         SimulatedNetwork.this.send(this, target, message);
       }
@@ -116,7 +114,7 @@ public final class SimulatedNetwork {
      * Sets whether this service is the leader. With brokers, a new leader takes over the
      * transactional id, and its predecessor finds out the next time it uses the id.
      */
-    void lead(boolean now) {
+    void setLeader(boolean now) {
       boolean connected = brokers && !isolated.contains(machine);
       if (connected && now && !leads) {
         transactionOwner = this;
@@ -126,50 +124,42 @@ public final class SimulatedNetwork {
       leads = now && (connected || leads);
     }
 
-    /**
-     * Leaves the network, either gracefully, which the others detect almost immediately, or because
-     * the process died.
-     */
-    void detach(boolean orderly) {
+    /** Leaves the network. The others detect a graceful exit sooner than a crash. */
+    void detach(boolean graceful) {
       attached = false;
-      ends.remove(this);
-      held.keySet().removeIf(way -> way.from == this || way.to == this);
-      for (End other : ends) {
-        other.notice(this, orderly ? random.between(1, 20) : random.exitDetectionMs());
+      endpoints.remove(this);
+      held.keySet().removeIf(channel -> channel.from == this || channel.to == this);
+      for (Endpoint other : endpoints) {
+        other.detectChange(this, graceful ? random.between(1, 20) : random.exitDetectionMs());
       }
     }
 
     /** Returns whether messages from the other endpoint reach this one. */
-    private boolean receivesFrom(End other) {
+    private boolean receivesFrom(Endpoint other) {
       return other == this
           || (other.attached && other.receiver.responds() && !isCut(other.machine, machine));
     }
 
-    /**
-     * Schedules this endpoint to detect a change in another endpoint's reachability after a delay.
-     */
-    private void notice(End other, long delayMs) {
+    /** Detects a change in another endpoint's reachability after a delay. */
+    private void detectChange(Endpoint other, long delayMs) {
       boolean reachable = receivesFrom(other);
-      if (unaware.contains(machine)
+      if (frozenViews.contains(machine)
           || isDisconnectedFromBrokers()
-          || reachable == expected.getOrDefault(other, sees.contains(other))) {
+          || reachable == pendingChanges.getOrDefault(other, view.contains(other))) {
         return;
       }
-      expected.put(other, reachable);
+      pendingChanges.put(other, reachable);
       time.after(
           delayMs,
           () -> {
-            if (attached && expected.getOrDefault(other, !reachable) == reachable) {
-              expected.remove(other);
+            if (attached && pendingChanges.getOrDefault(other, !reachable) == reachable) {
+              pendingChanges.remove(other);
               apply(other, reachable);
             }
           });
     }
 
-    /**
-     * Returns whether this endpoint is disconnected from the brokers and so cannot track the
-     * presence of others.
-     */
+    /** Returns whether this endpoint has lost the brokers, and so cannot track the others. */
     private boolean isDisconnectedFromBrokers() {
       return brokers && (brokersDisconnected || isolated.contains(machine));
     }
@@ -177,27 +167,28 @@ public final class SimulatedNetwork {
     /** Rebuilds the view if the connection to the brokers has been lost or restored. */
     private void checkBrokers() {
       boolean lost = isolated.contains(machine);
-      if (attached && sees.contains(this) && lost != brokersDisconnected) {
+      if (attached && view.contains(this) && lost != brokersDisconnected) {
         brokersDisconnected = lost;
-        expected.clear();
-        sees.clear();
-        ends.stream()
-            .filter(e -> receivesFrom(e) && (e == this || e.sees.contains(e)))
+        pendingChanges.clear();
+        view.clear();
+        endpoints.stream()
+            .filter(e -> receivesFrom(e) && (e == this || e.view.contains(e)))
             .toList()
-            .forEach(sees::add);
+            .forEach(view::add);
         scheduleViewUpdate();
       }
     }
 
-    private void apply(End other, boolean reachable) {
+    private void apply(Endpoint other, boolean reachable) {
       if (reachable) {
         // A new incarnation of a service replaces the previous one within a single view.
-        sees.removeIf(e -> e != this && e.machine.equals(other.machine) && e.born < other.born);
-        sees.add(other);
+        view.removeIf(
+            e -> e != this && e.machine.equals(other.machine) && e.joinOrder < other.joinOrder);
+        view.add(other);
       } else {
-        sees.remove(other);
+        view.remove(other);
         if (!brokers) {
-          held.remove(new Way(this, other));
+          held.remove(new Channel(this, other));
         }
       }
       scheduleViewUpdate();
@@ -207,16 +198,15 @@ public final class SimulatedNetwork {
     private void scheduleViewUpdate() {
       if (!viewUpdatePending) {
         viewUpdatePending = true;
-        time.after(
-            random.between(0, 20),
-            () -> {
-              viewUpdatePending = false;
-              if (attached) {
-                receiver.viewed(
-                    new ClusterView(
-                        ++views, members(), brokersDisconnected || cutOff.contains(machine)));
-              }
-            });
+        time.after(random.between(0, 20), this::deliverView);
+      }
+    }
+
+    private void deliverView() {
+      viewUpdatePending = false;
+      if (attached) {
+        boolean disconnected = brokersDisconnected || cutOff.contains(machine);
+        receiver.viewed(new ClusterView(++views, members(), disconnected));
       }
     }
   }
@@ -228,14 +218,14 @@ public final class SimulatedNetwork {
   }
 
   /** Attaches a service, which receives its first view after a short delay. */
-  public End attach(String machine, Receiver receiver) {
-    End end = new End(machine, receiver);
-    ends.add(end);
+  public Endpoint attach(String machine, Receiver receiver) {
+    Endpoint end = new Endpoint(machine, receiver);
+    endpoints.add(end);
     time.after(
         random.between(50, 600),
         () -> {
           if (end.attached) {
-            end.sees.add(end);
+            end.view.add(end);
             if (brokers) {
               end.checkBrokers();
             }
@@ -256,10 +246,7 @@ public final class SimulatedNetwork {
     return 2 * slowestMs;
   }
 
-  /**
-   * Sets whether a service receives messages from senders that are not yet in its view. The default
-   * is true.
-   */
+  /** Sets whether services receive messages from senders outside their view; true by default. */
   public void setAcceptsUnknownSenders(boolean accepts) {
     acceptsUnknownSenders = accepts;
   }
@@ -291,7 +278,7 @@ public final class SimulatedNetwork {
   /** Drops all messages from one machine to another; has no effect with brokers. */
   public void cut(String from, String to) {
     if (!brokers) {
-      cut.add(new Line(from, to));
+      cut.add(new Link(from, to));
       scheduleReachabilityChecks();
     }
   }
@@ -299,9 +286,9 @@ public final class SimulatedNetwork {
   /** Disconnects a machine from all others and from the brokers, until {@link #reconnect}. */
   public void isolate(String machine) {
     isolated.add(machine);
-    for (End end : ends) {
+    for (Endpoint end : endpoints) {
       if (brokers && end.machine.equals(machine)) {
-        end.expected.clear();
+        end.pendingChanges.clear();
         time.after(end.receiver.failureTimeoutMs(), end::checkBrokers);
       }
     }
@@ -313,9 +300,9 @@ public final class SimulatedNetwork {
     if (!isolated.remove(machine)) {
       return;
     }
-    for (End end : ends) {
-      deliverHeld(new Line(machine, end.machine));
-      deliverHeld(new Line(end.machine, machine));
+    for (Endpoint end : endpoints) {
+      deliverHeld(new Link(machine, end.machine));
+      deliverHeld(new Link(end.machine, machine));
       if (brokers && end.machine.equals(machine)) {
         time.after(random.between(50, 900), end::checkBrokers);
       }
@@ -334,7 +321,7 @@ public final class SimulatedNetwork {
   }
 
   private boolean isCut(String from, String to) {
-    return cut.contains(new Line(from, to))
+    return cut.contains(new Link(from, to))
         || cutOff.contains(from)
         || cutOff.contains(to)
         || isolated.contains(from)
@@ -343,9 +330,10 @@ public final class SimulatedNetwork {
 
   /** Returns whether every endpoint has joined and no view change is pending. */
   public boolean isSettled() {
-    return ends.stream()
+    return endpoints.stream()
         .allMatch(
-            end -> end.sees.contains(end) && end.expected.isEmpty() && !end.viewUpdatePending);
+            end ->
+                end.view.contains(end) && end.pendingChanges.isEmpty() && !end.viewUpdatePending);
   }
 
   /** Adds latency, in ms, to messages from and to a machine. */
@@ -354,10 +342,10 @@ public final class SimulatedNetwork {
   }
 
   /** Suspends or resumes updates of a machine's view. */
-  public void setViewFrozen(String machine, boolean isUnaware) {
-    if (isUnaware) {
-      unaware.add(machine);
-    } else if (unaware.remove(machine)) {
+  public void setViewFrozen(String machine, boolean frozen) {
+    if (frozen) {
+      frozenViews.add(machine);
+    } else if (frozenViews.remove(machine)) {
       scheduleReachabilityChecks();
     }
   }
@@ -368,12 +356,12 @@ public final class SimulatedNetwork {
    */
   public void cutOff(Set<String> machines) {
     cutOff = Set.copyOf(machines);
-    for (End end : ends) {
-      if (!unaware.contains(end.machine)) {
-        List.copyOf(end.sees).stream()
+    for (Endpoint end : endpoints) {
+      if (!frozenViews.contains(end.machine)) {
+        List.copyOf(end.view).stream()
             .filter(e -> !end.receivesFrom(e))
             .forEach(e -> end.apply(e, false));
-        ends.stream().filter(end::receivesFrom).forEach(e -> end.apply(e, true));
+        endpoints.stream().filter(end::receivesFrom).forEach(e -> end.apply(e, true));
       }
     }
   }
@@ -381,9 +369,9 @@ public final class SimulatedNetwork {
   /** Restores all cut links of a machine and removes its added latency. */
   public void heal(String machine) {
     extraLatencyMs.remove(machine);
-    for (Line line : List.copyOf(cut)) {
-      if (line.from.equals(machine) || line.to.equals(machine)) {
-        heal(line.from, line.to);
+    for (Link link : List.copyOf(cut)) {
+      if (link.from.equals(machine) || link.to.equals(machine)) {
+        heal(link.from, link.to);
       }
     }
   }
@@ -391,52 +379,53 @@ public final class SimulatedNetwork {
   /** Restores all cut links and ends all isolations. */
   public void heal() {
     List.copyOf(isolated).forEach(this::reconnect);
-    List<Line> healed = List.copyOf(cut);
+    List<Link> healed = List.copyOf(cut);
     cut.clear();
-    healed.stream().sorted(Comparator.comparing(Line::toString)).forEach(this::deliverHeld);
+    healed.stream().sorted(Comparator.comparing(Link::toString)).forEach(this::deliverHeld);
     scheduleReachabilityChecks();
   }
 
   /** Restores the link from one machine to another. */
   public void heal(String from, String to) {
-    Line line = new Line(from, to);
-    if (cut.remove(line)) {
-      deliverHeld(line);
+    Link link = new Link(from, to);
+    if (cut.remove(link)) {
+      deliverHeld(link);
       scheduleReachabilityChecks();
     }
   }
 
-  private void deliverHeld(Line line) {
-    List<Way> ways =
+  private void deliverHeld(Link link) {
+    List<Channel> channels =
         held.keySet().stream()
-            .filter(way -> way.from.machine.equals(line.from) && way.to.machine.equals(line.to))
-            .sorted(Comparator.comparingLong(way -> way.from.born * 100_000 + way.to.born))
+            .filter(
+                channel ->
+                    channel.from.machine.equals(link.from) && channel.to.machine.equals(link.to))
+            .sorted(
+                Comparator.comparingLong(
+                    channel -> channel.from.joinOrder * 100_000 + channel.to.joinOrder))
             .toList();
-    ways.forEach(way -> held.remove(way).forEach(delivery -> scheduleDelivery(way, delivery)));
+    channels.forEach(
+        channel -> held.remove(channel).forEach(delivery -> scheduleDelivery(channel, delivery)));
   }
 
   /** Schedules each service to detect, after a delay, which other services are reachable. */
   public void scheduleReachabilityChecks() {
-    for (End end : ends) {
-      if (!end.sees.contains(end)) {
+    for (Endpoint end : endpoints) {
+      if (!end.view.contains(end)) {
         continue; // the endpoint has not joined yet
       }
-      for (End other : union(end.sees, ends)) {
-        boolean known = end.sees.contains(other);
-        if (other == end || (!known && !other.sees.contains(other))) {
+      Set<Endpoint> others = new LinkedHashSet<>(end.view);
+      others.addAll(endpoints);
+      for (Endpoint other : others) {
+        boolean known = end.view.contains(other);
+        if (other == end || (!known && !other.view.contains(other))) {
           continue;
         }
-        end.notice(
+        end.detectChange(
             other,
             known ? random.lossMs(end.receiver.failureTimeoutMs()) : random.between(50, 900));
       }
     }
-  }
-
-  private static Set<End> union(Set<End> some, List<End> others) {
-    Set<End> all = new LinkedHashSet<>(some);
-    all.addAll(others);
-    return all;
   }
 
   /** Returns the most recent retained message of the given type. */
@@ -449,36 +438,32 @@ public final class SimulatedNetwork {
    * some types are far more frequent than others.
    */
   public Optional<Message> randomRetainedMessage(RandomChoices rng) {
-    List<Class<?>> kinds =
-        new ArrayList<>(new LinkedHashSet<Class<?>>(sent.stream().map(Object::getClass).toList()));
-    if (kinds.isEmpty()) {
-      return Optional.empty();
-    }
-    Class<?> kind = rng.pick(kinds);
-    return sent.stream().filter(kind::isInstance).reduce((one, later) -> later);
+    List<? extends Class<? extends Message>> kinds =
+        sent.stream().map(Message::getClass).distinct().toList();
+    return kinds.isEmpty() ? Optional.empty() : lastMessageOfType(rng.pick(kinds));
   }
 
-  private void send(End from, End to, Message message) {
+  private void send(Endpoint from, Endpoint to, Message message) {
     sent.add(message);
-    if (sent.size() > REMEMBERED) {
+    if (sent.size() > MAX_RETAINED_MESSAGES) {
       sent.remove();
     }
-    Way way = new Way(from, to);
+    Channel channel = new Channel(from, to);
     scheduleDelivery(
-        way,
+        channel,
         () -> {
-          boolean reachable = acceptsUnknownSenders || to.sees.contains(from);
+          boolean reachable = acceptsUnknownSenders || to.view.contains(from);
           boolean lost = dropPermille > 0 && from != to && random.permille(dropPermille);
           if (to.attached && reachable && !lost) {
             to.receiver.received(from.machine, message);
             duplicate(from, to, message);
           } else {
-            trace.log(to.machine, () -> "a message from " + from.machine + " was lost");
+            logLoss(channel);
           }
         });
   }
 
-  private void duplicate(End from, End to, Message message) {
+  private void duplicate(Endpoint from, Endpoint to, Message message) {
     if (duplicatesPermille > 0 && from != to && random.permille(duplicatesPermille)) {
       time.after(
           random.skewedLow(0, 2_000),
@@ -490,27 +475,29 @@ public final class SimulatedNetwork {
     }
   }
 
-  private void scheduleDelivery(Way way, Runnable delivery) {
+  private void scheduleDelivery(Channel channel, Runnable delivery) {
     long delayMs =
-        way.from == way.to
+        channel.from == channel.to
             ? 0
             : random.messageLatencyMs(slowestMs)
-                + extraLatencyMs.getOrDefault(way.from.machine, 0L)
-                + extraLatencyMs.getOrDefault(way.to.machine, 0L);
-    long arrivalMs = Math.max(time.nowMs() + delayMs, lastArrivalMs.getOrDefault(way, 0L));
-    lastArrivalMs.put(way, arrivalMs);
-    time.after(arrivalMs - time.nowMs(), () -> completeDelivery(way, delivery));
+                + extraLatencyMs.getOrDefault(channel.from.machine, 0L)
+                + extraLatencyMs.getOrDefault(channel.to.machine, 0L);
+    long arrivalMs = Math.max(time.nowMs() + delayMs, lastArrivalMs.getOrDefault(channel, 0L));
+    lastArrivalMs.put(channel, arrivalMs);
+    time.after(arrivalMs - time.nowMs(), () -> completeDelivery(channel, delivery));
   }
 
-  private void completeDelivery(Way way, Runnable delivery) {
-    if (way.from != way.to && isCut(way.from.machine, way.to.machine)) {
-      if (way.from.attached && (brokers || way.from.sees.contains(way.to))) {
-        held.computeIfAbsent(way, w -> new ArrayDeque<>()).add(delivery);
-      } else {
-        trace.log(way.to.machine, () -> "a message from " + way.from.machine + " was lost");
-      }
-      return;
+  private void completeDelivery(Channel channel, Runnable delivery) {
+    if (channel.from == channel.to || !isCut(channel.from.machine, channel.to.machine)) {
+      delivery.run();
+    } else if (channel.from.attached && (brokers || channel.from.view.contains(channel.to))) {
+      held.computeIfAbsent(channel, w -> new ArrayDeque<>()).add(delivery);
+    } else {
+      logLoss(channel);
     }
-    delivery.run();
+  }
+
+  private void logLoss(Channel channel) {
+    trace.log(channel.to.machine, () -> "a message from " + channel.from.machine + " was lost");
   }
 }

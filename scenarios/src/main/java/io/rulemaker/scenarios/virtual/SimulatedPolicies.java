@@ -19,7 +19,7 @@ public final class SimulatedPolicies {
   private final Map<String, PolicySet> written = new HashMap<>();
   private final Map<String, DecisionOutcome> decisionOutcomes = new HashMap<>();
   private final Map<String, String> problems = new HashMap<>();
-  private final Set<String> failingNodes = new HashSet<>();
+  private final Set<String> olderVersionNodes = new HashSet<>();
   private DecisionOutcome builtIn = DecisionOutcome.DECIDES;
 
   /** The random source that selects failing decisions, or null if none fail at random. */
@@ -53,9 +53,7 @@ public final class SimulatedPolicies {
     }
   }
 
-  /**
-   * Makes all policies unusable on a machine for the given reason. Null makes them usable again.
-   */
+  /** Makes all policies unusable on a machine for the given reason; null makes them usable. */
   public void markUnusableOn(String node, String why) {
     problems.put(node, why);
   }
@@ -67,12 +65,12 @@ public final class SimulatedPolicies {
 
   /** Makes a machine behave like an older version that does not respond to policy checks. */
   public void simulateOlderVersionOn(String node) {
-    failingNodes.add(node);
+    olderVersionNodes.add(node);
   }
 
   /** Returns whether a machine responds to policy checks. */
   boolean supportsPolicyCheck(String node) {
-    return !failingNodes.contains(node);
+    return !olderVersionNodes.contains(node);
   }
 
   /** Installs real rules on all machines. */
@@ -99,11 +97,7 @@ public final class SimulatedPolicies {
     builtIn = outcome;
   }
 
-  /**
-   * Makes decisions fail at random, regardless of the leader and the policies.
-   *
-   * @param percent the percentage of decisions that fail
-   */
+  /** Makes a percentage of decisions fail at random, regardless of leader and policies. */
   public void injectRandomFailures(int percent, RandomChoices random) {
     failurePercent = percent;
     failureRandom = random;
@@ -130,11 +124,7 @@ public final class SimulatedPolicies {
     return set == null ? null : written.get(set);
   }
 
-  /**
-   * Returns the outcome of the next decision.
-   *
-   * @param set the policy set, or null for only the built-in policies
-   */
+  /** Returns the outcome of the next decision with a policy set; null means only built-in ones. */
   public DecisionOutcome next(String set) {
     DecisionOutcome outcome = decisionOutcomes.getOrDefault(set, builtIn);
     if (outcome != DecisionOutcome.DECIDES

@@ -6,6 +6,7 @@ import io.rulemaker.fencing.watchdog.WatchdogFeeder;
 import io.rulemaker.fencing.watchdog.WatchdogState;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
 
 /**
@@ -44,14 +45,9 @@ public final class SimulatedWatchdog implements WatchdogDevice, WatchdogState.St
 
   /** Creates the production watchdog feeder for a new service process. */
   WatchdogFeeder newFeeder(BooleanSupplier idle) {
-    VirtualCluster cluster = machine.cluster();
+    LongSupplier clock = machine.cluster().time()::nowMs;
     return new WatchdogFeeder(
-        this,
-        REQUESTED_TIMEOUT_MS,
-        this,
-        cluster.time()::nowMs,
-        idle,
-        warning -> cluster.trace().log(machine.name(), () -> warning));
+        this, REQUESTED_TIMEOUT_MS, this, clock, idle, warning -> machine.log(() -> warning));
   }
 
   @Override

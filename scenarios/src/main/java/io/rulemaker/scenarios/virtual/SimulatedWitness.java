@@ -42,56 +42,55 @@ public final class SimulatedWitness {
   }
 
   /** Delivers a member's vote request. A response is not guaranteed. */
-  void ask(String node, WitnessVoteRequest question, Consumer<WitnessVoteResponse> whenAnswered) {
-    after(
+  void ask(String node, WitnessVoteRequest request, Consumer<WitnessVoteResponse> whenAnswered) {
+    afterLatency(
         () -> {
-          if (witness == null || inboundBlocked.contains(node)) {
-            return;
+          if (witness != null && !inboundBlocked.contains(node)) {
+            respond(node, request, whenAnswered);
           }
-          WitnessVoteResponse answer =
-              witness.response(question, time.nowMs(), ballot -> disk = ballot);
-          if (answer.refusal() == null) {
-            holders.put(Voters.witness(answer.witness()), node);
-          }
-          trace.log(
-              "witness",
-              () ->
-                  "is asked "
-                      + TraceFormatter.of(question)
-                      + " and says "
-                      + TraceFormatter.of(answer));
-          after(
-              () -> {
-                if (!outboundBlocked.contains(node)) {
-                  whenAnswered.accept(answer);
-                }
-              });
         });
   }
 
-  private void after(Runnable arrival) {
+  private void respond(
+      String node, WitnessVoteRequest request, Consumer<WitnessVoteResponse> whenAnswered) {
+    WitnessVoteResponse response = witness.response(request, time.nowMs(), state -> disk = state);
+    if (response.refusal() == null) {
+      holders.put(Voters.witness(response.witness()), node);
+    }
+    trace.log(
+        "witness",
+        () ->
+            "received "
+                + TraceFormatter.of(request)
+                + " and responded "
+                + TraceFormatter.of(response));
+    afterLatency(
+        () -> {
+          if (!outboundBlocked.contains(node)) {
+            whenAnswered.accept(response);
+          }
+        });
+  }
+
+  private void afterLatency(Runnable arrival) {
     time.after(random.messageLatencyMs(slowestMs), arrival);
   }
 
-  /**
-   * Returns whether a member is the current or most recent holder of a witness's vote.
-   *
-   * @param voter the identity of the witness
-   */
+  /** Returns whether a member is the latest holder of the vote of a witness identity. */
   public boolean isHeldBy(String voter, String node) {
     return node.equals(holders.get(voter));
   }
 
   /** Terminates the witness process. */
   public void stop() {
-    trace.log("witness", () -> "is gone");
+    trace.log("witness", () -> "stopped");
     witness = null;
   }
 
   /** Starts the witness from its persisted state, unless it is already running. */
   public void start() {
     if (witness == null) {
-      trace.log("witness", () -> "starts with " + disk);
+      trace.log("witness", () -> "started with " + disk);
       witness = new Witness(disk, time.nowMs());
     }
   }

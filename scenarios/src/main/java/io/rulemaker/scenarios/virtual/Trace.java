@@ -23,11 +23,7 @@ public final class Trace {
     return clock.nowMs() - startMs;
   }
 
-  /**
-   * Logs an event.
-   *
-   * @param who the component in which the event occurred
-   */
+  /** Logs an event that occurred in the component {@code who}. */
   public void log(String who, Supplier<String> what) {
     if (lines != null) {
       lines.accept(

@@ -3,10 +3,9 @@ package io.rulemaker.scenarios.virtual;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.scheduler.Decision;
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.StringJoiner;
 
 /**
  * Formats messages compactly for a trace. XML documents are identified by name or version instead
@@ -24,27 +23,18 @@ public final class TraceFormatter {
 
   private static String text(Object what) {
     if (what instanceof Element element) {
-      return element.is("cib")
-          ? "cib "
-              + element.get("admin_epoch")
-              + "."
-              + element.get("epoch")
-              + "."
-              + element.get("num_updates")
-          : "<" + element.name() + (element.id() == null ? "" : " " + element.id()) + ">";
+      if (!element.is("cib")) {
+        return "<" + element.name() + (element.id() == null ? "" : " " + element.id()) + ">";
+      }
+      return "cib %s.%s.%s"
+          .formatted(element.get("admin_epoch"), element.get("epoch"), element.get("num_updates"));
     }
     if (what instanceof MemberDocument document) {
-      return "document promised="
-          + document.promised()
-          + " writtenIn="
-          + document.writtenIn()
-          + " "
-          + text(document.cib());
+      return "document promised=%s writtenIn=%s %s"
+          .formatted(document.promised(), document.writtenIn(), text(document.cib()));
     }
     if (what instanceof List<?> list) {
-      List<String> parts = new ArrayList<>();
-      list.forEach(item -> parts.add(text(item)));
-      return parts.toString();
+      return list.stream().map(TraceFormatter::text).toList().toString();
     }
     if (what instanceof Decision) {
       return "a decision";
@@ -52,19 +42,16 @@ public final class TraceFormatter {
     return what instanceof Record fields ? record(fields) : String.valueOf(what);
   }
 
-  private static String record(Record what) {
-    StringBuilder text = new StringBuilder(what.getClass().getSimpleName()).append('(');
+  private static String record(Record value) {
+    StringJoiner text = new StringJoiner(", ", value.getClass().getSimpleName() + "(", ")");
     try {
-      String separator = "";
-      for (RecordComponent part : what.getClass().getRecordComponents()) {
+      for (RecordComponent part : value.getClass().getRecordComponents()) {
         part.getAccessor().setAccessible(true);
-        text.append(separator).append(part.getName()).append('=');
-        text.append(text(part.getAccessor().invoke(what)));
-        separator = ", ";
+        text.add(part.getName() + "=" + text(part.getAccessor().invoke(value)));
       }
-    } catch (IllegalAccessException | InvocationTargetException e) {
-      throw new IllegalStateException("a record hides its parts: " + what.getClass(), e);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("cannot read the components of " + value.getClass(), e);
     }
-    return text.append(')').toString();
+    return text.toString();
   }
 }

@@ -18,6 +18,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A cluster of simulated machines, with the network, clock and services that they share. */
 public final class VirtualCluster {
@@ -27,9 +28,7 @@ public final class VirtualCluster {
   /** The fault-free time after which a cluster is considered unpartitioned, in ms. */
   private static final long FAULT_FREE_PERIOD_MS = 20_000;
 
-  /**
-   * The number of steps at one instant beyond which the members are assumed to be in a livelock.
-   */
+  /** More steps than this at one instant indicate that the members are in a livelock. */
   private static final int MAX_STEPS_PER_INSTANT = 5_000;
 
   private final PolicySet policies;
@@ -49,8 +48,8 @@ public final class VirtualCluster {
   private final List<SimulatedMachine> machines = new ArrayList<>();
   private final List<SimulatedMachine> executors = new ArrayList<>();
   private final List<SimulatedMachine> retired = new ArrayList<>();
-  private final Map<String, Integer> runs = new HashMap<>();
-  private final CompositeSimulationListener watcher = new CompositeSimulationListener();
+  private final Map<String, Integer> incarnations = new HashMap<>();
+  private final List<Watcher> watchers = new ArrayList<>();
   private Supplier<Controller.Decider> deciderFactory =
       () -> new SchedulerSession(scheduler())::decide;
 
@@ -64,8 +63,6 @@ public final class VirtualCluster {
   /**
    * Creates a cluster whose machines are powered off.
    *
-   * @param quorum the members and the quorum settings
-   * @param policies the policies of all members
    * @param cib the initial CIB on each disk
    * @param lines receives the trace, or null to disable it
    */
@@ -95,25 +92,25 @@ public final class VirtualCluster {
             : new SimulatedWitness(time, random.split(), trace);
     for (String name : new TreeSet<>(quorum.members())) {
       MemberDocument document = new MemberDocument(0, 0, cib.copy());
-      machines.add(new SimulatedMachine(this, name, document, random.split()));
+      machines.add(new SimulatedMachine(this, name, true, quorum, document, random.split()));
     }
   }
 
-  /** Adds a watcher. */
-  public void watch(Watcher other) {
-    watcher.add(other);
+  public void watch(Watcher watcher) {
+    watchers.add(watcher);
   }
 
-  Watcher watcher() {
-    return watcher;
+  /** Passes an event to the watchers in order or, if there are none, to the default methods. */
+  void notifyWatchers(Consumer<Watcher> event) {
+    if (watchers.isEmpty()) {
+      event.accept(new Watcher() {});
+    }
+    watchers.forEach(event);
   }
 
-  /**
-   * Sets the factory of deciders for members that start from now on. Each member gets its own
-   * decider.
-   */
-  public void setDeciderFactory(Supplier<Controller.Decider> others) {
-    deciderFactory = others;
+  /** Sets the factory that gives each member started from now on its own decider. */
+  public void setDeciderFactory(Supplier<Controller.Decider> factory) {
+    deciderFactory = factory;
   }
 
   /**
@@ -124,7 +121,8 @@ public final class VirtualCluster {
   public void addExecutors(List<String> names, long timeoutMs, RandomChoices rng) {
     isolationTimeoutMs = timeoutMs;
     for (String name : names) {
-      executors.add(SimulatedMachine.executor(this, name, rng.split()));
+      MemberDocument empty = new MemberDocument(0, 0, new Element("cib"));
+      executors.add(new SimulatedMachine(this, name, false, quorum, empty, rng.split()));
     }
   }
 
@@ -134,10 +132,8 @@ public final class VirtualCluster {
    */
   public SimulatedMachine addMachine(String name) {
     Map<String, Integer> others = new TreeMap<>();
-    machines.stream()
-        .map(SimulatedMachine::name)
-        .filter(other -> !other.equals(name))
-        .forEach(other -> others.put(other, 1));
+    machines.forEach(other -> others.put(other.name(), 1));
+    others.remove(name);
     QuorumCounter.Settings file =
         new QuorumCounter.Settings(
             others,
@@ -147,28 +143,28 @@ public final class VirtualCluster {
             null,
             quorum.lastManStandingMs(),
             quorum.allowDownscale());
-    SimulatedMachine machine = new SimulatedMachine(this, name, file, null, random.split());
+    SimulatedMachine machine = new SimulatedMachine(this, name, true, file, null, random.split());
     machines.add(machine);
     return machine;
   }
 
   /** Confirms to the cluster that a machine is off, as an operator would. */
   public void confirmDown(String name) {
-    watcher.fenced(name);
+    notifyWatchers(watcher -> watcher.fenced(name));
   }
 
-  /** Removes a member. As an operator must, it reconfigures executors that know no other one. */
+  /** Removes a member, and reconfigures the executors that knew no other member. */
   public void retire(SimulatedMachine machine) {
     machines.remove(machine);
     retired.add(machine);
-    watcher.retired(machine.name());
+    notifyWatchers(watcher -> watcher.retired(machine.name()));
     Set<String> members = machines.stream().map(SimulatedMachine::name).collect(Collectors.toSet());
     executors.forEach(executor -> executor.reconfigureIfStranded(members));
   }
 
   /** Returns the next incarnation number of the service on a machine. */
   int nextIncarnation(String name) {
-    return runs.merge(name, 1, Integer::sum);
+    return incarnations.merge(name, 1, Integer::sum);
   }
 
   public VirtualTime time() {
@@ -207,7 +203,7 @@ public final class VirtualCluster {
 
   /** Resets and reboots a machine whose watchdog was not fed. */
   public void reset(SimulatedMachine machine) {
-    machine.powerOff("its watchdog was not fed");
+    machine.powerOff("watchdog expired");
     reboot(machine);
   }
 
@@ -256,13 +252,11 @@ public final class VirtualCluster {
   }
 
   /** Returns the time after which a fatal decision crashes the service, in ms. */
-  public long crashDelayMs() {
+  long crashDelayMs() {
     return random.skewedLow(200, 8_000);
   }
 
-  /**
-   * Returns a new decider for one member. Like the real service, it keeps state between decisions.
-   */
+  /** Returns a new decider for a member. Like the real one, it keeps state between decisions. */
   public Controller.Decider decider() {
     return deciderFactory.get();
   }
@@ -291,23 +285,18 @@ public final class VirtualCluster {
 
   /** Returns a machine whose member considers itself the leader, or null if there is none. */
   public SimulatedMachine leader() {
-    for (SimulatedMachine machine : machines) {
-      if (machine.serves() && machine.service().leads()) {
-        return machine;
-      }
-    }
-    return null;
+    return machines.stream()
+        .filter(machine -> machine.serves() && machine.service().leads())
+        .findFirst()
+        .orElse(null);
   }
 
+  /** Returns a current or retired machine; throws IllegalArgumentException if there is none. */
   public SimulatedMachine machine(String name) {
-    List<SimulatedMachine> ever = all();
-    ever.addAll(retired);
-    for (SimulatedMachine machine : ever) {
-      if (machine.name().equals(name)) {
-        return machine;
-      }
-    }
-    throw new IllegalArgumentException("there is no machine [" + name + "]");
+    return Stream.concat(all().stream(), retired.stream())
+        .filter(machine -> machine.name().equals(name))
+        .findFirst()
+        .orElseThrow(() -> new IllegalArgumentException("unknown machine '" + name + "'"));
   }
 
   /**
@@ -331,7 +320,7 @@ public final class VirtualCluster {
     SimulatedMachine target = machine(name);
     if (!action.equals("on")) {
       target.powerOff("fenced, action " + action);
-      watcher.fenced(name);
+      notifyWatchers(watcher -> watcher.fenced(name));
     }
     if (!action.equals("off") && !target.isOn()) {
       reboot(target);
@@ -361,19 +350,17 @@ public final class VirtualCluster {
     lastStepMs = time.nowMs();
     if (stepsAtInstant > MAX_STEPS_PER_INSTANT) {
       throw new InvariantViolation(
-          "the cluster took " + stepsAtInstant + " steps at one moment and goes on");
+          "livelock: the members took " + stepsAtInstant + " steps without time advancing");
     }
   }
 
-  /**
-   * Runs the next event if it is due by the given time, then lets the watchers check the cluster.
-   */
+  /** Runs the next event if it is due by the given time, then lets the watchers check. */
   public boolean next(long untilMs) {
     boolean more = time.next(untilMs);
     if (isPartitioned() || time.nowMs() < outdatedDecisionEndMs) {
       lastPartitionedMs = time.nowMs();
     }
-    watcher.check();
+    watchers.forEach(Watcher::check);
     return more;
   }
 
@@ -397,9 +384,7 @@ public final class VirtualCluster {
     return roundTripMs > FailureTimeout.MIN_MS / 2 && roundTripMs > failureTimeoutMs() / 2;
   }
 
-  /**
-   * Returns whether all nodes have been up and connected for at least {@code FAULT_FREE_PERIOD_MS}.
-   */
+  /** Returns whether all nodes have been up and connected for {@code FAULT_FREE_PERIOD_MS}. */
   public boolean isFullyConnected() {
     return time.nowMs() - lastPartitionedMs > FAULT_FREE_PERIOD_MS;
   }

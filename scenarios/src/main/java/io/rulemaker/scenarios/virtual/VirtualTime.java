@@ -2,11 +2,13 @@ package io.rulemaker.scenarios.virtual;
 
 import io.rulemaker.controller.port.Clock;
 import io.rulemaker.controller.port.TaskTimer;
-import java.util.PriorityQueue;
+import java.util.Comparator;
+import java.util.TreeMap;
 
 /** A discrete-event clock that jumps from one scheduled event to the next. */
 public final class VirtualTime implements Clock, TaskTimer {
-  private final PriorityQueue<Due> due = new PriorityQueue<>();
+  private final TreeMap<Due, Runnable> tasks =
+      new TreeMap<>(Comparator.comparingLong(Due::atMs).thenComparingLong(Due::number));
   private long nowMs;
   private long counter;
 
@@ -15,25 +17,8 @@ public final class VirtualTime implements Clock, TaskTimer {
     this.nowMs = startMs;
   }
 
-  /** A scheduled event. Events due at the same time run in the order in which they were added. */
-  private static final class Due implements Comparable<Due> {
-    final long atMs;
-    final long number;
-    final Runnable task;
-    boolean cancelled;
-
-    Due(long atMs, long number, Runnable task) {
-      this.atMs = atMs;
-      this.number = number;
-      this.task = task;
-    }
-
-    @Override
-    public int compareTo(Due other) {
-      int byTime = Long.compare(atMs, other.atMs);
-      return byTime != 0 ? byTime : Long.compare(number, other.number);
-    }
-  }
+  /** When an event is due. Events due at the same time run in the order of their addition. */
+  private record Due(long atMs, long number) {}
 
   @Override
   public long nowMs() {
@@ -42,9 +27,9 @@ public final class VirtualTime implements Clock, TaskTimer {
 
   @Override
   public Timer after(long delayMs, Runnable task) {
-    Due entry = new Due(nowMs + delayMs, ++counter, task);
-    due.add(entry);
-    return () -> entry.cancelled = true;
+    Due due = new Due(nowMs + delayMs, ++counter);
+    tasks.put(due, task);
+    return () -> tasks.remove(due);
   }
 
   /**
@@ -52,16 +37,12 @@ public final class VirtualTime implements Clock, TaskTimer {
    * and returns false.
    */
   public boolean next(long untilMs) {
-    while (!due.isEmpty() && due.peek().cancelled) {
-      due.poll();
-    }
-    if (due.isEmpty() || due.peek().atMs > untilMs) {
+    if (tasks.isEmpty() || tasks.firstKey().atMs() > untilMs) {
       nowMs = Math.max(nowMs, untilMs);
       return false;
     }
-    Due entry = due.poll();
-    nowMs = Math.max(nowMs, entry.atMs);
-    entry.task.run();
+    nowMs = Math.max(nowMs, tasks.firstKey().atMs());
+    tasks.pollFirstEntry().getValue().run();
     return true;
   }
 }

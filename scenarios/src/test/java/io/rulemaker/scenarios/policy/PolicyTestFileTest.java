@@ -22,10 +22,10 @@ class PolicyTestFileTest {
           """
           gvien: []                          | unknown key [gvien] (did you mean [given]?)
           never: []                          | duplicate key [never]
-          given: [Sunshine: {}]              | unknown record [Sunshine]
+          given: [Sunshine: {}]              | unknown record 'Sunshine'
           given: [ClusterNode]               | expected one 'Record: {component: value}'
           given: [ClusterNode: {onlin: yes}] | unknown component [onlin] (did you mean [online]?)
-          given: [ClusterNode: {online: x}]  | invalid value [x] for [online] of ClusterNode
+          given: [ClusterNode: {online: x}]  | invalid value 'x' for 'online' of ClusterNode
           """)
   void reportsInvalidCaseWithItsLine(String line, String expected) throws IOException {
     Path file = directory.resolve("tests.yaml");

@@ -82,7 +82,7 @@ class RecordingReaderTest {
   }
 
   @Test
-  void reportsCorruptEntryInSingleLine() throws Exception {
+  void reportsCorruptEntryWithOneLineMessage() throws Exception {
     Path file = write("r.jsonl", 3);
     List<String> lines = new ArrayList<>(Files.readAllLines(file));
     lines.set(2, "nonsense");

@@ -61,7 +61,7 @@ class ReplayTest {
     assertEquals(1, failure.step());
     String cited = Files.readAllLines(directory.resolve("s.yaml")).get(failure.line() - 1);
     assertEquals("      running: {db: n1}", cited);
-    assertTrue(lines.get(lines.size() - 1).endsWith("actual [db runs on n2]"));
+    assertTrue(lines.get(lines.size() - 1).endsWith("actual 'db runs on n2'"));
   }
 
   @Test

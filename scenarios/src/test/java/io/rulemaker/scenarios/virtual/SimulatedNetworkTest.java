@@ -23,7 +23,7 @@ class SimulatedNetworkTest {
 
   private final class Listener implements SimulatedNetwork.Receiver {
     final List<Integer> received = new ArrayList<>();
-    final SimulatedNetwork.End end;
+    final SimulatedNetwork.Endpoint end;
     boolean responds = true;
     ClusterView view;
 
@@ -53,7 +53,7 @@ class SimulatedNetworkTest {
   }
 
   @BeforeEach
-  void meet() {
+  void waitForInitialViews() {
     pass(5_000);
   }
 
@@ -95,7 +95,7 @@ class SimulatedNetworkTest {
   }
 
   @Test
-  void removesNodeThatCannotSendOnlyFromOtherViews() {
+  void nodeThatCannotSendLeavesOtherViewsButKeepsItsOwn() {
     network.cut("a", "b");
     network.cut("a", "c");
     pass(10_000);

@@ -46,15 +46,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Checks the failure report's forecasts against the same failures on the simulated cluster, for the
- * user and pattern clusters. Exactly the services that the report names must stop. Services that
- * recover must be down for between half and twice the reported time. If the node only loses its
- * network, exactly the services that the report flags must become multiple active.
+ * example clusters in this module. Exactly the services that the report names must stop. Services
+ * that recover must be down for between half and twice the reported time. If the node only loses
+ * its network, exactly the services that the report flags must become multiple active.
  */
-class ClaimsTest {
+class ForecastAccuracyTest {
   private static final long START_MS = 1_767_225_600_000L;
   private static final String REACHED = "1000";
 
-  private static final Pattern LOSS =
+  private static final Pattern FAILURE =
       Pattern.compile(
           "(?<power>node (\\S+) loses power)|(?<standby>node (\\S+) stays in standby)"
               + "|(?<once>resource (\\S+) fails once)"
@@ -66,11 +66,12 @@ class ClaimsTest {
               + "|(?<target>a ping target of (\\S+) becomes unreachable from all nodes)");
 
   /** The separator between two simultaneous failures. */
-  private static final String AT_ONCE = ", and (?!its )";
+  private static final String SEPARATOR = ", and (?!its )";
 
-  private static final Pattern TWICE = Pattern.compile("(\\S+) was started on .* while .*");
+  private static final Pattern MULTIPLE_ACTIVE =
+      Pattern.compile("(\\S+) was started on .* while .*");
 
-  private final List<String> wrong = new ArrayList<>();
+  private final List<String> mismatches = new ArrayList<>();
   private Element cib;
   private Map<String, Set<String>> places;
   private Set<String> nodes;
@@ -87,7 +88,7 @@ class ClaimsTest {
         "patterns/split-site/paris.xml"
       })
   void matchesSimulationForSingleFailures(String cluster) throws Exception {
-    playAll(cluster);
+    checkSingleFailures(cluster);
   }
 
   @ParameterizedTest
@@ -104,7 +105,7 @@ class ClaimsTest {
         "patterns/n-to-n/cluster.xml"
       })
   void matchesSimulationForSingleFailuresInRemainingClusters(String cluster) throws Exception {
-    playAll(cluster);
+    checkSingleFailures(cluster);
   }
 
   /**
@@ -121,19 +122,19 @@ class ClaimsTest {
         check(forecast);
       }
     }
-    assertEquals("", String.join("\n", wrong));
+    assertEquals("", String.join("\n", mismatches));
   }
 
   private FailureReport report() throws Exception {
     return new FailureReport(cib, START_MS / 1000, PolicySet.builtIn(), RuntimeFacts.UNKNOWN);
   }
 
-  private void playAll(String cluster) throws Exception {
+  private void checkSingleFailures(String cluster) throws Exception {
     begin(Path.of("../scenarios", cluster));
     for (FailureForecast forecast : report().singles()) {
       check(forecast);
     }
-    assertEquals("", String.join("\n", wrong));
+    assertEquals("", String.join("\n", mismatches));
   }
 
   /** Brings the cluster to the state in which all resources are running. */
@@ -170,9 +171,9 @@ class ClaimsTest {
   private void check(FailureForecast forecast) throws Exception {
     List<StepAction> actions = new ArrayList<>();
     Set<String> mayNotRun = new TreeSet<>();
-    for (String loss : forecast.failure().split(AT_ONCE)) {
-      actions.addAll(actions(loss));
-      Matcher broken = LOSS.matcher(loss);
+    for (String failure : forecast.failure().split(SEPARATOR)) {
+      actions.addAll(actions(failure));
+      Matcher broken = FAILURE.matcher(failure);
       if (broken.matches() && broken.group("broken") != null) {
         mayNotRun.add(broken.group(8)); // expected to stop, so excluded from the comparison
         mayNotRun.add(broken.group(8) + " (promoted)");
@@ -180,11 +181,11 @@ class ClaimsTest {
     }
     // Power off nodes last: a service cannot be broken twice, or on a node that is already off.
     actions.sort(Comparator.comparing(LoseNodes.class::isInstance));
-    Played played = play(begin(forecast), actions.stream().distinct().toList());
+    Observed observed = simulate(begin(forecast), actions.stream().distinct().toList());
     Set<String> stopped = new TreeSet<>();
     Map<String, Long> downtimeMs = new TreeMap<>();
-    for (String service : played.before.keySet()) {
-      long ms = played.downtimeMs(service);
+    for (String service : observed.before.keySet()) {
+      long ms = observed.downtimeMs(service);
       if (ms < 0) {
         stopped.add(service);
       } else if (ms > 0) {
@@ -193,44 +194,47 @@ class ClaimsTest {
     }
     stopped.removeAll(mayNotRun);
     expect(forecast, "stops", new TreeSet<>(forecast.stopped()), stopped);
-    // otherwise the result depends on how far a transition got before the next failure
+    // With a permanent failure, downtime depends on how far each transition got, so skip it.
     if (mayNotRun.isEmpty()) {
-      expect(forecast, "is away", forecast.downtimeSeconds().keySet(), downtimeMs.keySet());
+      expect(forecast, "is down", forecast.downtimeSeconds().keySet(), downtimeMs.keySet());
     }
     forecast
         .downtimeSeconds()
         .forEach(
             (service, seconds) -> {
-              double really = downtimeMs.getOrDefault(service, seconds * 1000) / 1000.0;
-              if (seconds + 0.5 < really / 2 || seconds - 0.5 > really * 2) {
-                wrong.add(
-                    forecast.failure() + ": " + service + " " + seconds + " s, really " + really);
+              double actual = downtimeMs.getOrDefault(service, seconds * 1000) / 1000.0;
+              if (seconds + 0.5 < actual / 2 || seconds - 0.5 > actual * 2) {
+                mismatches.add(
+                    forecast.failure() + ": " + service + " " + seconds + " s, actual " + actual);
               }
             });
-    if (LOSS.matcher(forecast.failure()).matches() && forecast.failure().endsWith(" loses power")) {
-      Set<String> twice = play(cib, List.of(new Cut(lost(forecast), List.of(), false))).twice();
+    if (FAILURE.matcher(forecast.failure()).matches()
+        && forecast.failure().endsWith(" loses power")) {
+      Set<String> multipleActive =
+          simulate(cib, List.of(new Cut(lost(forecast), List.of(), false))).multipleActive();
       Set<String> started = new TreeSet<>(forecast.multipleActive());
       started.removeIf(service -> service.contains(" "));
-      expect(forecast, "runs twice", started, twice);
+      expect(forecast, "is multiple active", started, multipleActive);
     }
   }
 
-  private void expect(FailureForecast forecast, String what, Set<String> reported, Set<String> is) {
-    if (!reported.equals(is)) {
-      wrong.add(forecast.failure() + ": " + what + " " + reported + ", really " + is);
+  private void expect(
+      FailureForecast forecast, String what, Set<String> reported, Set<String> actual) {
+    if (!reported.equals(actual)) {
+      mismatches.add(forecast.failure() + ": " + what + " " + reported + ", actual " + actual);
     }
   }
 
   private static List<String> lost(FailureForecast forecast) {
-    Matcher loss = LOSS.matcher(forecast.failure());
-    return loss.matches() ? List.of(loss.group(2)) : List.of();
+    Matcher failure = FAILURE.matcher(forecast.failure());
+    return failure.matches() ? List.of(failure.group(2)) : List.of();
   }
 
   /** Returns the actions that cause a failure on the simulated cluster. */
-  private List<StepAction> actions(String loss) {
-    Matcher matcher = LOSS.matcher(loss);
+  private List<StepAction> actions(String failure) {
+    Matcher matcher = FAILURE.matcher(failure);
     if (!matcher.matches()) {
-      throw new AssertionError("nobody knows how to play [" + loss + "]");
+      throw new AssertionError("cannot simulate the failure '" + failure + "'");
     }
     List<StepAction> actions = new ArrayList<>();
     if (matcher.group("power") != null) {
@@ -238,13 +242,13 @@ class ClaimsTest {
     } else if (matcher.group("standby") != null) {
       actions.add(new SetTransientAttribute(matcher.group(4), "standby", "on"));
     } else if (matcher.group("once") != null) {
-      actions.add(breakdown(matcher.group(6)));
+      actions.add(breakService(matcher.group(6)));
     } else if (matcher.group("broken") != null) {
       actions.add(new FailOperation(matcher.group(8), null, "start", 1, false, "", -1));
-      actions.add(breakdown(matcher.group(8)));
+      actions.add(breakService(matcher.group(8)));
     } else if (matcher.group("hangs") != null) {
       actions.add(new FailOperation(matcher.group(10), null, "stop", 1, true, "", -1));
-      actions.add(breakdown(matcher.group(10)));
+      actions.add(breakService(matcher.group(10)));
     } else if (matcher.group("device") != null) {
       actions.add(new BreakFencing(List.copyOf(nodes), true));
     } else if (matcher.group("ticket") != null) {
@@ -256,7 +260,7 @@ class ClaimsTest {
   }
 
   /** Returns an action that breaks one instance of a service, preferring a promoted one. */
-  private BreakService breakdown(String service) {
+  private BreakService breakService(String service) {
     Set<String> on = places.getOrDefault(service + " (promoted)", places.get(service));
     return new BreakService(service, on.iterator().next(), 7);
   }
@@ -275,8 +279,8 @@ class ClaimsTest {
     return begin;
   }
 
-  private Played play(Element begin, List<StepAction> actions) throws Exception {
-    Played played = new Played();
+  private Observed simulate(Element begin, List<StepAction> actions) throws Exception {
+    Observed observed = new Observed();
     Replay.run(
         new Scenario(
             "claims",
@@ -286,14 +290,14 @@ class ClaimsTest {
             List.of(),
             List.of(),
             new Scenario.Quorum(votes.twoNode(), votes.waitForAll(), false, null),
-            new Scenario.Times(-1, -1, -1, -1, -1),
+            Timing.USUAL,
             List.of(new Step(1, null, actions, List.of()))),
-        played);
-    return played;
+        observed);
+    return observed;
   }
 
   /** Records the effects of a failure. */
-  private final class Played implements ReplayListener {
+  private final class Observed implements ReplayListener {
     private final TimelineBuilder builder = new TimelineBuilder(Timing.USUAL.lossMs());
     private Map<String, Set<String>> before = Map.of();
     private List<ResourceLocation> after = List.of();
@@ -322,19 +326,19 @@ class ClaimsTest {
 
     /** Returns a service's downtime in ms, or -1 if it does not recover. */
     long downtimeMs(String service) {
-      if (isGoneUnseen(service)) {
+      if (isDownUndetected(service)) {
         return -1;
       }
       Timeline timeline = builder.build();
       long untilMs = 0;
       long downtimeMs = 0;
-      for (RunPeriod stay :
+      for (RunPeriod period :
           timeline.runPeriods().stream()
               .filter(each -> each.service().equals(service))
               .sorted(Comparator.comparing(RunPeriod::fromMs))
               .toList()) {
-        downtimeMs += Math.max(0, stay.fromMs() - untilMs);
-        untilMs = Math.max(untilMs, powerOffMs(timeline, stay));
+        downtimeMs += Math.max(0, period.fromMs() - untilMs);
+        untilMs = Math.max(untilMs, powerOffMs(timeline, period));
       }
       return untilMs == Timeline.ONGOING ? downtimeMs : -1;
     }
@@ -343,20 +347,20 @@ class ClaimsTest {
      * Returns when the service's run on a node ended. A live node that is fenced may lose power as
      * soon as fencing begins.
      */
-    private long powerOffMs(Timeline timeline, RunPeriod stay) {
+    private long powerOffMs(Timeline timeline, RunPeriod period) {
       return timeline.actions().stream()
-          .filter(act -> act.task().equals("fence") && act.node().equals(stay.node()))
-          .filter(act -> act.fromMs() >= stay.fromMs() && act.toMs() == stay.toMs())
+          .filter(act -> act.task().equals("fence") && act.node().equals(period.node()))
+          .filter(act -> act.fromMs() >= period.fromMs() && act.toMs() == period.toMs())
           .mapToLong(ExecutedAction::fromMs)
           .findFirst()
-          .orElse(stay.toMs());
+          .orElse(period.toMs());
     }
 
     /**
      * Returns whether a service is not running anywhere although the cluster status shows it as
      * running.
      */
-    private boolean isGoneUnseen(String service) {
+    private boolean isDownUndetected(String service) {
       String name = service.split(" ")[0];
       return after.stream()
           .filter(each -> each.remark().startsWith("the cluster reports it on"))
@@ -367,10 +371,10 @@ class ClaimsTest {
     }
 
     /** Returns the services that were started while already running elsewhere. */
-    Set<String> twice() {
+    Set<String> multipleActive() {
       Set<String> services = new TreeSet<>();
       for (ReplayResult.Failure failure : result.failures()) {
-        Matcher matcher = TWICE.matcher(failure.actual());
+        Matcher matcher = MULTIPLE_ACTIVE.matcher(failure.actual());
         if (matcher.matches()) {
           services.add(matcher.group(1));
         }

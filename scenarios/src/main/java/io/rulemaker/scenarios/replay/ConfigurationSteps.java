@@ -1,0 +1,126 @@
+package io.rulemaker.scenarios.replay;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.cib.edit.ConfigurationEdit;
+import io.rulemaker.cib.edit.EditException;
+import io.rulemaker.cib.edit.MoveTarget;
+import io.rulemaker.membership.Command;
+import io.rulemaker.scenarios.Scenario;
+import io.rulemaker.scenarios.ScenarioException;
+import io.rulemaker.scenarios.ScenarioReader;
+import io.rulemaker.scenarios.StepAction;
+import io.rulemaker.scenarios.StepAction.Ban;
+import io.rulemaker.scenarios.StepAction.Clear;
+import io.rulemaker.scenarios.StepAction.Configure;
+import io.rulemaker.scenarios.StepAction.Move;
+import io.rulemaker.scenarios.StepAction.SetMeta;
+import io.rulemaker.scenarios.StepAction.SetNodeAttribute;
+import io.rulemaker.scenarios.StepAction.SetParameters;
+import io.rulemaker.scenarios.StepAction.SetProperties;
+import io.rulemaker.scenarios.replay.StepRunner.InapplicableStepException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Applies the step actions that change the configuration. */
+record ConfigurationSteps(ReplayedCluster cluster, Scenario scenario, Consumer<String> happened) {
+  void run(StepAction action) throws EditException, ScenarioException, InapplicableStepException {
+    if (action instanceof Configure a) {
+      replace(a.document());
+      return;
+    }
+    ConfigurationEdit edit = new ConfigurationEdit(cluster.cib());
+    String description = apply(edit, action);
+    change(edit.result(), description);
+  }
+
+  /** Replaces the configuration with an inline one, or with the content of the named file. */
+  private void replace(String document) throws ScenarioException {
+    if (ScenarioReader.isDocument(document)) {
+      Element cib = Replay.load(scenario.file(), document);
+      change(cib.child("configuration"), "configuration replaced");
+    } else {
+      Path file = Path.of(scenario.file()).toAbsolutePath().resolveSibling(document);
+      Element cib = Replay.load(file.toString(), null);
+      change(cib.child("configuration"), "configuration replaced by " + document);
+    }
+  }
+
+  /** Applies an action to the configuration edit and returns a description of the change. */
+  private String apply(ConfigurationEdit edit, StepAction action)
+      throws EditException, InapplicableStepException {
+    if (action instanceof SetNodeAttribute a) {
+      for (String node : a.nodes()) {
+        edit.nodeAttribute(node, a.name(), emptyToNull(a.value()));
+      }
+      return String.join(", ", a.nodes()) + ": " + a.name() + "=" + a.value();
+    }
+    if (action instanceof Move a) {
+      if (a.node() != null) {
+        edit.move(a.resource(), a.node());
+        return a.resource() + " moved to " + a.node();
+      }
+      return banFromCurrent(edit, a.resource());
+    }
+    if (action instanceof Ban a) {
+      edit.ban(a.resource(), banTarget(a));
+      return a.resource() + " banned from " + a.node();
+    }
+    if (action instanceof Clear a) {
+      edit.clear(a.resource(), null);
+      return "moves and bans of " + a.resource() + " cleared";
+    }
+    if (action instanceof SetMeta a) {
+      for (String resource : a.resources()) {
+        edit.meta(resource, a.name(), emptyToNull(a.value()));
+      }
+      return String.join(", ", a.resources()) + ": " + a.name() + "=" + a.value();
+    }
+    if (action instanceof SetParameters a) {
+      for (Map.Entry<String, String> parameter : a.parameters().entrySet()) {
+        edit.parameter(a.resource(), parameter.getKey(), emptyToNull(parameter.getValue()));
+      }
+      return a.resource() + ": parameters " + a.parameters();
+    }
+    if (action instanceof SetProperties a) {
+      a.properties().forEach((name, value) -> edit.property(name, emptyToNull(value)));
+      return "cluster options " + a.properties();
+    }
+    throw new IllegalArgumentException("Unsupported action: " + action);
+  }
+
+  /** Returns the target of a ban, whose lifetime counts from the leader's wall clock. */
+  private MoveTarget banTarget(Ban ban) {
+    if (ban.lifetimeMs() == 0) {
+      return MoveTarget.on(ban.node());
+    }
+    long nowMs = cluster.virtual().machine(cluster.state().node()).wallMs();
+    return MoveTarget.until(ban.node(), Instant.ofEpochMilli(nowMs + ban.lifetimeMs()));
+  }
+
+  private String banFromCurrent(ConfigurationEdit edit, String resource)
+      throws EditException, InapplicableStepException {
+    List<String> primitives = View.primitives(cluster.cib(), resource);
+    Set<String> nodes = cluster.virtual().actualState().nodesOf(primitives.get(0));
+    if (nodes.isEmpty()) {
+      throw new InapplicableStepException(
+          "resource '" + resource + "' is not running; specify the target node with 'to'");
+    }
+    for (String node : nodes) {
+      edit.ban(resource, node);
+    }
+    return resource + " moved away from " + String.join(", ", nodes);
+  }
+
+  private static String emptyToNull(String text) {
+    return text.isEmpty() ? null : text;
+  }
+
+  private void change(Element configuration, String what) {
+    happened.accept(what);
+    cluster.ask(new Command.ChangeConfiguration(null, configuration, what, "replay"));
+  }
+}
