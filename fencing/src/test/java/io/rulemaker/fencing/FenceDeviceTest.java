@@ -37,7 +37,7 @@ class FenceDeviceTest {
     var refused =
         assertThrows(
             IllegalArgumentException.class, () -> device(Map.of("pcmk_host_map", "n1:1;n2")));
-    assertTrue(refused.getMessage().startsWith("pcmk_host_map entry [n2] has no port; expected"));
+    assertTrue(refused.getMessage().startsWith("pcmk_host_map entry 'n2' has no port; expected"));
   }
 
   @Test

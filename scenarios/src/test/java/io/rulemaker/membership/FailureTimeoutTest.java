@@ -60,8 +60,8 @@ class FailureTimeoutTest {
 
   @ParameterizedTest
   @CsvSource({
-    "loss-detection, 100ms, invalid loss-detection [100ms]; specify a duration from 300ms to 10min",
-    "loss-detection, soon, invalid loss-detection [soon]",
+    "loss-detection, 100ms, invalid loss-detection '100ms'; specify a duration from 300ms to 10min",
+    "loss-detection, soon, invalid loss-detection 'soon'",
     "no-quorum-policy, ignore, cannot be combined with watchdog fencing"
   })
   void rejectsUnsafeChange(String name, String value, String error) throws Exception {

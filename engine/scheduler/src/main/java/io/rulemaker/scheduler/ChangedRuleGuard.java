@@ -4,7 +4,6 @@ import io.rulemaker.rules.BuiltInChange;
 import io.rulemaker.rules.PolicyFailure;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.model.Cluster;
-import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -26,16 +25,19 @@ final class ChangedRuleGuard {
       throw e;
     } catch (RuntimeException | StackOverflowError e) {
       ClusterSnapshot snapshot = new ClusterSnapshot(cluster.cib, cluster.now);
-      Optional<BuiltInChange> culprit =
-          cluster.policies.findFailingOverride(policies -> decides(policies, snapshot));
-      if (culprit.isEmpty()) {
+      BuiltInChange culprit =
+          cluster
+              .policies
+              .findFailingOverride(policies -> decides(policies, snapshot))
+              .orElse(null);
+      if (culprit == null) {
         throw e; // no changed rule is at fault, so this is a bug in Rulemaker
       }
       throw new PolicyFailure(
-          culprit.get().file(),
-          culprit.get().change().line(),
-          culprit.get().change().rule(),
-          culprit.get().change().on()
+          culprit.file(),
+          culprit.change().line(),
+          culprit.change().rule(),
+          culprit.change().on()
               ? " produces conclusions that the scheduler cannot use; compare it with"
                   + " the built-in rules (see 'rulemaker policy rules')"
               : " is required for scheduling but is disabled; enable it or write a"

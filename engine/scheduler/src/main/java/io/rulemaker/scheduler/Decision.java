@@ -7,7 +7,7 @@ import io.rulemaker.scheduler.transition.TransitionGraph;
 /**
  * The result of the scheduler.
  *
- * @param cluster the working set with all that is known and planned
+ * @param cluster the working set, with the observed state and the planned actions
  * @param graph the transition
  * @param summary the effects of the transition, for operators
  */

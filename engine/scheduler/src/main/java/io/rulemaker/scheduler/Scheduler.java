@@ -20,8 +20,10 @@ import io.rulemaker.scheduler.policy.UserRules;
 import io.rulemaker.scheduler.status.ConfigurationChanges;
 import io.rulemaker.scheduler.status.StatusReader;
 import io.rulemaker.scheduler.summary.TransitionSummary;
+import io.rulemaker.scheduler.transition.TransitionGraph;
 import io.rulemaker.scheduler.transition.TransitionGraph.Synapse;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * A pure function from a cluster snapshot to a decision: no clock, no I/O, no randomness. The
@@ -45,9 +47,7 @@ public final class Scheduler {
    * which arise while failures are read.
    */
   public Cluster observe(ClusterSnapshot snapshot, PlacementRecorder recorder) {
-    Cluster cluster = newCluster(snapshot, recorder);
-    observe(cluster);
-    return cluster;
+    return observe(newCluster(snapshot, recorder));
   }
 
   /** Returns the user rules, which the caller reuses across decisions. */
@@ -60,29 +60,25 @@ public final class Scheduler {
     return new Cluster(snapshot.cib(), snapshot.now(), policies, recorder);
   }
 
-  /** Fills a working set from configuration and status. */
-  void observe(Cluster cluster) {
-    ChangedRuleGuard.run(
-        cluster,
-        () -> {
-          read(cluster);
-          return cluster;
-        });
+  /** Fills a working set from configuration and status, and returns it. */
+  Cluster observe(Cluster cluster) {
+    return ChangedRuleGuard.run(cluster, () -> read(cluster));
   }
 
-  private static void read(Cluster cluster) {
+  private static Cluster read(Cluster cluster) {
     ConfigurationReader.read(cluster);
     UserPolicyRun.afterConfiguration(cluster);
     StatusReader.read(cluster);
     UserPolicyRun.afterStatus(cluster);
+    return cluster;
   }
 
   /** Computes a decision only to test whether it succeeds. Exceptions are propagated unchanged. */
   void attempt(ClusterSnapshot snapshot) {
-    Cluster cluster = newCluster(snapshot, PlacementRecorder.NONE);
-    read(cluster);
-    plan(cluster, ScoreListener.NONE);
-    GraphBuilder.build(cluster);
+    plan(
+        read(newCluster(snapshot, PlacementRecorder.NONE)),
+        ScoreListener.NONE,
+        GraphBuilder::build);
   }
 
   /** Computes the decision for a snapshot. */
@@ -92,12 +88,7 @@ public final class Scheduler {
 
   /** Computes the decision for an observed cluster. The cluster cannot be reused afterwards. */
   public Decision decide(Cluster cluster, ScoreListener scores) {
-    return ChangedRuleGuard.run(
-        cluster,
-        () -> {
-          TransitionSummary summary = plan(cluster, scores);
-          return new Decision(cluster, GraphBuilder.build(cluster), summary);
-        });
+    return ChangedRuleGuard.run(cluster, () -> plan(cluster, scores, GraphBuilder::build));
   }
 
   /**
@@ -109,14 +100,11 @@ public final class Scheduler {
    */
   public Decision decide(Cluster cluster, ScoreListener scores, Consumer<Synapse> synapses) {
     return ChangedRuleGuard.run(
-        cluster,
-        () -> {
-          TransitionSummary summary = plan(cluster, scores);
-          return new Decision(cluster, GraphBuilder.build(cluster, synapses), summary);
-        });
+        cluster, () -> plan(cluster, scores, planned -> GraphBuilder.build(planned, synapses)));
   }
 
-  private TransitionSummary plan(Cluster cluster, ScoreListener scores) {
+  private static Decision plan(
+      Cluster cluster, ScoreListener scores, Function<Cluster, TransitionGraph> graphBuilder) {
     Constraints.read(cluster);
     NodeCriteria.apply(cluster);
     ImplicitOrderings.add(cluster);
@@ -128,6 +116,6 @@ public final class Scheduler {
     FencingActions.schedule(cluster);
     OrderingFixpoint.apply(cluster);
     PlanFinalizer.apply(cluster);
-    return TransitionSummary.of(cluster);
+    return new Decision(cluster, graphBuilder.apply(cluster), TransitionSummary.of(cluster));
   }
 }

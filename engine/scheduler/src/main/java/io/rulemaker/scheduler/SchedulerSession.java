@@ -42,7 +42,6 @@ public final class SchedulerSession {
     histories.begin();
     cluster.part(RecordedHistories.class, c -> histories);
     cluster.part(UserRules.class, c -> rules);
-    scheduler.observe(cluster);
-    return cluster;
+    return scheduler.observe(cluster);
   }
 }

@@ -171,7 +171,7 @@ class DifferentialFindingsTest {
     }
   }
 
-  private static Decision afterAnExpiredFailure(int monitorCall, int failureCall) throws Exception {
+  private static Decision afterExpiredFailure(int monitorCall, int failureCall) throws Exception {
     return decide(
         cib(
             "<nvpair id='o1' name='stonith-enabled' value='false'/>",
@@ -201,12 +201,12 @@ class DifferentialFindingsTest {
    */
   @Test
   void doesNotRescheduleMonitorIfExpiredFailureIsLaterEntry() throws Exception {
-    assertFalse(actions(afterAnExpiredFailure(2, 3), "p_monitor_10000").get(0).required());
+    assertFalse(actions(afterExpiredFailure(2, 3), "p_monitor_10000").get(0).required());
   }
 
   @Test
   void reschedulesMonitorIfExpiredFailureIsFirstEntry() throws Exception {
-    assertTrue(actions(afterAnExpiredFailure(3, 2), "p_monitor_10000").get(0).required());
+    assertTrue(actions(afterExpiredFailure(3, 2), "p_monitor_10000").get(0).required());
   }
 
   /** CL-42: a group whose members are on different nodes does not count as being on any of them. */

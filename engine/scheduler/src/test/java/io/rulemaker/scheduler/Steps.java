@@ -124,7 +124,7 @@ public final class Steps {
         state.set("join", "down").set("expected", "down");
       }
       case "unseen" -> cib.child("status").removeChildren(child -> child == state);
-      default -> throw new AssertionError("no condition of a node: " + condition);
+      default -> throw new AssertionError("unknown node condition: " + condition);
     }
   }
 
@@ -146,7 +146,7 @@ public final class Steps {
       }
       case "stuck" -> history.add(operation(id, "stop", 0, 2, 1));
       case "unknown" -> resources.removeChildren(child -> child == history);
-      default -> throw new AssertionError("no condition of a resource: " + condition);
+      default -> throw new AssertionError("unknown resource condition: " + condition);
     }
   }
 

@@ -52,7 +52,7 @@ record ObstacleFinder(Cluster cluster, PlacementReasons recording, TransitionOut
     }
     ConditionExplainer.obstacles(cluster, part)
         .forEach(each -> obstacles.add(each.sentence(part.id)));
-    if (part.placement.assigned() != node && part.placement.unassignedFrom() != node) {
+    if (part.placement.initiallyAssigned() != node) {
       addScores(part, node, visited, obstacles);
     }
     if (outcome.of(part).isEmpty() || part.placement.assigned() == node) {

@@ -1,7 +1,6 @@
 package io.rulemaker.analysis.report;
 
 import io.rulemaker.cib.value.Task;
-import io.rulemaker.scheduler.model.CurrentNode;
 import io.rulemaker.scheduler.model.Lock;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Observation;
@@ -74,7 +73,7 @@ record PrimitiveStatusFormatter(MaskedProbes maskedProbes, boolean showPending) 
     if (resource.seen.activeOn.size() > 1) {
       return null;
     }
-    Node current = CurrentNode.of(resource);
+    Node current = resource.currentNode();
     if (current != null) {
       return current;
     }

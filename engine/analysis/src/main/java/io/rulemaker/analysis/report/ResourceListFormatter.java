@@ -3,7 +3,6 @@ package io.rulemaker.analysis.report;
 import io.rulemaker.scheduler.model.Bundle;
 import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
-import io.rulemaker.scheduler.model.CurrentNode;
 import io.rulemaker.scheduler.model.Group;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
@@ -85,7 +84,7 @@ final class ResourceListFormatter {
       name += " (" + replica.ipAddress() + ")";
     }
     boolean severalPlaces = described.seen.activeOn.size() > 1;
-    Node node = severalPlaces ? null : CurrentNode.of(container);
+    Node node = severalPlaces ? null : container.currentNode();
     return primitiveFormatter.of(described, name, node);
   }
 

@@ -128,9 +128,9 @@ final class IndependentParts {
     return ServiceLocations.isService(primitive)
         && chosen != null
         && primitive.placement.assignedScore() == 0
-        && table.nodes().stream()
+        && table.present().stream()
             .filter(node -> node != chosen && node.available())
-            .anyMatch(node -> table.contains(node) && table.score(node) == 0);
+            .anyMatch(node -> table.score(node) == 0);
   }
 
   private static String resourceId(Element element) {

@@ -147,7 +147,7 @@ class ConfigurationVerifierTest {
     assertOnly("invalid score 'much'", ofConstraints(colocation("co", "a", "b", "much")));
     assertEquals(List.of(), ofConstraints(colocation("co", "a", "b", "-99999999999999999999")));
     assertOnly(
-        "option stonith-enabled [perhaps] is invalid",
+        "option stonith-enabled 'perhaps' is invalid",
         problems(options("stonith-enabled", "perhaps"), FENCE, ""));
   }
 
@@ -173,7 +173,7 @@ class ConfigurationVerifierTest {
     assertTrue(
         problems(twoOptions, dummy("a"), "")
             .toString()
-            .contains("no-quorum-policy [suicide] requires fencing; using stop"));
+            .contains("no-quorum-policy 'suicide' requires fencing; using stop"));
   }
 
   @Test
@@ -238,10 +238,10 @@ class ConfigurationVerifierTest {
             "<op id=\"m2\"> duplicate operation 'monitor' of a with interval 10000 ms",
             "<op id=\"m2\"> invalid role 'Boss'",
             "<op id=\"s1\"> on-fail 'panic' is unknown",
-            "<op id=\"s1\"> start: timeout [soon] is invalid",
-            "<op id=\"s2\"> stop: on-fail [standby] is invalid",
+            "<op id=\"s1\"> start: timeout 'soon' is invalid",
+            "<op id=\"s2\"> stop: on-fail 'standby' is invalid",
             "<op id=\"s2\"> enabled 'perhaps' is not a boolean",
-            "<op id=\"m3\"> invalid interval [often]")) {
+            "<op id=\"m3\"> invalid interval 'often'")) {
       assertTrue(found.contains(expected), () -> expected + " not in " + found);
     }
   }
@@ -345,7 +345,7 @@ class ConfigurationVerifierTest {
   @Test
   void checksEveryExpressionInRule() {
     assertOnly(
-        "E <expression id=\"e2\"> unknown type [colour]",
+        "E <expression id=\"e2\"> unknown type 'colour'",
         ofConstraints(
             "<rsc_location id='l' rsc='a'><rule id='r' score='1'><expression id='e1' attribute='x'"
                 + " operation='defined'/><expression id='e2' attribute='x' operation='eq' value='1'"

@@ -15,9 +15,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class TimeoutVerificationTest {
   @ParameterizedTest
   @CsvSource({
-    "loss-detection=200ms, ERROR, invalid loss-detection [200ms]",
-    "loss-detection=1h, ERROR, invalid loss-detection [1h]",
-    "stonith-watchdog-timeout=yes, ERROR, invalid stonith-watchdog-timeout [yes]",
+    "loss-detection=200ms, ERROR, invalid loss-detection '200ms'",
+    "loss-detection=1h, ERROR, invalid loss-detection '1h'",
+    "stonith-watchdog-timeout=yes, ERROR, invalid stonith-watchdog-timeout 'yes'",
     "stonith-watchdog-timeout=10s no-quorum-policy=ignore, ERROR, cannot be combined",
     "fencing-watchdog-timeout=-1 no-quorum-policy=Ignore, ERROR, cannot be combined",
     "stonith-watchdog-timeout=10s no-quorum-policy=freeze, WARNING, without quorum is reset",
@@ -42,7 +42,7 @@ class TimeoutVerificationTest {
   @Test
   void rejectsTimeoutThatIsTooShortForTransport() {
     assertEquals(
-        List.of("invalid loss-detection [500ms]; specify a duration from 1s to 10min"),
+        List.of("invalid loss-detection '500ms'; specify a duration from 1s to 10min"),
         TimeoutCheck.errors(cib("loss-detection=500ms"), 1_000));
   }
 

@@ -219,7 +219,7 @@ class UserPolicyTest {
         decide(CIB, rule("new NodeBan( \"a\", \"nowhere\", \"site\" )"), new PlacementReasons());
     assertTrue(
         decision.cluster().problems.stream()
-            .anyMatch(problem -> problem.message().contains("[nowhere]")));
+            .anyMatch(problem -> problem.message().contains("'nowhere'")));
   }
 
   /** Timestamp 1,700,000,000 is 22:13 UTC. */

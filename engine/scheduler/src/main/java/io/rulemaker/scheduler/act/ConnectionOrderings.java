@@ -4,7 +4,6 @@ import io.rulemaker.cib.value.Task;
 import io.rulemaker.scheduler.act.ConnectionStates.State;
 import io.rulemaker.scheduler.model.Action;
 import io.rulemaker.scheduler.model.Cluster;
-import io.rulemaker.scheduler.model.CurrentNode;
 import io.rulemaker.scheduler.model.Kind;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
@@ -16,10 +15,7 @@ import io.rulemaker.scheduler.request.Orderings;
 import java.util.IdentityHashMap;
 import java.util.Map;
 
-/**
- * Orders actions on remote and guest nodes relative to those nodes' connection resources (BR-39 to
- * BR-41).
- */
+/** Orders actions on remote and guest nodes relative to their connections (BR-39 to BR-41). */
 final class ConnectionOrderings {
   private final Cluster cluster;
   private final Map<Node, State> states = new IdentityHashMap<>();
@@ -61,7 +57,7 @@ final class ConnectionOrderings {
         }
       }
       case DEMOTE -> {
-        if (state == State.RESTING || state == State.UNKNOWN) {
+        if (state == State.MOVING || state == State.UNKNOWN) {
           after(connection, action, Kind.BLOCK);
         }
       }
@@ -69,7 +65,7 @@ final class ConnectionOrderings {
         if (action.is(Task.MONITOR) && state == State.FAILED) {
           fence(action.node(), "resources are in unknown state and connection is unrecoverable");
         }
-        if (state == State.STOPPED && CurrentNode.of(connection) != null) {
+        if (state == State.STOPPED && connection.currentNode() != null) {
           beforeStop(connection, action, Kind.BLOCK);
         } else {
           after(connection, action, Kind.BLOCK);
@@ -78,10 +74,7 @@ final class ConnectionOrderings {
     }
   }
 
-  /**
-   * Orders an action on a guest node. Resources in a guest restart with the guest, not with its
-   * connection (BR-41).
-   */
+  /** Resources in a guest restart with the guest, not with its connection (BR-41). */
   private void addOnGuest(Action action, Primitive connection) {
     boolean failed = connection.launcher().hasFailed();
     if (failed) {

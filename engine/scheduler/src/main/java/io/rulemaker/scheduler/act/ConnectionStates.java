@@ -1,17 +1,13 @@
 package io.rulemaker.scheduler.act;
 
-import io.rulemaker.scheduler.model.CurrentNode;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Role;
 
-/**
- * Determines the state of the connections to remote and guest nodes after assignment (BR-38, F-31).
- */
+/** Determines the state of remote and guest connections after assignment (BR-38, F-31). */
 final class ConnectionStates {
   private ConnectionStates() {}
 
-  /** The state of a connection. */
   enum State {
     /** The connection is unrecoverable; the resources behind it can be stopped only by fencing. */
     FAILED,
@@ -20,7 +16,7 @@ final class ConnectionStates {
     /** The state of the connection is unknown. */
     UNKNOWN,
     /** The connection will be re-established on another node. */
-    RESTING,
+    MOVING,
     /** The connection is up and will stay up. */
     ALIVE
   }
@@ -31,7 +27,7 @@ final class ConnectionStates {
     if (connection == null) {
       return State.UNKNOWN;
     }
-    Node host = CurrentNode.of(connection);
+    Node host = connection.currentNode();
     boolean stops = connection.nextRole() == Role.STOPPED;
     if (stops || connection.placement.assigned() == null) {
       if (host != null && host.unclean()) {
@@ -40,7 +36,7 @@ final class ConnectionStates {
         return State.STOPPED;
       }
       boolean reconnects = connection.config.reconnectIntervalMs() > 0 && node.wasFenced();
-      return stops && reconnects && !isShutdownRequested(node) ? State.UNKNOWN : State.FAILED;
+      return stops && reconnects && !node.isShutdownRequested() ? State.UNKNOWN : State.FAILED;
     } else if (host == null) {
       return State.UNKNOWN;
     }
@@ -48,11 +44,6 @@ final class ConnectionStates {
         connection.seen.activeOn.size() > 1
             && connection.migrationSource() != null
             && connection.migrationTarget() != null;
-    return host.unclean() || !host.online() || midMigration ? State.RESTING : State.ALIVE;
-  }
-
-  private static boolean isShutdownRequested(Node node) {
-    String value = node.attribute("shutdown");
-    return value != null && !value.equals("0");
+    return host.unclean() || !host.online() || midMigration ? State.MOVING : State.ALIVE;
   }
 }

@@ -8,16 +8,14 @@ import io.rulemaker.scheduler.model.Kind;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Role;
+import io.rulemaker.scheduler.model.Tasks;
 import io.rulemaker.scheduler.request.ActionFactory;
 import io.rulemaker.scheduler.request.Actions;
 import io.rulemaker.scheduler.request.Orderings;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Creates the notifications of individual instances for one task of their clone (AC-51 steps 3 to
- * 6).
- */
+/** Creates the notifications of instances for one task of their clone (AC-51 steps 3 to 6). */
 final class InstanceNotifications {
   private final Cluster cluster;
   private final Task task;
@@ -39,41 +37,32 @@ final class InstanceNotifications {
     this.variables = variables;
   }
 
-  /**
-   * Adds the notification variables to an instance's own required role-changing actions (step 3).
-   */
+  /** Adds the variables to an instance's own required role changes (step 3). */
   void addNotifyVariables(Primitive primitive) {
     for (Action action : primitive.plan.actions) {
-      if (action.required() && action.node() != null && changesRole(action.task())) {
+      if (action.required() && action.node() != null && Tasks.changesRole(action.task())) {
         action.meta.putAll(variables);
       }
     }
   }
 
-  private static boolean changesRole(Task task) {
-    return switch (task) {
-      case START, STOP, PROMOTE, DEMOTE -> true;
-      default -> false;
-    };
-  }
-
   /** Creates the notify actions of an instance (steps 4 to 6). */
   void create(Primitive primitive) {
-    if (task == Task.STOP || task == Task.DEMOTE) {
+    if (Tasks.deactivates(task)) {
       if (primitive.role() != Role.STOPPED) {
         Action stop = Actions.newest(primitive, Task.STOP, null);
-        boolean isLeft = task == Task.DEMOTE || stop == null || !stop.required();
+        boolean staysActive = task == Task.DEMOTE || stop == null || !stop.required();
         for (Node node : List.copyOf(primitive.seen.activeOn)) {
           if (stop == null || !stop.pseudo() || !(node.unclean() || node.resetNeeded())) {
-            create(primitive, node, true, isLeft);
+            create(primitive, node, true, staysActive);
           }
         }
       }
     } else if (primitive.nextRole() != Role.STOPPED && primitive.placement.assigned() != null) {
       Action start = Actions.newest(primitive, Task.START, null);
       if (start == null || !isUnreachable(start.node())) {
-        boolean isUp = task == Task.PROMOTE || start == null || !start.required();
-        create(primitive, primitive.placement.assigned(), isUp, true);
+        boolean alreadyActive = task == Task.PROMOTE || start == null || !start.required();
+        create(primitive, primitive.placement.assigned(), alreadyActive, true);
       }
     }
   }
@@ -94,7 +83,7 @@ final class InstanceNotifications {
 
   /** Returns whether a node is reached through a connection whose start is not runnable. */
   private static boolean isUnreachable(Node node) {
-    if (node == null || !node.remote || node.connection() == null) {
+    if (!RemoteConnections.hasConnection(node)) {
       return false;
     }
     Action start = Actions.newest(node.connection(), Task.START, null);
@@ -109,12 +98,7 @@ final class InstanceNotifications {
     Action notification =
         ActionFactory.request(
             cluster, primitive, key, Task.NOTIFY.toString(), node, !event.required());
-    event.meta.forEach(
-        (name, value) -> {
-          if (!notification.meta.containsKey(name)) {
-            notification.meta.put(name, value);
-          }
-        });
+    event.meta.forEach(notification.meta::putIfAbsent);
     notification.meta.putAll(variables);
     Orderings.link(event, notification, Kind.ORDER);
     Orderings.link(notification, done, Kind.ORDER);

@@ -18,7 +18,7 @@ import io.rulemaker.scheduler.request.Orderings;
  * determined later, when flags are propagated along the gated orderings.
  */
 final class MigrationActions {
-  private static final int MIGRATION_ORDERING_FLAGS = Kind.ORDER | Kind.MIG_GATE;
+  private static final int GATED = Kind.ORDER | Kind.MIG_GATE;
 
   private MigrationActions() {}
 
@@ -35,10 +35,7 @@ final class MigrationActions {
     return !cluster.policies.ask(Phase.ACT, candidate, MayMigrate.class).isEmpty();
   }
 
-  /**
-   * Creates the actions of a migration from the current to the assigned node, or resumes a partial
-   * one.
-   */
+  /** Creates a migration from the current to the assigned node, or resumes a partial one. */
   static void create(Cluster cluster, Primitive resource, Node current) {
     Node target = resource.placement.assigned();
     Action start = ActionFactory.request(cluster, resource, Task.START, target, true);
@@ -56,23 +53,11 @@ final class MigrationActions {
       }
       step(cluster, resource, Task.MIGRATE_FROM, target, current, target);
       Orderings.store(cluster, resource, Task.MONITOR, resource, Task.MIGRATE_TO, Kind.ORDER);
-      Orderings.store(
-          cluster,
-          resource,
-          Task.MIGRATE_TO,
-          resource,
-          Task.MIGRATE_FROM,
-          MIGRATION_ORDERING_FLAGS);
+      Orderings.store(cluster, resource, Task.MIGRATE_TO, resource, Task.MIGRATE_FROM, GATED);
     }
+    Orderings.store(cluster, resource, Task.MIGRATE_FROM, resource, Task.STOP, GATED);
     Orderings.store(
-        cluster, resource, Task.MIGRATE_FROM, resource, Task.STOP, MIGRATION_ORDERING_FLAGS);
-    Orderings.store(
-        cluster,
-        resource,
-        Task.MIGRATE_FROM,
-        resource,
-        Task.START,
-        MIGRATION_ORDERING_FLAGS | Kind.ELSE_REAL);
+        cluster, resource, Task.MIGRATE_FROM, resource, Task.START, GATED | Kind.ELSE_REAL);
   }
 
   private static Action step(

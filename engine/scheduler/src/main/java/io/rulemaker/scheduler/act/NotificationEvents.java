@@ -6,6 +6,8 @@ import io.rulemaker.scheduler.model.ActionKey;
 import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Kind;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Tasks;
 import io.rulemaker.scheduler.request.ActionFactory;
 import io.rulemaker.scheduler.request.Actions;
 import io.rulemaker.scheduler.request.Orderings;
@@ -34,11 +36,9 @@ final class NotificationEvents {
     this.clone = clone;
   }
 
-  /**
-   * Returns the notification pseudo-actions created for a clone's task, or null if there are none.
-   */
+  /** Returns the notification pseudo-actions of a clone's task, or null if there are none. */
   static Set of(Clone clone, Task task) {
-    Task completion = completion(task);
+    Task completion = Tasks.completed(task);
     Action before = find(clone, "pre_notify_" + task);
     return before == null
         ? null
@@ -74,43 +74,39 @@ final class NotificationEvents {
   }
 
   private Set add(Task task) {
-    Task completion = completion(task);
     Action action = Actions.oldest(clone, task, null);
-    Action completed = Actions.oldest(clone, completion, null);
-    Action before = event("pre", "pre", Task.NOTIFY, task, task, action);
-    Action beforeDone = event("confirmed-pre", "pre", Task.NOTIFIED, task, task, action);
+    Action before = event(cluster, clone, "pre", task, action);
+    Action beforeDone = event(cluster, clone, "confirmed-pre", task, action);
     Orderings.link(before, beforeDone, Kind.ORDER);
     Orderings.link(beforeDone, action, Kind.ORDER);
-    Action after = event("post", "post", Task.NOTIFY, completion, task, completed);
-    Action afterDone = event("confirmed-post", "post", Task.NOTIFIED, completion, task, completed);
+    Set post = after(cluster, clone, task, Actions.oldest(clone, Tasks.completed(task), null));
+    Orderings.link(beforeDone, post.after, Kind.ORDER);
+    return new Set(before, beforeDone, post.after, post.afterDone);
+  }
+
+  /** Creates only the post-notification events, which follow the action that completes a task. */
+  static Set after(Cluster cluster, Resource resource, Task task, Action completed) {
+    Action after = event(cluster, resource, "post", task, completed);
+    Action afterDone = event(cluster, resource, "confirmed-post", task, completed);
     if (!completed.runnable()) {
       after.forbid();
       afterDone.forbid();
     }
     Orderings.link(completed, after, Kind.FORCE);
     Orderings.link(after, afterDone, Kind.FORCE);
-    Orderings.link(beforeDone, after, Kind.ORDER);
-    return new Set(before, beforeDone, after, afterDone);
+    return new Set(null, null, after, afterDone);
   }
 
-  private Action event(
-      String keyType, String type, Task task, Task keyTask, Task aboutTask, Action about) {
-    String key = ActionKey.text(clone.id, keyType + "_notify_" + keyTask, 0);
-    Action event = ActionFactory.pseudo(cluster, clone, key, task.toString());
+  private static Action event(
+      Cluster cluster, Resource resource, String type, Task announced, Action about) {
+    String key = ActionKey.text(resource.id, type + "_notify_" + about.task(), 0);
+    Task task = type.startsWith("confirmed-") ? Task.NOTIFIED : Task.NOTIFY;
+    Action event = ActionFactory.pseudo(cluster, resource, key, task.toString());
     event.requireIf(about.required());
-    event.meta.put("notify_key_type", keyType);
-    event.meta.put("notify_key_operation", keyTask.toString());
-    event.meta.put("notify_type", type);
-    event.meta.put("notify_operation", aboutTask.toString());
+    event.meta.put("notify_key_type", type);
+    event.meta.put("notify_key_operation", about.task().toString());
+    event.meta.put("notify_type", type.replace("confirmed-", ""));
+    event.meta.put("notify_operation", announced.toString());
     return event;
-  }
-
-  private static Task completion(Task task) {
-    return switch (task) {
-      case START -> Task.RUNNING;
-      case STOP -> Task.STOPPED;
-      case PROMOTE -> Task.PROMOTED;
-      default -> Task.DEMOTED;
-    };
   }
 }

@@ -2,13 +2,9 @@ package io.rulemaker.scheduler.act;
 
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.scheduler.model.Action;
-import io.rulemaker.scheduler.model.ActionKey;
 import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
-import io.rulemaker.scheduler.model.Kind;
 import io.rulemaker.scheduler.model.Primitive;
-import io.rulemaker.scheduler.request.ActionFactory;
-import io.rulemaker.scheduler.request.Orderings;
 import java.util.List;
 import java.util.Map;
 
@@ -16,10 +12,7 @@ import java.util.Map;
 public final class Notifications {
   private Notifications() {}
 
-  /**
-   * Creates the notifications of a clone's instances, once it is known which actions will be
-   * executed (AC-51).
-   */
+  /** Creates the instances' notifications, once it is known which actions will run (AC-51). */
   public static void createForInstances(Cluster cluster, Clone clone) {
     if (!clone.notifies()) {
       return;
@@ -31,14 +24,14 @@ public final class Notifications {
       if (events == null) {
         continue;
       }
-      boolean concerned = variables.concerns(task);
-      if (concerned) {
+      boolean planned = variables.isPlanned(task);
+      if (planned) {
         events.require();
       }
       InstanceNotifications notifications =
           new InstanceNotifications(cluster, task, events, variables.texts());
       primitives.forEach(notifications::addNotifyVariables);
-      if (concerned || task == Task.STOP) {
+      if (planned || task == Task.STOP) {
         primitives.forEach(notifications::create);
       }
     }
@@ -47,35 +40,13 @@ public final class Notifications {
   /** Creates the notifications of a stop implied by fencing (AC-53). */
   public static void createForFencing(
       Cluster cluster, Primitive resource, Action stop, Action fencing) {
-    Action after = afterFencing(cluster, resource, "post", Task.NOTIFY, fencing);
-    Action afterDone = afterFencing(cluster, resource, "confirmed-post", Task.NOTIFIED, fencing);
-    Orderings.link(fencing, after, Kind.FORCE);
-    Orderings.link(after, afterDone, Kind.FORCE);
+    NotificationEvents.Set events = NotificationEvents.after(cluster, resource, Task.STOP, fencing);
     Map<String, String> variables =
         Map.of("notify_stop_resource", resource.id, "notify_stop_uname", stop.node().name);
     InstanceNotifications notifications =
-        new InstanceNotifications(
-            cluster,
-            Task.STOP,
-            new NotificationEvents.Set(null, null, after, afterDone),
-            variables);
+        new InstanceNotifications(cluster, Task.STOP, events, variables);
     List<Primitive> primitives = resource.top().primitives();
     primitives.forEach(notifications::addNotifyVariables);
     primitives.forEach(notifications::create);
-  }
-
-  private static Action afterFencing(
-      Cluster cluster, Primitive resource, String keyType, Task task, Action fencing) {
-    String key = ActionKey.text(resource.id, keyType + "_notify_stonith", 0);
-    Action event = ActionFactory.pseudo(cluster, resource, key, task.toString());
-    event.requireIf(fencing.required());
-    if (!fencing.runnable()) {
-      event.forbid();
-    }
-    event.meta.put("notify_key_type", keyType);
-    event.meta.put("notify_key_operation", Task.STONITH.toString());
-    event.meta.put("notify_type", "post");
-    event.meta.put("notify_operation", Task.STOP.toString());
-    return event;
   }
 }

@@ -6,7 +6,6 @@ import io.rulemaker.rules.act.ActiveTwice;
 import io.rulemaker.rules.act.StopInstances;
 import io.rulemaker.scheduler.model.Action;
 import io.rulemaker.scheduler.model.Cluster;
-import io.rulemaker.scheduler.model.CurrentNode;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Placement;
 import io.rulemaker.scheduler.model.Primitive;
@@ -15,10 +14,7 @@ import io.rulemaker.scheduler.request.ActionFactory;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * Creates all actions that take one primitive from its current role and nodes to the planned ones
- * (AC-14).
- */
+/** Creates the actions that take a primitive from its current to its planned state (AC-14). */
 final class PrimitiveActions {
   private final Cluster cluster;
   private final Primitive resource;
@@ -33,7 +29,7 @@ final class PrimitiveActions {
     this.cluster = cluster;
     this.resource = resource;
     this.placement = resource.placement;
-    this.current = CurrentNode.of(resource);
+    this.current = resource.currentNode();
     this.steps = new RoleActions(cluster, resource);
   }
 
@@ -79,7 +75,7 @@ final class PrimitiveActions {
     if (resource.seen.pendingTask() == Task.PROMOTE
         && resource.seen.pendingNode() == placement.assigned()
         && resource.nextRole() == Role.PROMOTED) {
-      steps.perform(RoleStep.Kind.PROMOTE, false);
+      steps.perform(Task.PROMOTE, false);
     }
   }
 
@@ -96,21 +92,21 @@ final class PrimitiveActions {
   private void resumeOrAbandonMigration() {
     Node source = resource.migrationSource();
     Node target = resource.migrationTarget();
-    boolean goesOn =
+    boolean resumes =
         source != null
             && target != null
             && migrates
             && resource.seen.activeOn.size() == 2
             && current == source
             && placement.assigned() == target;
-    if (goesOn) {
+    if (resumes) {
       return;
     }
     if (source != null || target != null) {
       needStop = true;
       migrates = false;
       resource.plan.abandonMigration();
-    } else if (isActiveTwice()) {
+    } else if (resource.isMultipleActive()) {
       String policy = resource.config.multipleActive().name().toLowerCase(Locale.ROOT);
       StopInstances response =
           cluster.policies.askOne(Phase.ACT, new ActiveTwice(policy), StopInstances.class);
@@ -121,24 +117,6 @@ final class PrimitiveActions {
         }
       }
     }
-  }
-
-  /**
-   * Returns whether the resource is multiple active. Unclean and offline nodes are not counted if
-   * it does not require fencing (F-21).
-   */
-  private boolean isActiveTwice() {
-    List<Node> active = resource.seen.activeOn;
-    if (active.size() < 2 || resource.config.needsFencing()) {
-      return active.size() > 1;
-    }
-    int clean = 0;
-    for (Node node : active) {
-      if (node.online() && !node.unclean()) {
-        clean++;
-      }
-    }
-    return clean > 1;
   }
 
   /** Determines whether a resource that does not move must still restart (AC-14 step 7). */
@@ -170,14 +148,14 @@ final class PrimitiveActions {
     Role role = now;
     while (role != Role.STOPPED) {
       RoleStep step = RoleStep.nextStepToward(role, Role.STOPPED);
-      steps.perform(step.kind(), !needStop);
+      steps.perform(step.task(), !needStop);
       role = step.reached();
     }
     if (!now.above(resource.nextRole()) && !resource.isBlocked()) {
       while (role != now) {
         RoleStep step = RoleStep.nextStepToward(role, now);
-        boolean promotion = step.kind() == RoleStep.Kind.PROMOTE;
-        steps.perform(step.kind(), !needStop && !(promotion && needPromote));
+        boolean promotion = step.task() == Task.PROMOTE;
+        steps.perform(step.task(), !needStop && !(promotion && needPromote));
         role = step.reached();
       }
     }
@@ -192,7 +170,7 @@ final class PrimitiveActions {
       if (step == null) {
         return;
       }
-      steps.perform(step.kind(), false);
+      steps.perform(step.task(), false);
       role = step.reached();
     }
   }

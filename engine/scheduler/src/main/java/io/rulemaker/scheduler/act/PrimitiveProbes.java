@@ -26,10 +26,7 @@ final class PrimitiveProbes {
     this.cluster = cluster;
   }
 
-  /**
-   * Creates a probe of a primitive on an online, clean node if one is needed and allowed. Returns
-   * whether it did.
-   */
+  /** Probes a primitive on an online, clean node if needed and allowed; returns whether it did. */
   boolean probe(Primitive resource, Node node) {
     if (resource.seen.knownOn(node) || isExempt(resource, node)) {
       return false;
@@ -58,7 +55,7 @@ final class PrimitiveProbes {
   private static boolean isExempt(Primitive resource, Node node) {
     boolean connection = resource.config.remoteConnection();
     if ((node.remote && (connection || resource.config.fenceDevice()))
-        || (node.isGuest() && launchesNodes(resource))
+        || (node.isGuest() && resource.launchesNode())
         || (resource.launcher() != null && !connection)
         || resource.seen.removed()) {
       return true;
@@ -66,19 +63,8 @@ final class PrimitiveProbes {
     NodeTable allowed = resource.placement.allowed();
     boolean present = allowed.contains(node);
     Discovery discovery = present ? allowed.discovery(node) : node.baseDiscovery();
-    boolean exclusive =
-        resource.placement.exclusiveDiscovery() || resource.top().placement.exclusiveDiscovery();
     return discovery == Discovery.NEVER
-        || (exclusive && !(present && discovery == Discovery.EXCLUSIVE));
-  }
-
-  private static boolean launchesNodes(Resource resource) {
-    for (Resource launched : resource.launched) {
-      if (launched.config.remoteConnection()) {
-        return true;
-      }
-    }
-    return false;
+        || (resource.hasExclusiveDiscovery() && !(present && discovery == Discovery.EXCLUSIVE));
   }
 
   private static boolean willStop(Node guest) {
@@ -116,9 +102,7 @@ final class PrimitiveProbes {
     resource.plan.keyed(probe.key).putMeta(probe, "op_target_rc", code);
   }
 
-  /**
-   * Orders the start of the resource's top-level parent after a task of the guest node's launcher.
-   */
+  /** Orders the start of the resource's top-level parent after a task of a guest's launcher. */
   private void startAfter(Primitive resource, Resource launcher, Task task) {
     Orderings.store(cluster, launcher, task, resource.top(), Task.START, Kind.ORDER);
   }

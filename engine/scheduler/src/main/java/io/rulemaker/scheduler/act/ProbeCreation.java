@@ -2,6 +2,7 @@ package io.rulemaker.scheduler.act;
 
 import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.cib.value.Task;
+import io.rulemaker.scheduler.model.Action;
 import io.rulemaker.scheduler.model.Bundle;
 import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
@@ -34,7 +35,7 @@ final class ProbeCreation {
     for (Node node : cluster.nodes) {
       if (!node.online()) {
         probes.fenceIfUnreachable(node);
-      } else if (!node.unclean() && !probes.forbidden(node)) {
+      } else if (!node.unclean() && !probes.isDiscoveryDisabled(node)) {
         for (Resource resource : cluster.resources) {
           probes.probe(resource, node);
         }
@@ -42,11 +43,8 @@ final class ProbeCreation {
     }
   }
 
-  /**
-   * Returns whether probes are disabled on a node. This is possible only for a remote or guest node
-   * with recorded history.
-   */
-  private boolean forbidden(Node node) {
+  /** Probes can be disabled only on a remote or guest node that has a recorded history. */
+  private boolean isDiscoveryDisabled(Node node) {
     String discovery = node.attribute("resource-discovery-enabled");
     return node.remote
         && node.historyRead()
@@ -61,50 +59,34 @@ final class ProbeCreation {
     }
   }
 
-  /** Probes a resource on a node and returns whether a probe was created. */
-  private boolean probe(Resource resource, Node node) {
+  private void probe(Resource resource, Node node) {
     if (resource instanceof Primitive primitive) {
-      return primitives.probe(primitive, node);
+      primitives.probe(primitive, node);
     } else if (resource instanceof Group group) {
-      boolean any = false;
-      for (Primitive member : group.members) {
-        any |= primitives.probe(member, node);
-      }
-      return any;
+      group.members.forEach(member -> primitives.probe(member, node));
     } else if (resource instanceof Clone clone) {
-      return probeInstances(clone, node);
+      probeInstances(clone, node);
+    } else {
+      probeReplicas((Bundle) resource, node);
     }
-    probeReplicas((Bundle) resource, node);
-    return false;
   }
 
-  private boolean probeInstances(Clone clone, Node node) {
+  private void probeInstances(Clone clone, Node node) {
     if (clone.placement.exclusiveDiscovery()
         && (!clone.placement.allowed().contains(node)
             || clone.placement.allowed().discovery(node) != Discovery.EXCLUSIVE)) {
       clone.plan.excludeFromProbing(node);
-      return false;
+      return;
     }
-    ProbedInstances candidates = instances.get(clone);
-    if (candidates == null) {
-      candidates = new ProbedInstances(clone);
-      instances.put(clone, candidates);
+    ProbedInstances candidates = instances.computeIfAbsent(clone, ProbedInstances::new);
+    if (clone.isUnique()) {
+      clone.instances.forEach(instance -> probe(instance, node));
+    } else {
+      probe(candidates.on(node), node);
     }
-    if (!clone.isUnique()) {
-      Resource instance = candidates.on(node);
-      return instance != null && probe(instance, node);
-    }
-    boolean any = false;
-    for (Resource instance : clone.instances) {
-      any |= probe(instance, node);
-    }
-    return any;
   }
 
-  /**
-   * Probes the parts of a bundle under the usual conditions, and orders those probes relative to
-   * the other parts (BR-21).
-   */
+  /** Probes the parts of a bundle, and orders the probes relative to the other parts (BR-21). */
   private void probeReplicas(Bundle bundle, Node node) {
     for (Bundle.Replica replica : bundle.replicas) {
       if (replica.address() != null) {
@@ -117,25 +99,17 @@ final class ProbeCreation {
         orderOtherContainersAfterProbe(bundle, replica, node);
       }
       if (replica.connection() != null && primitives.probe(replica.connection(), node)) {
-        Orderings.store(
-            cluster,
-            replica.container(),
-            Task.START,
-            Actions.newest(replica.connection(), Task.MONITOR, node),
-            Kind.REMOTE_PROBE);
+        Action probe = Actions.newest(replica.connection(), Task.MONITOR, node);
+        Orderings.store(cluster, replica.container(), Task.START, probe, Kind.REMOTE_PROBE);
       }
     }
   }
 
   private void orderOtherContainersAfterProbe(Bundle bundle, Bundle.Replica probed, Node node) {
+    Action probe = Actions.newest(probed.container(), Task.MONITOR, node);
     for (Bundle.Replica other : bundle.replicas) {
       if (other != probed) {
-        Orderings.store(
-            cluster,
-            Actions.newest(probed.container(), Task.MONITOR, node),
-            other.container(),
-            Task.START,
-            Kind.ORDER | Kind.SAME_NODE);
+        Orderings.store(cluster, probe, other.container(), Task.START, Kind.ORDER | Kind.SAME_NODE);
       }
     }
   }

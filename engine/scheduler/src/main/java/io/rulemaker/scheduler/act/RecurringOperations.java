@@ -12,7 +12,6 @@ import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Role;
 import io.rulemaker.scheduler.request.ActionFactory;
 import io.rulemaker.scheduler.request.Actions;
-import io.rulemaker.scheduler.request.Cancellation;
 import io.rulemaker.scheduler.request.Orderings;
 import java.util.EnumSet;
 import java.util.List;
@@ -45,9 +44,7 @@ final class RecurringOperations {
   private final Cluster cluster;
   private final Primitive resource;
 
-  /**
-   * The start on the assigned node, on which the recurring operations of an active resource depend.
-   */
+  /** The start on the assigned node, on which the operations of an active resource depend. */
   private final Action start;
 
   private RecurringOperations(Cluster cluster, Primitive resource) {
@@ -74,10 +71,7 @@ final class RecurringOperations {
     }
   }
 
-  /**
-   * Returns whether an operation can recur. Operations with the same name and interval are all
-   * ignored (AC-29).
-   */
+  /** Returns whether an operation can recur. Duplicate operations are all ignored (AC-29). */
   private static boolean isValid(List<OperationDefinition> all, OperationDefinition operation) {
     if (operation.intervalMs() <= 0
         || !operation.enabled()
@@ -86,14 +80,12 @@ final class RecurringOperations {
         || (operation.role() != null && Role.parse(operation.role()).isEmpty())) {
       return false;
     }
-    for (OperationDefinition other : all) {
-      if (other != operation
-          && other.intervalMs() == operation.intervalMs()
-          && other.name().equals(operation.name())) {
-        return false;
-      }
-    }
-    return true;
+    return all.stream()
+        .noneMatch(
+            other ->
+                other != operation
+                    && other.intervalMs() == operation.intervalMs()
+                    && other.name().equals(operation.name()));
   }
 
   private void create(OperationDefinition operation) {
@@ -117,36 +109,34 @@ final class RecurringOperations {
   private void scheduleForActiveRole(OperationDefinition operation, Role role, String key) {
     Node node = resource.placement.assigned();
     Action running = runningOn(key, node);
-    boolean goesOn = !start.required() && running != null && !running.reissued();
+    boolean continues = !start.required() && running != null && !running.reissued();
     Role next = resource.nextRole();
     if (role == null ? next == Role.PROMOTED : role != next) {
-      if (goesOn) {
-        cancel(operation, key, node, roleChangeTask());
+      if (continues) {
+        cancel(operation, node, roleChangeTask());
       }
       return;
     }
-    Action action = ActionFactory.request(cluster, resource, key, operation.name(), node, goesOn);
-    if (!start.runnable() || !node.online() || node.unclean()) {
+    Action action =
+        ActionFactory.request(cluster, resource, key, operation.name(), node, continues);
+    if (!start.runnable() || !node.isOnlineAndClean()) {
       action.forbid();
     }
     if (resource.nextRole() == Role.PROMOTED) {
       action.meta.put("op_target_rc", "8");
     }
     if (resource.isManaged()) {
-      waitFor(Task.START, action, Kind.FORCE | Kind.BLOCK);
-      waitFor(Task.RELOAD_AGENT, action, Kind.FORCE | Kind.BLOCK);
+      Orderings.store(cluster, resource, Task.START, action, Kind.FORCE | Kind.BLOCK);
+      Orderings.store(cluster, resource, Task.RELOAD_AGENT, action, Kind.FORCE | Kind.BLOCK);
       if (resource.nextRole() == Role.PROMOTED) {
-        waitFor(Task.PROMOTE, action, Kind.ORDER | Kind.BLOCK);
+        Orderings.store(cluster, resource, Task.PROMOTE, action, Kind.ORDER | Kind.BLOCK);
       } else if (resource.role() == Role.PROMOTED) {
-        waitFor(Task.DEMOTE, action, Kind.ORDER | Kind.BLOCK);
+        Orderings.store(cluster, resource, Task.DEMOTE, action, Kind.ORDER | Kind.BLOCK);
       }
     }
   }
 
-  /**
-   * Returns the role-changing task that must wait for a monitor's cancellation, or null if there is
-   * none.
-   */
+  /** Returns the role change that must wait for a monitor's cancellation, or null. */
   private Task roleChangeTask() {
     return switch (resource.role()) {
       case PROMOTED -> Task.DEMOTE;
@@ -170,7 +160,7 @@ final class RecurringOperations {
       Role next = resource.nextRole();
       if (running) {
         boolean starts = next == Role.STARTED || next == Role.UNPROMOTED;
-        cancel(operation, key, node, starts ? Task.START : null);
+        cancel(operation, node, starts ? Task.START : null);
       }
       return;
     }
@@ -184,7 +174,7 @@ final class RecurringOperations {
     for (Action stop : Actions.withTask(resource, Task.STOP, node)) {
       orderMonitorAfterStop(stop, action);
     }
-    if (!node.online() || node.unclean()) {
+    if (!node.isOnlineAndClean()) {
       action.forbid();
     }
   }
@@ -202,25 +192,17 @@ final class RecurringOperations {
     }
   }
 
-  /**
-   * Returns the placeholder action, created from the history, for an operation that is running on
-   * exactly this node (AC-30).
-   */
+  /** Returns the placeholder of an operation that is running on exactly this node (AC-30). */
   private Action runningOn(String key, Node node) {
     KeyedActions known = resource.plan.keyed(key);
     return known == null ? null : known.oldestExactlyOn(node);
   }
 
-  private void cancel(OperationDefinition operation, String key, Node node, Task before) {
+  private void cancel(OperationDefinition operation, Node node, Task before) {
     Action cancel =
-        Cancellation.request(
-            cluster, resource, key, operation.name(), operation.intervalMs(), node);
+        ActionFactory.cancel(cluster, resource, operation.name(), operation.intervalMs(), node);
     if (before != null) {
       Orderings.store(cluster, cancel, resource, before, Kind.BLOCK);
     }
-  }
-
-  private void waitFor(Task task, Action action, int kinds) {
-    Orderings.store(cluster, resource, task, action, kinds);
   }
 }

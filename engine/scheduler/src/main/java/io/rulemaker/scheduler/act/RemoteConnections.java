@@ -3,7 +3,6 @@ package io.rulemaker.scheduler.act;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.scheduler.model.Action;
 import io.rulemaker.scheduler.model.Cluster;
-import io.rulemaker.scheduler.model.CurrentNode;
 import io.rulemaker.scheduler.model.Kind;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
@@ -27,31 +26,21 @@ public final class RemoteConnections {
         continue;
       }
       if (action.is(Task.CLEAR_FAILCOUNT) && action.resource.config.remoteConnection()) {
-        clearBeforeStart(cluster, action);
-      } else if (!action.pseudo()
-          && action.node() != null
-          && action.node().remote
-          && action.node().connection() != null) {
+        // A connection's fail count is cleared before it starts (AC-45).
+        Orderings.store(cluster, action, action.resource, Task.START, Kind.ORDER);
+      } else if (!action.pseudo() && hasConnection(action.node())) {
         orderings.add(action);
       }
     }
   }
 
-  /** Orders the clearing of a connection's fail count before its start (AC-45). */
-  private static void clearBeforeStart(Cluster cluster, Action clear) {
-    Orderings.store(cluster, clear, clear.resource, Task.START, Kind.ORDER);
-  }
-
-  /**
-   * Returns the cluster node through which an action on a remote-type node is routed, or null if
-   * there is none (BR-42).
-   */
+  /** Returns the cluster node that routes an action to its remote node, or null (BR-42). */
   public static Node router(Action action) {
-    if (action.node() == null || !action.node().remote || action.node().connection() == null) {
+    if (!hasConnection(action.node())) {
       return null;
     }
     Primitive connection = action.node().connection();
-    Node current = CurrentNode.of(connection);
+    Node current = connection.currentNode();
     Node assigned = connection.placement.assigned();
     if (current == null || assigned == null || current == assigned) {
       return current == null ? assigned : current;
@@ -60,14 +49,17 @@ public final class RemoteConnections {
     return runsBeforeConnectionMove(action) && !migrating ? current : assigned;
   }
 
+  static boolean hasConnection(Node node) {
+    return node != null && node.connection() != null;
+  }
+
   /** Returns whether an action is executed before its connection moves. */
   private static boolean runsBeforeConnectionMove(Action action) {
     Task task =
         action.is(Task.NOTIFY) ? Task.of(action.meta.get("notify_operation")) : action.task();
-    return task != null
-        && switch (task) {
-          case CANCEL, STOP, DEMOTE, MIGRATE_TO, MIGRATE_FROM -> true;
-          default -> false;
-        };
+    return switch (task) {
+      case CANCEL, STOP, DEMOTE, MIGRATE_TO, MIGRATE_FROM -> true;
+      default -> false;
+    };
   }
 }

@@ -13,11 +13,9 @@ import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.request.ActionFactory;
 import io.rulemaker.scheduler.request.Orderings;
 import io.rulemaker.scheduler.status.FailCounts;
+import java.util.List;
 
-/**
- * Phase 13: creates the probes, the fail count cleanup of removed resources, and the actions of
- * every resource (P7).
- */
+/** Phase 13: creates the probes and the actions of every resource (P7). */
 public final class ResourceActions {
   private ResourceActions() {}
 
@@ -35,22 +33,35 @@ public final class ResourceActions {
   }
 
   /** Creates the actions of a resource and its descendants. */
-  static void create(Cluster cluster, Resource resource) {
+  private static void create(Cluster cluster, Resource resource) {
     if (resource instanceof Primitive primitive) {
       PrimitiveActions.create(cluster, primitive);
     } else if (resource instanceof Group group) {
-      GroupActions.create(cluster, group);
+      group.members.forEach(member -> PrimitiveActions.create(cluster, member));
+      CollectiveActions.createForGroup(cluster, group);
     } else if (resource instanceof Clone clone) {
-      CloneActions.create(cluster, clone);
+      List.copyOf(clone.instances).forEach(instance -> create(cluster, instance));
+      CollectiveActions.createForClone(cluster, clone);
     } else if (resource instanceof Bundle bundle) {
-      BundleActions.create(cluster, bundle);
+      createForBundle(cluster, bundle);
     }
   }
 
-  /**
-   * Clears the fail counts of resources that are no longer configured, since no later event would
-   * clear them (M-5).
-   */
+  /** Creates the actions of a bundle, in the order that determines their ids (BR-19). */
+  private static void createForBundle(Cluster cluster, Bundle bundle) {
+    for (Bundle.Replica replica : bundle.replicas) {
+      replica.parts().forEach(part -> create(cluster, part));
+    }
+    CollectiveActions.createStartAndStop(cluster, bundle);
+    if (bundle.inner() != null) {
+      create(cluster, bundle.inner());
+      if (bundle.inner().config.promotable()) {
+        CollectiveActions.createPromoteAndDemote(cluster, bundle);
+      }
+    }
+  }
+
+  /** Clears the fail counts of removed resources, since no later event would (M-5). */
   private static void clearFailuresOfRemoved(Cluster cluster) {
     for (Resource resource : cluster.resources) {
       if (!resource.seen.removed()) {
@@ -59,8 +70,7 @@ public final class ResourceActions {
       for (Node node : cluster.nodes) {
         if (node.online() && FailCounts.of(cluster, resource, node, true, false) > 0) {
           Action clear =
-              ActionFactory.clearFailCount(
-                  cluster, resource, node, "it is not configured any more");
+              ActionFactory.clearFailCount(cluster, resource, node, "it is no longer configured");
           Orderings.store(cluster, clear, resource, Task.STOP, Kind.ORDER);
         }
       }

@@ -25,12 +25,13 @@ final class RoleActions {
   }
 
   /** Requests the actions of a step. */
-  void perform(RoleStep.Kind kind, boolean optional) {
-    switch (kind) {
+  void perform(Task task, boolean optional) {
+    switch (task) {
       case START -> start(optional);
       case STOP -> stop(optional);
       case PROMOTE -> promote(optional);
       case DEMOTE -> demote(optional);
+      default -> throw new IllegalArgumentException("not a role change: " + task);
     }
   }
 
@@ -58,9 +59,7 @@ final class RoleActions {
     Action start =
         ActionFactory.request(cluster, resource, Task.START, resource.placement.assigned(), true);
     Unfencing.orderWithUnfencing(cluster, resource, start);
-    if (start.runnable() && !optional) {
-      start.require();
-    }
+    start.requireIf(start.runnable() && !optional);
     if (isExpected(start.node())) {
       start.makePseudo();
     }
@@ -70,7 +69,7 @@ final class RoleActions {
     Node node = resource.placement.assigned();
     for (Action start : Actions.withTask(resource, Task.START, node)) {
       if (!start.runnable()) {
-        Actions.withTask(resource, Task.PROMOTE, node).forEach(action -> action.forbid());
+        Actions.withTask(resource, Task.PROMOTE, node).forEach(Action::forbid);
         return;
       }
     }

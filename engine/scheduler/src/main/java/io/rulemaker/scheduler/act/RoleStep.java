@@ -5,32 +5,24 @@ import static io.rulemaker.scheduler.model.Role.STARTED;
 import static io.rulemaker.scheduler.model.Role.STOPPED;
 import static io.rulemaker.scheduler.model.Role.UNPROMOTED;
 
+import io.rulemaker.cib.value.Task;
 import io.rulemaker.scheduler.model.Role;
 
 /**
  * One step of a role change, as given by the role matrix (AC-17).
  *
- * @param kind the operation to perform
+ * @param task the operation to perform
  * @param reached the resulting role
  */
-record RoleStep(Kind kind, Role reached) {
-  /** The operations that change the role of a primitive. */
-  enum Kind {
-    START,
-    STOP,
-    PROMOTE,
-    DEMOTE
-  }
+record RoleStep(Task task, Role reached) {
 
-  private static final RoleStep START = new RoleStep(Kind.START, STARTED);
-  private static final RoleStep START_UNPROMOTED = new RoleStep(Kind.START, UNPROMOTED);
-  private static final RoleStep STOP = new RoleStep(Kind.STOP, STOPPED);
-  private static final RoleStep PROMOTE = new RoleStep(Kind.PROMOTE, PROMOTED);
-  private static final RoleStep DEMOTE = new RoleStep(Kind.DEMOTE, UNPROMOTED);
+  private static final RoleStep START = new RoleStep(Task.START, STARTED);
+  private static final RoleStep START_UNPROMOTED = new RoleStep(Task.START, UNPROMOTED);
+  private static final RoleStep STOP = new RoleStep(Task.STOP, STOPPED);
+  private static final RoleStep PROMOTE = new RoleStep(Task.PROMOTE, PROMOTED);
+  private static final RoleStep DEMOTE = new RoleStep(Task.DEMOTE, UNPROMOTED);
 
-  /**
-   * Rows are the current role. Columns are the target role: Stopped, Started, Unpromoted, Promoted.
-   */
+  /** Rows are the current role; columns the target: Stopped, Started, Unpromoted, Promoted. */
   private static final RoleStep[][] MATRIX = {
     /* unknown    */ {STOP, STOP, STOP, STOP},
     /* Stopped    */ {null, START, START_UNPROMOTED, START_UNPROMOTED},

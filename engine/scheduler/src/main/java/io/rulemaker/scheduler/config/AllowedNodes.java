@@ -11,9 +11,7 @@ import io.rulemaker.scheduler.model.Resource;
 final class AllowedNodes {
   private static final int BUNDLE_INSTANCE_SCORE = 500;
 
-  /**
-   * The cached initial table, or null if nodes or base scores may have changed since it was built.
-   */
+  /** The cached initial table; null if nodes or base scores may have changed. */
   private NodeTable initial;
 
   private AllowedNodes() {}
@@ -33,13 +31,13 @@ final class AllowedNodes {
    */
   static void fill(Cluster cluster, Resource resource) {
     if (cluster.options().symmetric) {
-      AllowedNodes begun = of(cluster);
-      if (begun.initial == null) {
-        begun.initial = initial(cluster, false);
+      AllowedNodes cache = of(cluster);
+      if (cache.initial == null) {
+        cache.initial = initial(cluster, false);
       }
       // Copy the cached table: filling a thousand entries for each of many instances would dominate
       // the run time.
-      resource.placement.allow(begun.initial.copy());
+      resource.placement.allow(cache.initial.copy());
       return;
     }
     boolean guestConnection =
@@ -58,18 +56,14 @@ final class AllowedNodes {
     return table;
   }
 
-  /**
-   * Bans a resource and its descendants from a bundle node. Used for resources that were read
-   * before the node became a bundle node.
-   */
+  /** Bans a previously read resource, with its descendants, from a new bundle node. */
   static void banFromBundleNode(Resource resource, Node node) {
-    NodeTable table = resource.placement.allowed();
-    if (table.contains(node)) {
-      table.put(node, -Score.INFINITY);
-      table.setDiscovery(node, Discovery.NEVER);
-    }
-    for (Resource child : resource.children()) {
-      banFromBundleNode(child, node);
+    for (Resource part : resource.subtree()) {
+      NodeTable table = part.placement.allowed();
+      if (table.contains(node)) {
+        table.put(node, -Score.INFINITY);
+        table.setDiscovery(node, Discovery.NEVER);
+      }
     }
   }
 

@@ -4,7 +4,6 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Integers;
 import io.rulemaker.scheduler.model.Cluster;
 import java.util.Locale;
-import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -39,7 +38,7 @@ final class AttributeCondition {
         return compares(cluster, condition, operation, actual, input);
       default:
         return CibRuleEvaluator.malformed(
-            cluster, condition, "unknown operation [" + operation + "]");
+            cluster, condition, "unknown operation '" + operation + "'");
     }
   }
 
@@ -68,29 +67,23 @@ final class AttributeCondition {
     }
     String source = condition.get("value-source", "literal");
     if (!SOURCES.contains(source.toLowerCase(Locale.ROOT))) {
-      return "unknown value-source [" + source + "]";
+      return "unknown value-source '" + source + "'";
     }
     String type = condition.get("type", "string");
     if (!TYPES.contains(type.toLowerCase(Locale.ROOT))) {
-      return "unknown type [" + type + "]";
+      return "unknown type '" + type + "'";
     }
     return null;
   }
 
   private static String reference(Element condition, RuleInput input) {
-    String value = condition.get("value");
-    UnaryOperator<String> table;
-    switch (condition.get("value-source", "literal").toLowerCase(Locale.ROOT)) {
-      case "param":
-        table = input.parameter();
-        break;
-      case "meta":
-        table = input.meta();
-        break;
-      default:
-        return value;
-    }
-    return table == null ? null : table.apply(value);
+    UnaryOperator<String> source =
+        switch (condition.get("value-source", "literal").toLowerCase(Locale.ROOT)) {
+          case "param" -> input.parameter();
+          case "meta" -> input.meta();
+          default -> UnaryOperator.identity();
+        };
+    return source == null ? null : source.apply(condition.get("value"));
   }
 
   private static String defaultType(boolean equality, String actual, String reference) {
@@ -111,7 +104,7 @@ final class AttributeCondition {
     };
   }
 
-  /** Compares two values as the given type. An absent value sorts before any present value. */
+  /** Compares as the given type, or as text if that fails. An absent value sorts first. */
   private static int compare(String type, String actual, String reference) {
     if (actual == null || reference == null) {
       return Boolean.compare(actual != null, reference != null);
@@ -119,8 +112,8 @@ final class AttributeCondition {
     Integer order =
         switch (type) {
           case "integer" -> compareIntegers(actual, reference);
-          case "number" -> numbers(actual, reference);
-          case "version" -> versions(actual, reference);
+          case "number" -> compareNumbers(actual, reference);
+          case "version" -> Versions.compare(actual, reference);
           default -> null;
         };
     return order != null ? order : actual.compareToIgnoreCase(reference);
@@ -132,33 +125,11 @@ final class AttributeCondition {
     return x.isEmpty() || y.isEmpty() ? null : Long.compare(x.getAsLong(), y.getAsLong());
   }
 
-  private static Integer numbers(String a, String b) {
-    OptionalDouble x = number(a);
-    OptionalDouble y = number(b);
-    return x.isEmpty() || y.isEmpty() ? null : Double.compare(x.getAsDouble(), y.getAsDouble());
-  }
-
-  private static OptionalDouble number(String text) {
-    Matcher matcher = NUMBER.matcher(text);
-    return matcher.lookingAt()
-        ? OptionalDouble.of(Double.parseDouble(matcher.group(1)))
-        : OptionalDouble.empty();
-  }
-
-  /** Returns one segment of a version; a missing or non-numeric segment counts as 0. */
-  private static long segment(String[] version, int index) {
-    return index < version.length ? Integers.parse(version[index]).orElse(0) : 0;
-  }
-
-  private static int versions(String a, String b) {
-    String[] x = a.strip().split("\\.", -1);
-    String[] y = b.strip().split("\\.", -1);
-    for (int i = 0; i < Math.max(x.length, y.length); i++) {
-      int order = Long.compare(segment(x, i), segment(y, i));
-      if (order != 0) {
-        return order;
-      }
-    }
-    return 0;
+  private static Integer compareNumbers(String a, String b) {
+    Matcher x = NUMBER.matcher(a);
+    Matcher y = NUMBER.matcher(b);
+    return x.lookingAt() && y.lookingAt()
+        ? Double.compare(Double.parseDouble(x.group(1)), Double.parseDouble(y.group(1)))
+        : null;
   }
 }

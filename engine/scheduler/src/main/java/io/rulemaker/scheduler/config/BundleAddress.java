@@ -1,7 +1,6 @@
 package io.rulemaker.scheduler.config;
 
 import io.rulemaker.scheduler.model.Cluster;
-import io.rulemaker.scheduler.model.CurrentNode;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import java.util.Map;
@@ -17,9 +16,7 @@ public final class BundleAddress {
 
   private BundleAddress() {}
 
-  /**
-   * Returns whether comparing this resource's parameters must be deferred until after assignment.
-   */
+  /** Returns whether the resource's parameters can be compared only after assignment. */
   public static boolean isDeferred(Cluster cluster, Primitive resource) {
     return resource.config.remoteConnection()
         && resource.enclosingBundle() != null
@@ -35,7 +32,7 @@ public final class BundleAddress {
     }
     Node host = connection.launcher().placement.assigned();
     if (host == null) {
-      host = CurrentNode.of(connection.launcher());
+      host = connection.launcher().currentNode();
     }
     if (host != null) {
       parameters.put(PARAMETER, host.name);

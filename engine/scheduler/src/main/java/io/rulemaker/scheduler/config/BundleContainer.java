@@ -2,6 +2,7 @@ package io.rulemaker.scheduler.config;
 
 import io.rulemaker.cib.Element;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * Builds the container resource definitions of a bundle (BR-8). Recorded digests depend on every
@@ -15,11 +16,7 @@ final class BundleContainer {
   private final List<String> addresses;
   private final String hosts;
 
-  /**
-   * Creates a builder for one bundle.
-   *
-   * @param addresses one entry per replica
-   */
+  /** Creates a builder for one bundle, given one address or null per replica. */
   BundleContainer(String bundle, BundleSpec spec, List<String> addresses) {
     this.bundle = bundle;
     this.spec = spec;
@@ -49,10 +46,11 @@ final class BundleContainer {
   /** Returns the container definition of a replica. */
   Element toXml(int replica) {
     String id = ImplicitDefinitions.xmlId(bundle + "-" + spec.technology + "-" + replica);
-    Element xml = ImplicitDefinitions.primitive(id, "heartbeat", spec.technology);
     boolean inner = spec.primitive != null;
     String command = spec.runCommand == null && inner ? REMOTE_DAEMON : spec.runCommand;
-    xml.add(
+    return ImplicitDefinitions.monitored(
+        id,
+        spec.technology,
         new ImplicitDefinitions.Block("instance_attributes", id + "-attributes")
             .add("image", spec.image)
             .add("allow_pull", "true")
@@ -61,22 +59,15 @@ final class BundleContainer {
             .add("run_opts", runOptions(replica))
             .add("mount_points", mountPoints(replica))
             .add("run_cmd", command)
-            .add("monitor_cmd", "/bin/true")
-            .toXml());
-    xml.add(new Element("operations"))
-        .add(ImplicitDefinitions.operation(id, "monitor", "60s", null));
-    return xml;
+            .add("monitor_cmd", "/bin/true"));
   }
 
   /** Returns the per-replica directories that a replica mounts, comma-separated. */
   private String mountPoints(int replica) {
-    StringBuilder points = new StringBuilder();
-    for (BundleSpec.Mount mount : spec.mounts) {
-      if (mount.perReplica()) {
-        points.append(points.isEmpty() ? "" : ",").append(source(mount, replica));
-      }
-    }
-    return points.toString();
+    return spec.mounts.stream()
+        .filter(BundleSpec.Mount::perReplica)
+        .map(mount -> source(mount, replica))
+        .collect(Collectors.joining(","));
   }
 
   private String source(BundleSpec.Mount mount, int replica) {

@@ -8,7 +8,9 @@ import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** Expands a bundle into containers, addresses, connections, nodes and a clone (BR-5 to BR-9). */
 final class BundleReader {
@@ -17,6 +19,7 @@ final class BundleReader {
   private final Cluster cluster;
   private final Bundle bundle;
   private final BundleSpec spec;
+  private final List<Primitive> parts = new ArrayList<>();
 
   BundleReader(Cluster cluster, Bundle bundle) {
     this.cluster = cluster;
@@ -41,9 +44,12 @@ final class BundleReader {
     List<String> addresses = BundleAddresses.from(spec.firstAddress, spec.replicas);
     BundleContainer container = new BundleContainer(bundle.id, spec, addresses);
     for (int i = 0; i < spec.replicas; i++) {
-      if (!readReplica(i, container.toXml(i), addresses.get(i))) {
+      Bundle.Replica replica = readReplica(i, container.toXml(i), addresses.get(i));
+      if (replica == null) {
+        parts.forEach(part -> ResourceReader.forget(cluster, part));
         return false;
       }
+      bundle.replicas.add(replica);
     }
     return true;
   }
@@ -61,7 +67,7 @@ final class BundleReader {
     if (promotable) {
       meta.add("promotable", "true").add("promoted-max", Integer.toString(spec.promotedMax));
     }
-    clone.add(meta.toXml());
+    clone.add(meta.xml);
     clone.add(spec.primitive.copy());
     Clone inner = (Clone) ResourceReader.read(cluster, clone, bundle, "");
     String target = null;
@@ -75,93 +81,67 @@ final class BundleReader {
     return inner;
   }
 
-  private boolean readReplica(int number, Element containerXml, String address) {
+  /** Reads the parts of a replica. Returns null if one of them is invalid. */
+  private Bundle.Replica readReplica(int number, Element containerXml, String address) {
     Primitive container = part(containerXml);
     Primitive ip = address == null ? null : part(addressXml(address));
     if (container == null || (address != null && ip == null)) {
-      return keep(number, container, ip, null, null, null, null, false);
+      return null;
     }
     bundle.containers.add(container);
     if (bundle.inner() == null) {
-      return keep(number, container, ip, null, null, null, address, true);
+      return new Bundle.Replica(number, container, ip, null, null, null, address);
     }
     Primitive instance = (Primitive) bundle.inner().instances.get(number);
     container.config.utilization().putAll(instance.config.utilization());
     instance.config.utilization().clear();
     String id = connectionId(number, instance);
     Node node = bundleNode(id);
-    ConnectionDefinition connectionXml =
-        new ConnectionDefinition(id, container.id)
-            .address(address == null ? "#uname" : address)
-            .port(spec.port());
-    Primitive connection = part(connectionXml.toXml());
+    Map<String, String> settings =
+        Map.of("remote-addr", address == null ? "#uname" : address, "remote-port", spec.port());
+    Primitive connection = part(ImplicitDefinitions.connection(id, container.id, settings));
     if (connection == null) {
-      return keep(number, container, ip, null, null, null, null, false);
+      return null;
     }
     AllowedNodes.bindInstance(instance, node);
     bundle.inner().placement.allowed().put(node, -Score.INFINITY);
     AllowedNodes.banFromRemoteNodes(cluster, connection);
-    return keep(number, container, ip, connection, instance, node, address, true);
+    return new Bundle.Replica(number, container, ip, connection, instance, node, address);
   }
 
   private Primitive part(Element xml) {
-    return (Primitive) ResourceReader.read(cluster, xml, bundle, "");
-  }
-
-  /**
-   * Records a replica, even an incomplete one, so that discarding the bundle also discards its
-   * parts.
-   */
-  private boolean keep(
-      int number,
-      Primitive container,
-      Primitive ip,
-      Primitive connection,
-      Primitive instance,
-      Node node,
-      String address,
-      boolean valid) {
-    if (container != null) {
-      bundle.replicas.add(
-          new Bundle.Replica(number, container, ip, connection, instance, node, address));
+    Primitive part = (Primitive) ResourceReader.read(cluster, xml, bundle, "");
+    if (part != null) {
+      parts.add(part);
     }
-    return valid;
+    return part;
   }
 
   private Element addressXml(String address) {
     String id = ImplicitDefinitions.xmlId(bundle.id + "-ip-" + address);
-    Element xml = ImplicitDefinitions.primitive(id, "heartbeat", "IPaddr2");
-    xml.add(
+    return ImplicitDefinitions.monitored(
+        id,
+        "IPaddr2",
         new ImplicitDefinitions.Block("instance_attributes", id + "-attributes")
             .add("ip", address)
             .add("nic", spec.hostInterface)
-            .add("cidr_netmask", spec.netmask == null ? "32" : spec.netmask)
-            .toXml());
-    xml.add(new Element("operations"))
-        .add(ImplicitDefinitions.operation(id, "monitor", "60s", null));
-    return xml;
+            .add("cidr_netmask", spec.netmask == null ? "32" : spec.netmask));
   }
 
-  /**
-   * Returns the ID for the connection and the bundle node, chosen so that it does not shadow an
-   * existing resource.
-   */
+  /** Returns an id for the connection and its node that no existing resource has. */
   private String connectionId(int number, Primitive instance) {
     String id = bundle.id + "-" + number;
     return cluster.resource(id) == null ? id : "pcmk-internal-" + instance.id + "-remote-" + number;
   }
 
-  /**
-   * Creates the bundle node, or reuses a configured one, and bans all previously read resources
-   * from it.
-   */
+  /** Creates or reuses the bundle node, and bans all previously read resources from it. */
   private Node bundleNode(String name) {
     Node node = cluster.nodes.named(name);
     if (node == null) {
       node = cluster.nodes.create(name, name, true);
     }
     AllowedNodes.nodesChanged(cluster);
-    node.reserve();
+    node.reserveForBundle();
     node.attributes.put("#kind", "container");
     for (Resource earlier : cluster.resources) {
       AllowedNodes.banFromBundleNode(earlier, node);

@@ -32,7 +32,6 @@ final class BundleSpec {
    */
   record Mount(String source, String target, String options, boolean perReplica) {}
 
-  /** A forwarded port. */
   record Port(String source, String target) {}
 
   /** {@code docker} or {@code podman}. */
@@ -66,7 +65,7 @@ final class BundleSpec {
   /** Reads a bundle definition. Returns null if it is invalid. */
   static BundleSpec read(Cluster cluster, Element definition) {
     BundleSpec spec = new BundleSpec(cluster, definition);
-    return spec.readContainer() && spec.readNetwork() ? spec.readRemainingSettings() : null;
+    return spec.readContainer() && spec.readNetwork() ? spec.readStorage() : null;
   }
 
   /** Returns the port on which the connection reaches the bundle node. */
@@ -99,7 +98,7 @@ final class BundleSpec {
     if (replicas > MAX_REPLICAS) {
       int useful = (int) Math.min(MAX_REPLICAS, (long) cluster.nodes.size() * replicasPerHost);
       problem(
-          "replicas [" + replicas + "] exceeds the limit; using [" + Math.max(1, useful) + "]",
+          "replicas '" + replicas + "' exceeds the limit; using '" + Math.max(1, useful) + "'",
           "use at most " + MAX_REPLICAS);
       replicas = Math.max(1, useful);
     }
@@ -109,7 +108,7 @@ final class BundleSpec {
   private int readPositiveInt(Element container, String name, int absent) {
     String text = container.get(name);
     if (text != null && Integers.parse(text).orElse(0) < 1) {
-      problem("invalid " + name + " [" + text + "]; using 1", "use a positive integer");
+      problem("invalid " + name + " '" + text + "'; using 1", "use a positive integer");
     }
     return Math.max(1, Integers.count(text, absent));
   }
@@ -122,7 +121,7 @@ final class BundleSpec {
       firstAddress = xml.get("ip-range-start");
       if (firstAddress != null && !ADDRESS.matcher(firstAddress).matches()) {
         problem(
-            "invalid ip-range-start [" + firstAddress + "]; no container will start",
+            "invalid ip-range-start '" + firstAddress + "'; no container will start",
             "specify the first address of a free IP range");
       }
       hostInterface = xml.get("host-interface");
@@ -144,7 +143,7 @@ final class BundleSpec {
     }
     if (firstAddress == null && replicasPerHost > 1) {
       problem(
-          "replicas-per-host [" + replicasPerHost + "] requires ip-range-start; using 1",
+          "replicas-per-host '" + replicasPerHost + "' requires ip-range-start; using 1",
           "set ip-range-start in the bundle's network element");
       replicasPerHost = 1;
     }
@@ -162,7 +161,7 @@ final class BundleSpec {
     }
   }
 
-  private BundleSpec readRemainingSettings() {
+  private BundleSpec readStorage() {
     Element storage = definition.child("storage");
     if (storage != null) {
       storage.children("storage-mapping").forEach(this::readMount);

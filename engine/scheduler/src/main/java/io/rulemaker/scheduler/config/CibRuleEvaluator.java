@@ -5,11 +5,15 @@ import io.rulemaker.cib.value.Durations;
 import io.rulemaker.scheduler.model.Cluster;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Evaluates the rule language of the CIB (CF-20 to CF-23). */
 public final class CibRuleEvaluator {
   /** The maximum nesting depth of rules, including references. */
   private static final int MAX_DEPTH = 100;
+
+  private static final Pattern PLACEHOLDER = Pattern.compile("%([0-9])");
 
   private CibRuleEvaluator() {}
 
@@ -31,19 +35,14 @@ public final class CibRuleEvaluator {
     if (text == null || matches == null || text.indexOf('%') < 0) {
       return text;
     }
-    StringBuilder result = new StringBuilder();
-    for (int i = 0; i < text.length(); i++) {
-      char c = text.charAt(i);
-      int digit = i + 1 < text.length() ? text.charAt(i + 1) - '0' : -1;
-      if (c == '%' && digit >= 0 && digit <= 9) {
-        String match = digit < matches.size() ? matches.get(digit) : null;
-        result.append(match == null ? "" : match);
-        i++;
-      } else {
-        result.append(c);
-      }
-    }
-    return result.toString();
+    return PLACEHOLDER
+        .matcher(text)
+        .replaceAll(
+            placeholder -> {
+              int index = Integer.parseInt(placeholder.group(1));
+              String match = index < matches.size() ? matches.get(index) : null;
+              return match == null ? "" : Matcher.quoteReplacement(match);
+            });
   }
 
   /** Reports the malformed conditions of a rule, without following references to other rules. */
@@ -65,7 +64,7 @@ public final class CibRuleEvaluator {
     Element rule = cluster.document.resolve(written);
     if (rule == null || depth > MAX_DEPTH) {
       return malformed(
-          cluster, written, "id-ref [" + written.get("id-ref") + "] cannot be resolved");
+          cluster, written, "id-ref '" + written.get("id-ref") + "' cannot be resolved");
     }
     Boolean or = operator(cluster, rule);
     if (or == null) {
@@ -86,7 +85,7 @@ public final class CibRuleEvaluator {
     String operator = rule.get("boolean-op", "and");
     boolean or = operator.equalsIgnoreCase("or");
     if (!or && !operator.equalsIgnoreCase("and")) {
-      malformed(cluster, rule, "invalid boolean-op [" + operator + "], expected 'and' or 'or'");
+      malformed(cluster, rule, "invalid boolean-op '" + operator + "', expected 'and' or 'or'");
       return null;
     }
     return or;
@@ -118,7 +117,7 @@ public final class CibRuleEvaluator {
     String text = condition.get("interval");
     OptionalLong interval = Durations.interval(text);
     if (text != null && interval.isEmpty()) {
-      return malformed(cluster, condition, "invalid interval [" + text + "]");
+      return malformed(cluster, condition, "invalid interval '" + text + "'");
     }
     return name.equals(input.operation())
         && (text == null

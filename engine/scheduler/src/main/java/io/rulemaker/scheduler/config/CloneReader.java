@@ -34,7 +34,7 @@ final class CloneReader {
     private int instances;
   }
 
-  private static InstanceCounter made(Cluster cluster) {
+  private static InstanceCounter counter(Cluster cluster) {
     return cluster.part(InstanceCounter.class, c -> new InstanceCounter());
   }
 
@@ -56,7 +56,7 @@ final class CloneReader {
     if (!applyAgentRestrictions()) {
       return null;
     }
-    bound();
+    limitInstances();
     config.meta().putIfAbsent("resource-stickiness", "1");
     config.meta().put("globally-unique", Boolean.toString(isUnique()));
     boolean promotable = config.promotable();
@@ -106,8 +106,7 @@ final class CloneReader {
     if (child.children().stream().noneMatch(member -> member.has("template"))) {
       return child;
     }
-    Element group = new Element(child.name());
-    child.forEachAttribute(group::set);
+    Element group = child.copyWithoutChildren();
     for (Element part : child.children()) {
       Element member = part.is("primitive") ? TemplateExpansion.expand(cluster, part) : part;
       if (member != null) {
@@ -122,7 +121,7 @@ final class CloneReader {
     nodeMax = count("clone-node-max", 1);
     if (!isUnique() && nodeMax > 1) {
       problem(
-          "clone-node-max [" + nodeMax + "] is not supported for an anonymous clone; using 1",
+          "clone-node-max '" + nodeMax + "' is not supported for an anonymous clone; using 1",
           "set globally-unique=true");
       nodeMax = 1;
     }
@@ -135,7 +134,7 @@ final class CloneReader {
   private int count(String name, int absent) {
     String text = config.meta(name);
     if (text != null && Integers.parse(text).orElse(-1) < 0) {
-      problem("invalid " + name + " [" + text + "]; using 0", "use a non-negative integer");
+      problem("invalid " + name + " '" + text + "'; using 0", "use a non-negative integer");
     }
     return Integers.count(text, absent);
   }
@@ -145,42 +144,32 @@ final class CloneReader {
    * dropped from its group. Returns false if the clone's primitive cannot be promoted.
    */
   private boolean applyAgentRestrictions() {
-    List<Element> leaving = new ArrayList<>();
+    List<String> unpromotable = new ArrayList<>();
     for (Element primitive : child.is("primitive") ? List.of(child) : child.children("primitive")) {
       String agentClass = primitive.get("class", "");
       if (isUnique() && !mayBeUnique(agentClass)) {
         problem(
-            "agents of class ["
-                + agentClass
-                + "] do not support unique clones; treating the clone as anonymous",
+            "agents of class '%s' do not support unique clones; treating the clone as anonymous"
+                .formatted(agentClass),
             "set globally-unique=false");
         forceAnonymous();
       }
       if (config.promotable() && !agentClass.equalsIgnoreCase("ocf")) {
         problem(
-            "promotable is ignored because ["
-                + primitive.id()
-                + "] uses an agent of class ["
-                + agentClass
-                + "]",
+            "promotable is ignored because '%s' uses an agent of class '%s'"
+                .formatted(primitive.id(), agentClass),
             "only ocf agents can be promoted");
-        leaving.add(primitive);
+        unpromotable.add(primitive.id());
       }
     }
-    if (leaving.isEmpty()) {
+    if (unpromotable.isEmpty()) {
       return true;
     }
     if (child.is("primitive")) {
       return false;
     }
-    Element remaining = new Element(child.name());
-    child.forEachAttribute(remaining::set);
-    for (Element part : child.children()) {
-      if (!leaving.contains(part)) {
-        remaining.add(part.copy());
-      }
-    }
-    child = remaining;
+    child = child.copy();
+    child.removeChildren(part -> part.is("primitive") && unpromotable.contains(part.id()));
     return true;
   }
 
@@ -191,13 +180,13 @@ final class CloneReader {
   }
 
   /** Caps the number of instances so that an excessive value cannot exhaust memory. */
-  private void bound() {
+  private void limitInstances() {
     int useful = (int) Math.min(MAX_INSTANCES, (long) cluster.nodes.size() * nodeMax);
-    int room = MAX_TOTAL_INSTANCES - made(cluster).instances;
+    int room = MAX_TOTAL_INSTANCES - counter(cluster).instances;
     int bound = max <= Math.min(MAX_INSTANCES, room) ? max : Math.min(useful, room);
     if (bound < max) {
       problem(
-          "clone-max [" + max + "] exceeds the limit; creating [" + bound + "] instances",
+          "clone-max '" + max + "' exceeds the limit; creating '" + bound + "' instances",
           "use at most " + MAX_INSTANCES);
       max = bound;
     }
@@ -215,21 +204,16 @@ final class CloneReader {
     if (instance == null) {
       return null;
     }
-    made(cluster).instances++;
+    counter(cluster).instances++;
     instance.config.meta().put("clone-max", Integer.toString(clone.settings.max()));
     if (clone.settings.forcedAnonymous()) {
       propagateAnonymity(clone, instance);
     }
     clone.instances.add(instance);
     if (removed) {
-      markRemoved(instance);
+      instance.subtree().forEach(part -> part.seen.remove());
     }
     return instance;
-  }
-
-  private static void markRemoved(Resource resource) {
-    resource.seen.remove();
-    resource.children().forEach(CloneReader::markRemoved);
   }
 
   /**
@@ -240,18 +224,13 @@ final class CloneReader {
    */
   private static void propagateAnonymity(Clone clone, Resource latest) {
     for (Resource earlier : clone.instances) {
-      forbidUnique(earlier);
+      earlier.subtree().forEach(Resource::makeAnonymous);
     }
     for (Primitive primitive : latest.primitives()) {
       if (!mayBeUnique(primitive.config.agent().agentClass())) {
         primitive.makeAnonymous();
       }
     }
-  }
-
-  private static void forbidUnique(Resource resource) {
-    resource.makeAnonymous();
-    resource.children().forEach(CloneReader::forbidUnique);
   }
 
   private static boolean mayBeUnique(String agentClass) {

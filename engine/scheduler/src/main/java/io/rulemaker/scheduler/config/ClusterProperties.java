@@ -48,7 +48,6 @@ public final class ClusterProperties {
     return texts.get(name);
   }
 
-  /** Returns whether fencing is enabled. */
   public boolean fencingEnabled() {
     return new Options(texts, (problem, remedy) -> {}).fencingEnabled;
   }

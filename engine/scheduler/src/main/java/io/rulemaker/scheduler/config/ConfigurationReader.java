@@ -23,13 +23,11 @@ public final class ConfigurationReader {
     }
     readResources(cluster, definitions);
     AllowedNodes.nodesChanged(cluster);
-    for (Resource resource : cluster.resources) {
-      LauncherLinker.link(cluster, resource);
-    }
+    LauncherLinker.link(cluster);
     cluster.resources.sort(
         Comparator.comparing((Resource r) -> r.config.priority(), Comparator.reverseOrder()));
     TagReader.read(cluster);
-    FencingTopology.check(cluster);
+    TopologyCheck.check(cluster);
   }
 
   private static void readResources(Cluster cluster, List<Element> definitions) {

@@ -10,10 +10,7 @@ import java.util.List;
 public final class ConfiguredParameter {
   private ConfiguredParameter() {}
 
-  /**
-   * Returns all values configured for a resource's parameter, separated by spaces; empty if there
-   * are none.
-   */
+  /** Returns all values of a resource's parameter, separated by spaces; empty if it is unset. */
   public static String of(Cluster cluster, Primitive primitive, String name) {
     StringBuilder text = new StringBuilder();
     for (Resource r = primitive; r != null; r = r.parent) {

@@ -55,9 +55,9 @@ final class DateCondition {
       case "in_range" -> inRange(cluster, condition);
       case "gt" -> after(cluster, condition);
       case "lt" -> before(cluster, condition);
-      case "date_spec" -> fits(cluster, condition);
+      case "date_spec" -> matchesSpec(cluster, condition);
       default ->
-          CibRuleEvaluator.malformed(cluster, condition, "unknown operation [" + operation + "]");
+          CibRuleEvaluator.malformed(cluster, condition, "unknown operation '" + operation + "'");
     };
   }
 
@@ -128,7 +128,7 @@ final class DateCondition {
     return CibRuleEvaluator.malformed(
         cluster,
         condition,
-        text == null ? attribute + " is missing" : "invalid date [" + text + "] in " + attribute);
+        text == null ? attribute + " is missing" : "invalid date '" + text + "' in " + attribute);
   }
 
   private static OptionalLong plus(Cluster cluster, long start, Element written) {
@@ -154,7 +154,7 @@ final class DateCondition {
     }
   }
 
-  private static boolean fits(Cluster cluster, Element condition) {
+  private static boolean matchesSpec(Cluster cluster, Element condition) {
     Element written = condition.child("date_spec");
     Element spec = written == null ? null : cluster.document.resolve(written);
     if (spec == null) {
@@ -184,11 +184,8 @@ final class DateCondition {
       return CibRuleEvaluator.malformed(
           cluster,
           spec,
-          "invalid "
-              + spec.attributeName(attribute)
-              + " ["
-              + range
-              + "], expected a number or a range such as 1-5");
+          "invalid %s '%s', expected a number or a range such as 1-5"
+              .formatted(spec.attributeName(attribute), range));
     }
     return value >= from.orElse(Long.MIN_VALUE) && value <= to.orElse(Long.MAX_VALUE);
   }

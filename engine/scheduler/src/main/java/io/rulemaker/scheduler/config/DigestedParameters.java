@@ -14,10 +14,7 @@ public final class DigestedParameters {
 
   private DigestedParameters() {}
 
-  /**
-   * Returns a mutable map of a resource's parameters on a node, without those that are never
-   * digested.
-   */
+  /** Returns a mutable map of the digested parameters of a resource on a node. */
   public static SortedMap<String, String> of(Cluster cluster, Primitive resource, Node node) {
     SortedMap<String, String> content = new TreeMap<>(Parameters.of(cluster, resource, node));
     BundleAddress.resolve(resource, content);
@@ -25,15 +22,20 @@ public final class DigestedParameters {
     return content;
   }
 
-  /** Returns whether a parameter is never part of a digest. */
   public static boolean isExcludedFromDigest(String name) {
     return NEVER.contains(name) || name.startsWith("CRM_meta_");
   }
 
-  /**
-   * Removes the {@code pcmk_} parameters, which are for the fencer and are not passed to the agent.
-   */
+  /** Removes the {@code pcmk_} parameters, which the fencer does not pass to the agent. */
   public static void removeFencerParameters(SortedMap<String, String> content) {
     content.keySet().removeIf(name -> name.startsWith("pcmk_"));
+  }
+
+  /**
+   * Returns whether a {@code crm_feature_set}, which may be null, computes the secure digest
+   * without operation and fencer parameters.
+   */
+  public static boolean usesOldSecureDigest(String featureSet) {
+    return featureSet == null || Versions.compare(featureSet, "3.16.0") < 0;
   }
 }

@@ -46,7 +46,6 @@ public record FailureTimeout(long ms) {
     return isValid(ms) ? Optional.of(new FailureTimeout(ms)) : Optional.empty();
   }
 
-  /** Returns whether a timeout in ms is within the supported range. */
   public static boolean isValid(long ms) {
     return ms >= MIN_MS && ms <= MAX_MS;
   }

@@ -1,6 +1,7 @@
 package io.rulemaker.scheduler.config;
 
 import io.rulemaker.cib.Element;
+import java.util.Map;
 
 /** Builds the XML of implicit resources, which are then read like configured ones. */
 final class ImplicitDefinitions {
@@ -8,7 +9,7 @@ final class ImplicitDefinitions {
 
   /** A builder for an nvset block. */
   static final class Block {
-    private final Element xml;
+    final Element xml;
 
     Block(String tag, String id) {
       xml = new Element(tag).set("id", id);
@@ -24,18 +25,48 @@ final class ImplicitDefinitions {
       }
       return this;
     }
-
-    boolean isEmpty() {
-      return xml.children().isEmpty();
-    }
-
-    Element toXml() {
-      return xml;
-    }
   }
 
-  /** Creates an {@code ocf} primitive. */
-  static Element primitive(String id, String provider, String type) {
+  /** Creates an {@code ocf:heartbeat} primitive that is monitored every minute. */
+  static Element monitored(String id, String type, Block parameters) {
+    Element xml = primitive(id, "heartbeat", type);
+    xml.add(parameters.xml);
+    xml.add(new Element("operations")).add(operation(id, "monitor", "60s", null));
+    return xml;
+  }
+
+  /**
+   * Creates the connection to a guest or bundle node (CF-32, BR-8).
+   *
+   * @param id the id of the connection and of its node
+   * @param launcher the id of the resource that launches the node
+   * @param settings the meta-attributes of a guest's launcher, such as {@code remote-addr}
+   */
+  static Element connection(String id, String launcher, Map<String, String> settings) {
+    Element xml = primitive(id, "pacemaker", "remote");
+    xml.add(
+        new Block("meta_attributes", id + "-meta_attributes")
+            .add("internal_rsc", "true")
+            .add("container", launcher)
+            .add("allow-migrate", settings.get("remote-allow-migrate"))
+            .add("is-managed", settings.get("is-managed"))
+            .xml);
+    Element operations = xml.add(new Element("operations"));
+    operations.add(operation(id, "monitor", "30s", "30s"));
+    if (settings.containsKey("remote-connect-timeout")) {
+      operations.add(operation(id, "start", "0", settings.get("remote-connect-timeout")));
+    }
+    Block parameters =
+        new Block("instance_attributes", id + "-instance_attributes")
+            .add("addr", settings.get("remote-addr"))
+            .add("port", settings.get("remote-port"));
+    if (!parameters.xml.children().isEmpty()) {
+      xml.add(parameters.xml);
+    }
+    return xml;
+  }
+
+  private static Element primitive(String id, String provider, String type) {
     return new Element("primitive")
         .set("id", id)
         .set("class", "ocf")
@@ -44,7 +75,7 @@ final class ImplicitDefinitions {
   }
 
   /** Creates an operation. A null timeout is omitted. */
-  static Element operation(String resource, String name, String interval, String timeout) {
+  private static Element operation(String resource, String name, String interval, String timeout) {
     return new Element("op")
         .set("id", resource + "-" + name + "-" + interval)
         .set("name", name)
@@ -54,12 +85,6 @@ final class ImplicitDefinitions {
 
   /** Replaces each character that is invalid in an XML ID with a dot (BR-8). */
   static String xmlId(String text) {
-    StringBuilder id = new StringBuilder(text.length());
-    text.codePoints()
-        .forEach(
-            c ->
-                id.appendCodePoint(
-                    Character.isLetterOrDigit(c) || "-_.".indexOf(c) >= 0 ? c : '.'));
-    return id.toString();
+    return text.replaceAll("[^\\p{javaLetterOrDigit}_.-]", ".");
   }
 }

@@ -1,6 +1,7 @@
 package io.rulemaker.scheduler.config;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.scheduler.model.AgentName;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import java.util.ArrayList;
@@ -47,10 +48,7 @@ final class ImplicitNodes {
   }
 
   private void remote(Element primitive) {
-    if (primitive.id() != null
-        && "ocf".equalsIgnoreCase(primitive.get("class"))
-        && "pacemaker".equalsIgnoreCase(primitive.get("provider"))
-        && "remote".equalsIgnoreCase(primitive.get("type"))) {
+    if (primitive.id() != null && AgentName.of(primitive).isRemoteConnection()) {
       node(primitive.id(), "remote");
     }
   }
@@ -74,35 +72,23 @@ final class ImplicitNodes {
     if (!taken.add(name)) {
       cluster.error(
           primitive,
-          "the guest node is not created because remote-node ["
-              + name
-              + "] is already a resource id",
+          "the guest node is not created because remote-node '%s' is already a resource id"
+              .formatted(name),
           "choose another name for the guest node");
       return;
     }
     node(name, "container");
-    ConnectionDefinition connection =
-        new ConnectionDefinition(name, primitive.id())
-            .address(meta.get("remote-addr"))
-            .port(meta.get("remote-port"))
-            .connectTimeout(meta.getOrDefault("remote-connect-timeout", "60s"))
-            .meta("allow-migrate", meta.get("remote-allow-migrate"))
-            .meta("is-managed", meta.get("is-managed"));
-    connections.add(connection.toXml());
+    meta.putIfAbsent("remote-connect-timeout", "60s");
+    connections.add(ImplicitDefinitions.connection(name, primitive.id(), meta));
   }
 
-  /**
-   * Returns the literal nvpairs of the resource's own meta-attribute blocks. For duplicate names,
-   * the last wins (CF-32).
-   */
+  /** Returns the resource's own literal meta-attributes; the last duplicate wins (CF-32). */
   private static Map<String, String> literalMeta(Element primitive) {
     Map<String, String> meta = new HashMap<>();
-    for (Element block : primitive.children()) {
-      if (block.is("meta_attributes")) {
-        for (Element pair : block.children()) {
-          if (pair.is("nvpair") && pair.has("name") && pair.has("value")) {
-            meta.put(pair.get("name"), pair.get("value"));
-          }
+    for (Element block : primitive.children("meta_attributes")) {
+      for (Element pair : block.children("nvpair")) {
+        if (pair.has("name") && pair.has("value")) {
+          meta.put(pair.get("name"), pair.get("value"));
         }
       }
     }

@@ -9,9 +9,8 @@ import io.rulemaker.scheduler.model.Resource;
 public final class LauncherLinker {
   private LauncherLinker() {}
 
-  /** Links a resource and its descendants. */
-  static void link(Cluster cluster, Resource resource) {
-    for (Primitive primitive : resource.primitives()) {
+  static void link(Cluster cluster) {
+    for (Primitive primitive : cluster.primitives()) {
       linkLauncher(cluster, primitive);
       if (primitive.config.remoteConnection()) {
         linkNode(cluster, primitive);
@@ -28,17 +27,14 @@ public final class LauncherLinker {
     if (launcher == null) {
       cluster.error(
           primitive.config.definition(),
-          "container [" + name + "] is ignored because no such resource exists",
+          "container '" + name + "' is ignored because no such resource exists",
           "specify the resource that launches this one");
       return;
     }
     launcher.launch(primitive);
   }
 
-  /**
-   * Links a connection to the remote-type node with the same ID, or reports an error if there is
-   * none.
-   */
+  /** Links a connection to the remote node with its id; reports an error if there is none. */
   public static void linkNode(Cluster cluster, Primitive connection) {
     Node node = cluster.nodes.withId(connection.id);
     if (node == null) {
@@ -47,7 +43,7 @@ public final class LauncherLinker {
     if (node == null || !node.remote) {
       cluster.error(
           connection.config.definition(),
-          "connection [" + connection.id + "] does not define a remote node",
+          "connection '" + connection.id + "' does not define a remote node",
           node == null
               ? "define the connection at the top level of the resources"
               : "choose an id that is not the name of a cluster node");

@@ -6,7 +6,6 @@ import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.OptionalInt;
 
 /** Reads the {@code nodes} section (CF-29, CF-30). */
 public final class NodeReader {
@@ -17,16 +16,13 @@ public final class NodeReader {
     if (section == null) {
       return;
     }
-    for (Element xml : section.children()) {
-      if (!xml.is("node")) {
-        continue;
-      }
+    for (Element xml : section.children("node")) {
       String type = xml.get("type", "member");
       boolean remote = type.equals("remote");
       if (!remote && !type.equalsIgnoreCase("member")) {
         cluster.error(
             xml,
-            "unknown node type [" + type + "]; this and all later nodes are ignored",
+            "unknown node type '" + type + "'; this and all later nodes are ignored",
             "use member or remote");
         break;
       }
@@ -44,12 +40,12 @@ public final class NodeReader {
     if (cluster.nodes.named(name) != null || cluster.nodes.withId(id) != null) {
       cluster.error(
           xml,
-          "duplicate node name [" + name + "] or id [" + id + "]; the later node is ignored",
+          "duplicate node name '" + name + "' or id '" + id + "'; the later node is ignored",
           "remove one of the nodes");
       return;
     }
     Node node = cluster.nodes.create(id, name, remote);
-    node.baseScore(score(cluster, xml));
+    node.baseScore(cluster.score(xml, xml.get("score")));
     node.unclean(!remote && cluster.options().startupFencing);
     addBuiltIns(cluster, node);
     Map<String, String> attributes = new LinkedHashMap<>(node.attributes);
@@ -58,15 +54,6 @@ public final class NodeReader {
     addSiteName(cluster, node);
     node.utilization.putAll(utilization(cluster, xml));
     node.remaining.putAll(node.utilization);
-  }
-
-  private static int score(Cluster cluster, Element xml) {
-    String text = xml.get("score");
-    OptionalInt score = cluster.options().score(text);
-    if (text != null && score.isEmpty()) {
-      cluster.error(xml, "invalid score [" + text + "]; using 0", "use an integer");
-    }
-    return score.orElse(0);
   }
 
   /**
@@ -85,10 +72,7 @@ public final class NodeReader {
     }
   }
 
-  /**
-   * Sets {@code #site-name} if it is absent. Must be called after all other attributes are known
-   * (CF-30).
-   */
+  /** Sets {@code #site-name} if it is absent. Call after reading all other attributes (CF-30). */
   public static void addSiteName(Cluster cluster, Node node) {
     String site = node.attributes.getOrDefault("site-name", cluster.options().clusterName);
     if (site != null) {
@@ -113,7 +97,7 @@ public final class NodeReader {
           if (Integers.parse(text).isEmpty()) {
             cluster.error(
                 owner,
-                "utilization " + name + " [" + text + "] is not an integer; using 0",
+                "utilization " + name + " '" + text + "' is not an integer; using 0",
                 "use an integer");
           }
           amounts.put(name, Integers.parse(text, 0));

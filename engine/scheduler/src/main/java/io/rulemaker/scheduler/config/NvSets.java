@@ -7,7 +7,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
 
 /** Merges nvset blocks (CF-16 to CF-19). */
 public final class NvSets {
@@ -37,22 +36,16 @@ public final class NvSets {
     for (Block block : inOrder(cluster, owner, tag, first)) {
       Element rule = block.xml.child("rule");
       if (rule == null || CibRuleEvaluator.passes(cluster, rule, input)) {
-        take(cluster, block.xml, into);
+        mergePairs(cluster, block.xml, into);
       }
     }
   }
 
   /** Returns whether any of an owner's blocks with the given tag has a rule. */
   static boolean conditional(Cluster cluster, Element owner, String tag) {
-    for (Element child : owner.children()) {
-      if (child.is(tag)) {
-        Element block = cluster.document.resolve(child);
-        if (block != null && block.child("rule") != null) {
-          return true;
-        }
-      }
-    }
-    return false;
+    return owner.children(tag).stream()
+        .map(cluster.document::resolve)
+        .anyMatch(block -> block != null && block.child("rule") != null);
   }
 
   /**
@@ -62,11 +55,9 @@ public final class NvSets {
   private static List<Block> inOrder(Cluster cluster, Element owner, String tag, String first) {
     List<Block> blocks = new ArrayList<>(2);
     for (Element child : owner.children()) {
-      if (child.is(tag)) {
-        Element block = resolve(cluster, child);
-        if (block != null) {
-          blocks.add(new Block(block, score(cluster, block)));
-        }
+      Element block = child.is(tag) ? resolve(cluster, child) : null;
+      if (block != null) {
+        blocks.add(new Block(block, cluster.score(block, block.get("score"))));
       }
     }
     if (blocks.size() > 1) {
@@ -78,33 +69,16 @@ public final class NvSets {
     return blocks;
   }
 
-  private static int score(Cluster cluster, Element block) {
-    String text = block.get("score");
-    if (text == null) {
-      return 0;
-    }
-    OptionalInt score = cluster.options().score(text);
-    if (score.isEmpty()) {
-      cluster.error(block, "invalid score [" + text + "]; using 0", "use an integer");
-    }
-    return score.orElse(0);
-  }
-
-  private static void take(Cluster cluster, Element block, Map<String, String> into) {
-    for (Element child : block.children()) {
-      Element pair = child.is("nvpair") ? resolve(cluster, child) : null;
-      if (pair == null) {
+  private static void mergePairs(Cluster cluster, Element block, Map<String, String> into) {
+    for (Element child : block.children("nvpair")) {
+      Element pair = resolve(cluster, child);
+      if (pair == null || !pair.has("name") || !pair.has("value")) {
         continue;
       }
-      String name = pair.get("name");
-      String value = pair.get("value");
-      if (name == null || value == null) {
-        continue;
-      }
-      if (value.equalsIgnoreCase("#default")) {
-        into.remove(name);
+      if (pair.get("value").equalsIgnoreCase("#default")) {
+        into.remove(pair.get("name"));
       } else {
-        into.putIfAbsent(name, value);
+        into.putIfAbsent(pair.get("name"), pair.get("value"));
       }
     }
   }
@@ -114,11 +88,8 @@ public final class NvSets {
     if (target == null) {
       cluster.error(
           element.id() == null ? element.parent() : element,
-          "id-ref ["
-              + element.get("id-ref")
-              + "] is ignored because it does not match exactly one <"
-              + element.name()
-              + ">",
+          "id-ref '%s' is ignored because it does not match exactly one <%s>"
+              .formatted(element.get("id-ref"), element.name()),
           "specify the id of exactly one <" + element.name() + ">");
     }
     return target;

@@ -15,10 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
 
-/**
- * Computes the effective, normalized meta-attributes of one operation (CF-54, CF-55, CF-59, AC-8 to
- * AC-12).
- */
+/** Computes the effective meta-attributes of one operation (CF-54 to CF-59, AC-8 to AC-12). */
 final class OperationMeta {
   private static final long DEFAULT_TIMEOUT_MS = 20_000;
   private static final String TAG = "meta_attributes";
@@ -63,9 +60,9 @@ final class OperationMeta {
     } else {
       table.remove("interval");
     }
-    normaliseTimeout();
-    normaliseOnFail();
-    normaliseStartDelay();
+    normalizeTimeout();
+    normalizeOnFail();
+    normalizeStartDelay();
     return table;
   }
 
@@ -73,10 +70,7 @@ final class OperationMeta {
     return task == Task.MONITOR && intervalMs == 0;
   }
 
-  /**
-   * Gives a probe without a timeout that of the monitor with the shortest interval, regardless of
-   * its role (trap 7).
-   */
+  /** A probe gets the timeout of the most frequent monitor of any role (chapter 01, trap 7). */
   private void applyDefaultProbeTimeout() {
     OperationDefinition shortest = null;
     for (OperationDefinition operation : operations()) {
@@ -90,15 +84,12 @@ final class OperationMeta {
     }
   }
 
-  /**
-   * Returns the configured operations. Collective resources have none; only {@code op_defaults}
-   * apply to them.
-   */
+  /** Returns the configured operations; a collective has none. */
   private List<OperationDefinition> operations() {
     return resource instanceof Primitive primitive ? primitive.operations : List.of();
   }
 
-  private void normaliseTimeout() {
+  private void normalizeTimeout() {
     if (resource.config.fenceDevice() && (task == Task.START || probe())) {
       String timeout = Parameters.of(cluster, resource, null).get("pcmk_monitor_timeout");
       if (timeout != null) {
@@ -119,7 +110,7 @@ final class OperationMeta {
    * Removes {@code on-fail} values that are invalid for the task: stopping cannot recover from a
    * failed stop, and only a promoted resource can be demoted (CF-55, AC-10).
    */
-  private void normaliseOnFail() {
+  private void normalizeOnFail() {
     String configured = table.getOrDefault("on-fail", "");
     String onFail =
         switch (task) {
@@ -165,7 +156,7 @@ final class OperationMeta {
     return found;
   }
 
-  private void normaliseStartDelay() {
+  private void normalizeStartDelay() {
     String given = table.get("start-delay");
     if (given != null) {
       long ms = Durations.timeout(given).orElse(0);
@@ -188,6 +179,6 @@ final class OperationMeta {
   private void invalid(String name, String remedy) {
     Element where = definition == null ? resource.config.definition() : definition.xml();
     cluster.error(
-        where, operationName + ": " + name + " [" + table.get(name) + "] is invalid", remedy);
+        where, operationName + ": " + name + " '" + table.get(name) + "' is invalid", remedy);
   }
 }

@@ -39,7 +39,7 @@ final class OperationReader {
     String interval = op.get("interval");
     if (interval != null && Durations.interval(interval).isEmpty()) {
       cluster.error(
-          op, "invalid interval [" + interval + "]; using 0", "use a duration such as 10s");
+          op, "invalid interval '" + interval + "'; using 0", "use a duration such as 10s");
     }
     primitive.operations.add(
         new OperationDefinition(

@@ -1,6 +1,6 @@
 package io.rulemaker.scheduler.config;
 
-import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.rules.Phase;
 import io.rulemaker.rules.observe.FailedOperation;
@@ -17,10 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Looks up configured operations, their effective meta-attributes and their failure responses
- * (CF-53 to CF-59).
- */
+/** Looks up configured operations, their meta-attributes and failure responses (CF-53 to CF-59). */
 public final class OperationSettings {
   /**
    * The reaction to a failed operation.
@@ -52,10 +49,7 @@ public final class OperationSettings {
         : null;
   }
 
-  /**
-   * Returns the effective, normalized meta-attributes of an operation, for the transition graph
-   * (CF-54, AC-8 to AC-12).
-   */
+  /** Returns the effective meta-attributes of an operation (CF-54, AC-8 to AC-12). */
   public static Map<String, String> meta(
       Cluster cluster,
       Resource resource,
@@ -65,19 +59,15 @@ public final class OperationSettings {
     return new OperationMeta(cluster, resource, definition, task, intervalMs).table();
   }
 
-  /**
-   * Returns the operation-specific parameters, with rules evaluated for the node (AC-13). The node
-   * may be null.
-   */
+  /** Returns an operation's own parameters on a node, which may be null (AC-13). */
   public static Map<String, String> parameters(
       Cluster cluster, Primitive resource, OperationDefinition definition, Node node) {
     if (definition == null) {
       return Map.of();
     }
-    RuleInput input = node == null ? RuleInput.none() : RuleInput.ofNode(node.attributes);
     Map<String, String> parameters = new HashMap<>();
-    Element xml = definition.xml();
-    NvSets.merge(cluster, xml, "instance_attributes", input, parameters, null);
+    NvSets.merge(
+        cluster, definition.xml(), "instance_attributes", RuleInput.of(node), parameters, null);
     return parameters;
   }
 
@@ -94,8 +84,8 @@ public final class OperationSettings {
     if (reaction == null) {
       reaction = reaction(cluster, resource, task, intervalMs, "");
     }
-    OnFail answer = answer(reaction.reaction());
-    return new FailureResponse(answer, roleAfterFailure(resource, task, answer));
+    OnFail response = parseOnFail(reaction.reaction());
+    return new FailureResponse(response, roleAfterFailure(resource, task, response));
   }
 
   private static FailureReaction reaction(
@@ -115,8 +105,7 @@ public final class OperationSettings {
         : cluster.policies.askOne(Phase.OBSERVE, failed, FailureReaction.class);
   }
 
-  /** Returns the reaction for a value of {@code on-fail}. */
-  private static OnFail answer(String onFail) {
+  private static OnFail parseOnFail(String onFail) {
     return switch (onFail) {
       case "nothing" -> OnFail.IGNORE;
       case "migrate" -> OnFail.BAN;
@@ -137,19 +126,11 @@ public final class OperationSettings {
         : Task.of(task) == Task.PROMOTE ? Role.UNPROMOTED : Role.STARTED;
   }
 
-  /**
-   * Returns the {@code on-fail} value that a user policy sets for the instance, or else for all
-   * instances of its clone.
-   */
+  /** Returns the {@code on-fail} that a user policy sets for an instance, or else for its clone. */
   public static Optional<String> policyOnFail(Cluster cluster, Primitive resource, String task) {
-    if (cluster.policyOnFail.isEmpty()) {
-      return Optional.empty();
-    }
-    String ofInstance = cluster.policyOnFail.get(resource.id + "/" + task);
-    int colon = resource.id.lastIndexOf(':');
-    return ofInstance != null || colon < 0
-        ? Optional.ofNullable(ofInstance)
-        : Optional.ofNullable(
-            cluster.policyOnFail.get(resource.id.substring(0, colon) + "/" + task));
+    String ofClone =
+        cluster.policyOnFail.get(InstanceIds.stripInstanceNumber(resource.id) + "/" + task);
+    return Optional.ofNullable(
+        cluster.policyOnFail.getOrDefault(resource.id + "/" + task, ofClone));
   }
 }

@@ -71,7 +71,7 @@ final class OptionsReader {
     if (!cluster.options().fencingEnabled && (policy.equals("fence") || policy.equals("suicide"))) {
       cluster.error(
           section,
-          "no-quorum-policy [" + policy + "] requires fencing; using stop",
+          "no-quorum-policy '" + policy + "' requires fencing; using stop",
           "enable fencing or choose another policy");
     }
   }
@@ -90,10 +90,9 @@ final class OptionsReader {
   private static boolean mentionsUnfencing(Element element, boolean deep) {
     for (Element child : element.children()) {
       if (child.is("meta_attributes")) {
-        for (Element pair : child.children()) {
+        for (Element pair : child.children("nvpair")) {
           String name = pair.get("name");
-          if (pair.is("nvpair")
-              && ("requires".equals(name) || "provides".equals(name))
+          if (("requires".equals(name) || "provides".equals(name))
               && "unfencing".equals(pair.get("value"))) {
             return true;
           }
@@ -106,7 +105,7 @@ final class OptionsReader {
   }
 
   private void invalid(String name, String value, String remedy) {
-    problem("option " + name + " [" + value + "] is invalid; the default applies", remedy);
+    problem("option " + name + " '" + value + "' is invalid; the default applies", remedy);
   }
 
   private void problem(String message, String remedy) {

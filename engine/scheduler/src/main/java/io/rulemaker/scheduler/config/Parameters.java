@@ -23,20 +23,13 @@ public final class Parameters {
    * null. The result is cached for the decision and must not be modified.
    */
   public static Map<String, String> of(Cluster cluster, Resource resource, Node node) {
+    Map<Resource, Table> tables = cluster.part(Parameters.class, c -> new Parameters()).tables;
     Table table =
-        cluster
-            .part(Parameters.class, c -> new Parameters())
-            .tables
-            .computeIfAbsent(
-                resource, r -> new Table(isConditional(cluster, resource), new HashMap<>(2)));
+        tables.computeIfAbsent(
+            resource, r -> new Table(isConditional(cluster, r), new HashMap<>(2)));
     return table.ofNode.computeIfAbsent(
         table.conditional ? node : null,
         n -> evaluate(cluster, resource.config.definition(), resource.parent, n));
-  }
-
-  /** Returns the node-independent parameters of a resource that is still being read. */
-  static Map<String, String> generic(Cluster cluster, Element definition, Resource parent) {
-    return evaluate(cluster, definition, parent, null);
   }
 
   private static boolean isConditional(Cluster cluster, Resource resource) {
@@ -48,9 +41,10 @@ public final class Parameters {
     return false;
   }
 
-  private static Map<String, String> evaluate(
+  /** Evaluates parameters without the cache, as needed while a resource is being read. */
+  static Map<String, String> evaluate(
       Cluster cluster, Element definition, Resource parent, Node node) {
-    RuleInput input = node == null ? RuleInput.none() : RuleInput.ofNode(node.attributes);
+    RuleInput input = RuleInput.of(node);
     Map<String, String> parameters = new HashMap<>();
     NvSets.merge(cluster, definition, TAG, input, parameters, null);
     for (Resource r = parent; r != null; r = r.parent) {

@@ -66,7 +66,7 @@ public final class ResourceReader {
     if (cluster.resource(id) != null) {
       cluster.error(
           written,
-          "duplicate resource id [" + id + "]; the later resource is ignored",
+          "duplicate resource id '" + id + "'; the later resource is ignored",
           "choose another id");
       return null;
     }
@@ -112,8 +112,7 @@ public final class ResourceReader {
     if (!definition.is("primitive")) {
       return AgentName.NONE;
     }
-    AgentName agent =
-        new AgentName(definition.get("class"), definition.get("provider"), definition.get("type"));
+    AgentName agent = AgentName.of(definition);
     if (agent.agentClass() == null || agent.type() == null) {
       cluster.error(
           definition,
@@ -124,11 +123,11 @@ public final class ResourceReader {
     if (agent.agentClass().equals("ocf") && agent.provider() == null) {
       cluster.error(
           definition,
-          "ocf agent [" + agent.type() + "] has no provider",
+          "ocf agent '" + agent.type() + "' has no provider",
           "set the agent's provider, such as provider=heartbeat");
     }
     if (agent.isFenceDevice()) {
-      cluster.findFenceDevice();
+      cluster.markFencingAvailable();
     }
     return agent;
   }
@@ -137,7 +136,7 @@ public final class ResourceReader {
   private static boolean readOperationsOrChildren(
       Cluster cluster, Resource resource, String number) {
     if (resource instanceof Group group) {
-      return GroupReader.read(cluster, group, number);
+      return readMembers(cluster, group, number);
     }
     if (resource instanceof Clone clone) {
       return CloneReader.createInstances(cluster, clone);
@@ -149,9 +148,25 @@ public final class ResourceReader {
     return true;
   }
 
+  /** Reads the members of a group, and returns false if it has none (CF-47). */
+  private static boolean readMembers(Cluster cluster, Group group, String number) {
+    Element definition = group.config.definition();
+    for (Element child : definition.children("primitive")) {
+      if (read(cluster, child, group, number) instanceof Primitive member) {
+        group.members.add(member);
+      }
+    }
+    if (group.members.isEmpty()) {
+      cluster.error(
+          definition,
+          "the group is ignored because it has no members",
+          "add primitives, or remove the group");
+    }
+    return !group.members.isEmpty();
+  }
+
   /** Unregisters a discarded resource and its descendants. */
   static void forget(Cluster cluster, Resource resource) {
-    cluster.resourcesById.remove(resource.id, resource);
-    resource.children().forEach(child -> forget(cluster, child));
+    resource.subtree().forEach(part -> cluster.resourcesById.remove(part.id, part));
   }
 }

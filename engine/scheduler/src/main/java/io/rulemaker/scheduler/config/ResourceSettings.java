@@ -16,7 +16,6 @@ import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.MultipleActive;
 import io.rulemaker.scheduler.model.Options.QuorumPolicy;
-import io.rulemaker.scheduler.model.Problem.Severity;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.ResourceConfig;
 import io.rulemaker.scheduler.model.Role;
@@ -25,10 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
 
-/**
- * Derives the numeric settings and flags of a resource from its effective meta-attributes (CF-37 to
- * CF-43).
- */
+/** Derives the settings of a resource from its effective meta-attributes (CF-37 to CF-43). */
 final class ResourceSettings {
   private final Cluster cluster;
   private final Element definition;
@@ -60,7 +56,7 @@ final class ResourceSettings {
     boolean remoteNode = agent.isRemoteConnection() && meta.get("container") == null;
     String reconnect =
         remoteNode
-            ? Parameters.generic(cluster, definition, parent).get("reconnect_interval")
+            ? Parameters.evaluate(cluster, definition, parent, null).get("reconnect_interval")
             : null;
     long reconnectIntervalMs = duration("reconnect_interval", reconnect);
     long failureTimeoutMs = duration("failure-timeout", meta.get("failure-timeout"));
@@ -84,7 +80,7 @@ final class ResourceSettings {
         flag("notify", false),
         flag("allow-migrate", remoteNode),
         promotable,
-        !inClone || evaluatedUnique(),
+        !inClone || isUnique(),
         multipleActive(),
         management.managed(),
         management.maintenance(),
@@ -102,32 +98,20 @@ final class ResourceSettings {
     return threshold;
   }
 
-  /**
-   * Returns the value of {@code globally-unique}, which defaults to true if a node may run several
-   * instances (CF-43).
-   */
-  private boolean evaluatedUnique() {
-    String text = meta.get("globally-unique");
-    return text != null
-        ? flag("globally-unique", false)
-        : Integers.parse(meta.get("clone-node-max"), 1) > 1;
+  /** Instances are unique by default if a node may run several of them (CF-43). */
+  private boolean isUnique() {
+    return flag("globally-unique", Integers.parse(meta.get("clone-node-max"), 1) > 1);
   }
 
   private MultipleActive multipleActive() {
-    String text = meta.get("multiple-active");
-    switch (text == null ? "stop_start" : text.toLowerCase(Locale.ROOT)) {
-      case "stop_only":
-        return MultipleActive.STOP_ONLY;
-      case "block":
-        return MultipleActive.BLOCK;
-      case "stop_unexpected":
-        return MultipleActive.STOP_UNEXPECTED;
-      case "stop_start":
-        return MultipleActive.STOP_START;
-      default:
-        invalid("multiple-active", "use stop_start, stop_only, stop_unexpected or block");
-        return MultipleActive.STOP_START;
+    String text = meta.getOrDefault("multiple-active", "stop_start");
+    for (MultipleActive policy : MultipleActive.values()) {
+      if (policy.name().equalsIgnoreCase(text)) {
+        return policy;
+      }
     }
+    invalid("multiple-active", "use stop_start, stop_only, stop_unexpected or block");
+    return MultipleActive.STOP_START;
   }
 
   private Management management() {
@@ -160,8 +144,12 @@ final class ResourceSettings {
     }
     if (text != null
         && needs(required) == ActionPrerequisite.FENCING
-        && !cluster.options().fencingEnabled) {
-      warn("requires [" + text + "] has no effect while fencing is disabled", "enable fencing");
+        && !cluster.options().fencingEnabled
+        && !inherited("requires")) {
+      cluster.warn(
+          definition,
+          "requires '" + text + "' has no effect while fencing is disabled",
+          "enable fencing");
     }
     return required;
   }
@@ -229,30 +217,20 @@ final class ResourceSettings {
   }
 
   private long duration(String name, String text) {
-    if (text == null) {
-      return 0;
-    }
-    if (Durations.interval(text).isEmpty()) {
-      problem(Severity.ERROR, name, text, "use a duration such as 60s");
+    if (text != null && Durations.interval(text).isEmpty()) {
+      invalid(name, text, "use a duration such as 60s");
     }
     return Durations.intervalMs(text);
   }
 
   private void invalid(String name, String remedy) {
-    problem(Severity.ERROR, name, meta.get(name), remedy);
+    invalid(name, meta.get(name), remedy);
   }
 
   /** Reports an invalid value on the resource that sets it, not on those that inherit it. */
-  private void problem(Severity severity, String name, String value, String remedy) {
+  private void invalid(String name, String value, String remedy) {
     if (!inherited(name)) {
-      String text = name + " [" + value + "] is invalid; the default applies";
-      cluster.problem(severity, definition, text, remedy);
-    }
-  }
-
-  private void warn(String message, String remedy) {
-    if (!inherited("requires")) {
-      cluster.warn(definition, message, remedy);
+      cluster.error(definition, name + " '" + value + "' is invalid; the default applies", remedy);
     }
   }
 

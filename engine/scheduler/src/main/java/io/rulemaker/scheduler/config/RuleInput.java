@@ -1,8 +1,8 @@
 package io.rulemaker.scheduler.config;
 
 import io.rulemaker.scheduler.model.AgentName;
+import io.rulemaker.scheduler.model.Node;
 import java.util.List;
-import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /**
@@ -31,8 +31,10 @@ public record RuleInput(
     return new RuleInput(null, null, null, AgentName.NONE, null, null, null);
   }
 
-  /** Returns an input with only the attributes of a node. */
-  public static RuleInput ofNode(Map<String, String> attributes) {
-    return new RuleInput(attributes::get, null, null, AgentName.NONE, null, null, null);
+  /** Returns an input with only the attributes of a node, or without any data if it is null. */
+  static RuleInput of(Node node) {
+    return node == null
+        ? none()
+        : new RuleInput(node.attributes::get, null, null, AgentName.NONE, null, null, null);
   }
 }

@@ -14,19 +14,13 @@ final class TagReader {
     if (section == null) {
       return;
     }
-    for (Element tag : section.children()) {
-      if (!tag.is("tag")) {
-        continue;
-      }
+    for (Element tag : section.children("tag")) {
       if (tag.id() == null) {
         cluster.error(tag, "the tag is ignored because it has no id", "add an id");
         continue;
       }
       List<String> ids = cluster.tags.computeIfAbsent(tag.id(), id -> new ArrayList<>());
-      for (Element reference : tag.children()) {
-        if (!reference.is("obj_ref")) {
-          continue;
-        }
+      for (Element reference : tag.children("obj_ref")) {
         if (reference.id() == null) {
           cluster.error(
               tag, "the obj_ref is ignored because it has no id", "specify a resource id");

@@ -19,13 +19,7 @@ final class TemplateExpansion {
     }
   }
 
-  /**
-   * Returns the effective definition of a resource, which is the element itself if it uses no
-   * template.
-   *
-   * @return the definition, or null if the template is unknown, in which case the resource is
-   *     discarded
-   */
+  /** Returns a definition merged with its template, if any; null if the template is unknown. */
   static Element expand(Cluster cluster, Element resource) {
     String name = resource.get("template");
     if (name == null) {
@@ -35,7 +29,7 @@ final class TemplateExpansion {
     if (template == null) {
       cluster.error(
           resource,
-          "template [" + name + "] does not exist; the resource is ignored",
+          "template '" + name + "' does not exist; the resource is ignored",
           "specify a <template> from the resources section");
       return null;
     }
@@ -49,16 +43,9 @@ final class TemplateExpansion {
     merged.set("id", resource.id());
     Element inherited = operations(cluster, template);
     Element own = operations(cluster, resource);
-    for (Element child : template.children()) {
-      if (!child.is("operations")) {
-        merged.add(child.copy());
-      }
-    }
-    for (Element child : resource.children()) {
-      if (!child.is("operations")) {
-        merged.add(child.copy());
-      }
-    }
+    template.children().forEach(child -> merged.add(child.copy()));
+    resource.children().forEach(child -> merged.add(child.copy()));
+    merged.removeChildren(child -> child.is("operations"));
     if (own != null || inherited != null) {
       merged.add(mergeOperations(cluster, own, inherited));
     }
@@ -71,10 +58,7 @@ final class TemplateExpansion {
     return operations == null ? null : cluster.document.resolve(operations);
   }
 
-  /**
-   * Merges operations. The resource's own override those of the template with the same name and
-   * role.
-   */
+  /** A resource's own operations override those of the template with the same key. */
   private static Element mergeOperations(Cluster cluster, Element own, Element inherited) {
     if (own == null) {
       return inherited.copy();
@@ -96,8 +80,8 @@ final class TemplateExpansion {
   }
 
   /**
-   * Returns the override key of an operation: its name and role. The interval is ignored (trap 6),
-   * and Started, Unpromoted and no role are equivalent.
+   * Returns the override key of an operation: its name and role. The interval is ignored (chapter
+   * 01, trap 6), and Started, Unpromoted and no role are equivalent.
    */
   private static String key(Cluster cluster, Element written) {
     Element op = cluster.document.resolve(written);

@@ -3,6 +3,7 @@ package io.rulemaker.scheduler.config;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Durations;
 import io.rulemaker.scheduler.model.Problem;
+import io.rulemaker.scheduler.model.Problem.Severity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -52,7 +53,7 @@ public final class TimeoutCheck {
   /** Returns only the errors of {@link #problems}, each as one line with its remedy. */
   public static List<String> errors(Element cib, long minMs) {
     return problems(cib, minMs).stream()
-        .filter(problem -> problem.severity() == Problem.Severity.ERROR)
+        .filter(problem -> problem.severity() == Severity.ERROR)
         .map(problem -> problem.message() + "; " + problem.remedy())
         .toList();
   }
@@ -61,8 +62,9 @@ public final class TimeoutCheck {
     String value = properties.value(FailureTimeout.PROPERTY);
     long ms = Durations.intervalMs(value);
     if (value != null && (!FailureTimeout.isValid(ms) || ms < minMs)) {
-      error(
-          "invalid " + FailureTimeout.PROPERTY + " [" + value + "]",
+      report(
+          Severity.ERROR,
+          "invalid " + FailureTimeout.PROPERTY + " '" + value + "'",
           "specify a duration from " + new FailureTimeout(minMs) + " to 10min");
     }
   }
@@ -70,8 +72,9 @@ public final class TimeoutCheck {
   private void watchdogTimeout() {
     String value = watchdog.value();
     if (value != null && !watchdog.isEnabled() && Durations.interval(value).isEmpty()) {
-      error(
-          "invalid " + watchdog.property() + " [" + value + "]",
+      report(
+          Severity.ERROR,
+          "invalid " + watchdog.property() + " '" + value + "'",
           "specify a minimum wait such as 10s, -1 to derive the wait, or 0 to disable watchdog"
               + " fencing");
     }
@@ -85,8 +88,9 @@ public final class TimeoutCheck {
       for (Element pair : set.children("nvpair")) {
         String name = pair.get("name", "");
         if (UNCONDITIONAL.contains(name)) {
-          error(
-              name + " depends on a rule in [" + set.id() + "], so members could disagree on it",
+          report(
+              Severity.ERROR,
+              name + " depends on a rule in '" + set.id() + "', so members could disagree on it",
               "move it to a property set without a rule");
         }
       }
@@ -97,16 +101,17 @@ public final class TimeoutCheck {
     if (!watchdog.isEnabled()) {
       return;
     }
-    String policy = "no-quorum-policy [" + properties.value("no-quorum-policy") + "]";
+    String policy = "no-quorum-policy '" + properties.value("no-quorum-policy") + "'";
     if (watchdog.noQuorumPolicyIs("ignore")) {
-      error(
+      report(
+          Severity.ERROR,
           policy
               + " cannot be combined with watchdog fencing: a partition without quorum would assume"
               + " that the other nodes were reset, and start their resources a second time",
           "set no-quorum-policy=stop, or use fence devices and set " + watchdog.property() + "=0");
     } else if (watchdog.noQuorumPolicyIs("freeze") || watchdog.noQuorumPolicyIs("demote")) {
-      add(
-          Problem.Severity.WARNING,
+      report(
+          Severity.WARNING,
           policy
               + " does not keep resources running with watchdog fencing: a node that runs"
               + " resources without quorum is reset",
@@ -114,11 +119,7 @@ public final class TimeoutCheck {
     }
   }
 
-  private void error(String text, String remedy) {
-    add(Problem.Severity.ERROR, text, remedy);
-  }
-
-  private void add(Problem.Severity severity, String text, String remedy) {
+  private void report(Severity severity, String text, String remedy) {
     problems.add(new Problem(severity, section.toString(), text, remedy));
   }
 }

@@ -3,12 +3,14 @@ package io.rulemaker.scheduler.constraint;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.cib.value.Task;
+import io.rulemaker.scheduler.model.Action;
 import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Colocation;
 import io.rulemaker.scheduler.model.Kind;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
+import io.rulemaker.scheduler.model.Tasks;
 import io.rulemaker.scheduler.request.Orderings;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,12 +26,10 @@ public final class OrderConstraints {
     String then = constraint.get("then");
     if (!sets.isEmpty()) {
       readSets(cluster, constraint, sets);
-    } else if (OrderReferences.namesSeveral(cluster, first)
-        || OrderReferences.namesSeveral(cluster, then)) {
-      List<Element> expanded = new ArrayList<>();
-      expanded.add(asSet(cluster, first, constraint.get("first-action")));
-      expanded.add(asSet(cluster, then, constraint.get("then-action")));
-      readSets(cluster, constraint, expanded);
+    } else if (cluster.isTemplateOrTag(first) || cluster.isTemplateOrTag(then)) {
+      Element firsts = asSet(cluster, first, constraint.get("first-action"));
+      Element thens = asSet(cluster, then, constraint.get("then-action"));
+      readSets(cluster, constraint, List.of(firsts, thens));
     } else {
       readSimple(cluster, constraint, first, then);
     }
@@ -37,8 +37,8 @@ public final class OrderConstraints {
 
   private static void readSimple(
       Cluster cluster, Element constraint, String firstId, String thenId) {
-    List<Resource> firsts = OrderReferences.resolve(cluster, constraint, firstId);
-    List<Resource> thens = OrderReferences.resolve(cluster, constraint, thenId);
+    List<Resource> firsts = resolve(cluster, constraint, firstId);
+    List<Resource> thens = resolve(cluster, constraint, thenId);
     if (firsts == null || thens == null) {
       return;
     }
@@ -46,23 +46,39 @@ public final class OrderConstraints {
     Resource then = thens.get(0);
     Task firstTask = task(constraint, "first-action", Task.START);
     Task thenTask = task(constraint, "then-action", firstTask);
-    OrderingSemantics meaning = OrderingSemantics.of(cluster, constraint);
-    int kinds = meaning.kinds(false, firstTask);
+    OrderingSemantics semantics = OrderingSemantics.of(cluster, constraint);
+    int kinds = semantics.kinds(false, firstTask);
     int minimum = minimum(constraint, first);
     if (minimum > 0) {
-      MinimumRunnableAction enough =
-          MinimumRunnableAction.of(cluster, "clone-one-or-more:" + constraint.id(), minimum);
-      first.children().forEach(instance -> enough.count(instance, firstTask));
-      enough.allow(then, thenTask, kinds | Kind.BLOCK);
+      String key = "clone-one-or-more:" + constraint.id();
+      Action enough = OrderSet.atLeast(cluster, key, minimum, first.children(), firstTask);
+      Orderings.store(cluster, enough, then, thenTask, kinds | Kind.BLOCK);
     } else {
       Orderings.store(cluster, first, firstTask, then, thenTask, kinds);
     }
-    Task firstInverse = InverseTasks.of(firstTask);
-    Task thenInverse = InverseTasks.of(thenTask);
-    if (meaning.symmetric() && firstInverse != null && thenInverse != null) {
-      int inverse = meaning.kinds(true, thenInverse);
+    Task firstInverse = Tasks.inverse(firstTask);
+    Task thenInverse = Tasks.inverse(thenTask);
+    if (semantics.symmetric() && firstInverse != null && thenInverse != null) {
+      int inverse = semantics.kinds(true, thenInverse);
       Orderings.store(cluster, then, thenInverse, first, firstInverse, inverse);
     }
+  }
+
+  /** Resolves a resource, template or tag (OG-10). Reports an error and returns null on failure. */
+  private static List<Resource> resolve(Cluster cluster, Element constraint, String id) {
+    List<Resource> resources = new ArrayList<>();
+    for (String member : cluster.expand(id)) {
+      Resource resource = cluster.named(member);
+      if (resource == null) {
+        cluster.error(
+            constraint,
+            "the ordering is ignored because '" + member + "' is not a resource, tag or template",
+            "configure the resource, or remove the constraint");
+        return null;
+      }
+      resources.add(resource);
+    }
+    return resources;
   }
 
   private static Task task(Element element, String attribute, Task otherwise) {
@@ -70,10 +86,7 @@ public final class OrderConstraints {
     return text == null ? otherwise : Task.of(text);
   }
 
-  /**
-   * Returns how many instances of a clone must be runnable, or 0 if the ordering applies to the
-   * clone as a whole (CL-41).
-   */
+  /** Returns how many instances must be runnable; 0 to order the clone as a whole (CL-41). */
   private static int minimum(Element constraint, Resource first) {
     if (!(first instanceof Clone clone)) {
       return 0;
@@ -94,13 +107,10 @@ public final class OrderConstraints {
     return value;
   }
 
-  /**
-   * Converts one side of a simple constraint to a resource set. Used when either side refers to a
-   * tag or template.
-   */
+  /** Converts one side of a constraint that names a tag or template to a resource set. */
   private static Element asSet(Cluster cluster, String id, String action) {
     Element set = new Element("resource_set").set("id", id).set("action", action);
-    if (OrderReferences.namesSeveral(cluster, id)) {
+    if (cluster.isTemplateOrTag(id)) {
       set.set("sequential", "false");
     }
     set.add(new Element("resource_ref").set("id", id));
@@ -108,7 +118,7 @@ public final class OrderConstraints {
   }
 
   private static void readSets(Cluster cluster, Element constraint, List<Element> elements) {
-    OrderingSemantics meaning = OrderingSemantics.of(cluster, constraint);
+    OrderingSemantics semantics = OrderingSemantics.of(cluster, constraint);
     OrderSet previous = null;
     for (Element element : elements) {
       OrderSet set = readSet(cluster, constraint, element);
@@ -117,7 +127,7 @@ public final class OrderConstraints {
       }
       set.storeInternalOrderings(cluster);
       if (previous != null) {
-        previous.storeBefore(cluster, set, meaning);
+        previous.storeBefore(cluster, set, semantics);
       }
       previous = set;
     }
@@ -126,7 +136,7 @@ public final class OrderConstraints {
   private static OrderSet readSet(Cluster cluster, Element constraint, Element element) {
     List<Resource> members = new ArrayList<>();
     for (Element reference : element.children("resource_ref")) {
-      List<Resource> named = OrderReferences.resolve(cluster, constraint, reference.id());
+      List<Resource> named = resolve(cluster, constraint, reference.id());
       if (named == null) {
         return null;
       }
@@ -147,26 +157,16 @@ public final class OrderConstraints {
    * Orders two resources that must never share a node: one may start on a node only after the other
    * has left it (OG-11).
    */
-  public static void addForAntiColocation(Cluster cluster, Colocation colocation) {
-    storeAntiColocationOrdering(
-        cluster,
-        colocation.dependent(),
-        colocation.dependentRole(),
-        colocation.primary(),
-        colocation.primaryRole());
-    storeAntiColocationOrdering(
-        cluster,
-        colocation.primary(),
-        colocation.primaryRole(),
-        colocation.dependent(),
-        colocation.dependentRole());
+  public static void addForAntiColocation(Cluster cluster, Colocation by) {
+    orderHandover(cluster, by.dependent(), by.dependentRole(), by.primary(), by.primaryRole());
+    orderHandover(cluster, by.primary(), by.primaryRole(), by.dependent(), by.dependentRole());
   }
 
-  private static void storeAntiColocationOrdering(
-      Cluster cluster, Resource leaver, Role left, Resource comer, Role entered) {
+  private static void orderHandover(
+      Cluster cluster, Resource leaving, Role left, Resource entering, Role entered) {
     for (Task leave : leavingTasks(left)) {
       for (Task enter : enteringTasks(entered)) {
-        Orderings.store(cluster, leaver, leave, comer, enter, Kind.ANTI);
+        Orderings.store(cluster, leaving, leave, entering, enter, Kind.ANTI);
       }
     }
   }

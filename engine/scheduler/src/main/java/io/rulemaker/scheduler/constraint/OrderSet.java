@@ -1,9 +1,12 @@
 package io.rulemaker.scheduler.constraint;
 
 import io.rulemaker.cib.value.Task;
+import io.rulemaker.scheduler.model.Action;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Kind;
 import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Tasks;
+import io.rulemaker.scheduler.request.ActionFactory;
 import io.rulemaker.scheduler.request.Orderings;
 import java.util.List;
 
@@ -16,7 +19,7 @@ import java.util.List;
  * @param sequential the attribute as written; null if absent, which counts as true within the set
  *     but as false between sets
  * @param requireAll whether all members are required, rather than any one
- * @param meaning the kind and symmetry of the orderings within the set
+ * @param semantics the kind and symmetry of the orderings within the set
  */
 record OrderSet(
     String id,
@@ -24,11 +27,11 @@ record OrderSet(
     Task action,
     Boolean sequential,
     boolean requireAll,
-    OrderingSemantics meaning) {
+    OrderingSemantics semantics) {
 
   /** Stores the orderings inside this set (OG-8). */
   void storeInternalOrderings(Cluster cluster) {
-    if (meaning.serializes()) {
+    if (semantics.serializes()) {
       storeSerialized(cluster);
     } else if (!Boolean.FALSE.equals(sequential)) {
       storeSequence(cluster);
@@ -36,7 +39,7 @@ record OrderSet(
   }
 
   private void storeSerialized(Cluster cluster) {
-    int kinds = meaning.kinds(false, action);
+    int kinds = semantics.kinds(false, action);
     for (int i = 0; i < members.size(); i++) {
       for (int j = i + 1; j < members.size(); j++) {
         Orderings.store(cluster, members.get(i), action, members.get(j), action, kinds);
@@ -45,15 +48,15 @@ record OrderSet(
   }
 
   private void storeSequence(Cluster cluster) {
-    int forward = meaning.kinds(false, action);
+    int forward = semantics.kinds(false, action);
     for (int i = 1; i < members.size(); i++) {
       Orderings.store(cluster, members.get(i - 1), action, members.get(i), action, forward);
     }
-    Task inverse = InverseTasks.of(action);
-    if (!meaning.symmetric() || inverse == null) {
+    Task inverse = Tasks.inverse(action);
+    if (!semantics.symmetric() || inverse == null) {
       return;
     }
-    int backward = meaning.kinds(true, inverse);
+    int backward = semantics.kinds(true, inverse);
     for (int i = members.size() - 1; i > 0; i--) {
       Orderings.store(cluster, members.get(i), inverse, members.get(i - 1), inverse, backward);
     }
@@ -62,8 +65,8 @@ record OrderSet(
   /** Stores the orderings between this set and the next one (OG-9). */
   void storeBefore(Cluster cluster, OrderSet next, OrderingSemantics constraint) {
     order(cluster, this, action, next, next.action, constraint, false);
-    Task inverse = InverseTasks.of(action);
-    Task nextInverse = InverseTasks.of(next.action);
+    Task inverse = Tasks.inverse(action);
+    Task nextInverse = Tasks.inverse(next.action);
     if (constraint.symmetric() && inverse != null && nextInverse != null) {
       order(cluster, next, nextInverse, this, inverse, constraint, true);
     }
@@ -77,16 +80,17 @@ record OrderSet(
       Task thenAction,
       OrderingSemantics constraint,
       boolean inverse) {
-    // Between sets, the task of the second action determines whether an unrunnable first action
-    // blocks it.
+    // Between sets, the second task determines whether an unrunnable first action blocks it.
     int kinds = constraint.kinds(inverse, thenAction);
-    boolean down = firstAction == Task.STOP || firstAction == Task.DEMOTE;
-    if (!first.requireAll && !down) {
-      orderAnyOf(cluster, first, firstAction, then, thenAction, kinds);
+    if (!first.requireAll && !Tasks.deactivates(firstAction)) {
+      Action any = atLeast(cluster, "one-or-more:" + first.id, 1, first.members, firstAction);
+      for (Resource after : then.members) {
+        Orderings.store(cluster, any, after, thenAction, kinds | Kind.BLOCK);
+      }
       return;
     }
-    for (Resource before : first.counted(inverse)) {
-      for (Resource after : then.counted(!inverse)) {
+    for (Resource before : first.boundary(inverse)) {
+      for (Resource after : then.boundary(!inverse)) {
         Orderings.store(cluster, before, firstAction, after, thenAction, kinds);
       }
     }
@@ -96,22 +100,24 @@ record OrderSet(
    * Returns the members that are ordered against the adjacent set: the first or last member of a
    * sequential set, otherwise all.
    */
-  private List<Resource> counted(boolean fromItsBegin) {
+  private List<Resource> boundary(boolean atStart) {
     if (!Boolean.TRUE.equals(sequential) || members.isEmpty()) {
       return members;
     }
-    return List.of(members.get(fromItsBegin ? 0 : members.size() - 1));
+    return List.of(members.get(atStart ? 0 : members.size() - 1));
   }
 
-  private static void orderAnyOf(
-      Cluster cluster,
-      OrderSet first,
-      Task firstAction,
-      OrderSet then,
-      Task thenAction,
-      int kinds) {
-    MinimumRunnableAction enough = MinimumRunnableAction.of(cluster, "one-or-more:" + first.id, 1);
-    first.members.forEach(member -> enough.count(member, firstAction));
-    then.members.forEach(member -> enough.allow(member, thenAction, kinds | Kind.BLOCK));
+  /**
+   * Creates a pseudo-action that becomes runnable once the task is runnable for a minimum number of
+   * the resources (OG-9, CL-41).
+   */
+  static Action atLeast(
+      Cluster cluster, String key, int minimum, List<? extends Resource> resources, Task task) {
+    Action counter = ActionFactory.pseudo(cluster, key);
+    counter.setMinRunnablePredecessors(minimum);
+    for (Resource resource : resources) {
+      Orderings.store(cluster, resource, task, counter, Kind.MIN | Kind.GRAPH_THEN);
+    }
+    return counter;
   }
 }

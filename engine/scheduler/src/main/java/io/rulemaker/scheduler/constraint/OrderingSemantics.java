@@ -11,13 +11,10 @@ import io.rulemaker.rules.order.Strictness;
 import io.rulemaker.rules.order.SymmetricOrder;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Kind;
-import io.rulemaker.scheduler.request.Actions;
 
 /**
- * The semantics of a configured ordering, which the policies derive from its attributes (OG-4 to
- * OG-6).
+ * The semantics that the policies derive from a configured ordering (OG-4 to OG-6).
  *
- * @param strictness optional, mandatory or serializing
  * @param symmetric whether the inverse actions are ordered too
  */
 record OrderingSemantics(Strictness strictness, boolean symmetric) {
@@ -26,10 +23,7 @@ record OrderingSemantics(Strictness strictness, boolean symmetric) {
     return of(cluster.policies, constraint, constraint.get("symmetrical"));
   }
 
-  /**
-   * Returns the semantics of one resource set. Attributes that the set lacks come from its
-   * constraint.
-   */
+  /** Returns the semantics of a resource set, which inherits attributes from its constraint. */
   static OrderingSemantics ofSet(Cluster cluster, Element constraint, Element set) {
     boolean own = set.has("kind") || set.has("score");
     String symmetrical = set.get("symmetrical", constraint.get("symmetrical"));
@@ -40,17 +34,14 @@ record OrderingSemantics(Strictness strictness, boolean symmetric) {
     OrderSetting setting =
         new OrderSetting(
             source.get("kind"),
-            isZero(source.get("score")),
+            source.get("score", "").matches("[+-]?0+"),
             symmetrical == null ? "unset" : Boolean.toString(Booleans.isTrue(symmetrical)));
     OrderStrictness strictness = policies.answer(Phase.ORDER, setting, OrderStrictness.class);
     boolean symmetric = !policies.ask(Phase.ORDER, setting, SymmetricOrder.class).isEmpty();
     return new OrderingSemantics(strictness.strictness(), symmetric);
   }
 
-  /**
-   * Returns the ordering kinds for the forward or inverse direction, given the task of the first
-   * action (OG-6).
-   */
+  /** Returns the {@link Kind} flags of the forward or the inverse ordering (OG-6). */
   int kinds(boolean inverse, Task firstTask) {
     return switch (strictness) {
       case OPTIONAL -> Kind.ORDER;
@@ -61,9 +52,9 @@ record OrderingSemantics(Strictness strictness, boolean symmetric) {
         } else if (inverse) {
           yield Kind.ORDER | Kind.NEED;
         }
-        yield Actions.isUp(firstTask)
-            ? Kind.ORDER | Kind.FORCE | Kind.BLOCK
-            : Kind.ORDER | Kind.FORCE;
+        boolean activates =
+            firstTask == Task.START || firstTask == Task.PROMOTE || firstTask == Task.MIGRATE_FROM;
+        yield Kind.ORDER | Kind.FORCE | (activates ? Kind.BLOCK : Kind.NONE);
       }
     };
   }
@@ -71,13 +62,5 @@ record OrderingSemantics(Strictness strictness, boolean symmetric) {
   /** Returns whether the ordering only serializes its actions. */
   boolean serializes() {
     return strictness == Strictness.SERIALIZE;
-  }
-
-  private static boolean isZero(String score) {
-    if (score == null) {
-      return false;
-    }
-    String digits = score.startsWith("-") || score.startsWith("+") ? score.substring(1) : score;
-    return !digits.isEmpty() && digits.chars().allMatch(c -> c == '0');
   }
 }

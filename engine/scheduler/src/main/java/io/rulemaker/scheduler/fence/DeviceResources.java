@@ -1,9 +1,9 @@
 package io.rulemaker.scheduler.fence;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.Score;
 import io.rulemaker.scheduler.model.Cluster;
-import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
@@ -20,11 +20,9 @@ public final class DeviceResources {
   /** Returns one primitive for each device, highest priority first; a clone counts once. */
   public static List<Primitive> all(Cluster cluster) {
     Map<String, Primitive> devices = new LinkedHashMap<>();
-    for (Resource resource : cluster.resources) {
-      for (Primitive primitive : resource.primitives()) {
-        if (primitive.config.fenceDevice()) {
-          devices.putIfAbsent(id(primitive), primitive);
-        }
+    for (Primitive primitive : cluster.primitives()) {
+      if (primitive.config.fenceDevice()) {
+        devices.putIfAbsent(id(primitive), primitive);
       }
     }
     List<Primitive> sorted = new ArrayList<>(devices.values());
@@ -49,7 +47,7 @@ public final class DeviceResources {
 
   /** Returns a resource id without a clone's instance number. */
   public static String id(String resource) {
-    return resource.replaceFirst(":\\d+$", "");
+    return InstanceIds.stripInstanceNumber(resource);
   }
 
   /** Returns whether the meta attributes require a device to unfence nodes that join. */
@@ -60,13 +58,10 @@ public final class DeviceResources {
 
   /** Returns the names of the members that may use a device. */
   public static List<String> users(Cluster cluster, Primitive device) {
-    List<String> users = new ArrayList<>();
-    for (Node node : cluster.nodes) {
-      if (!node.remote && isUsableBy(cluster, device, node.name)) {
-        users.add(node.name);
-      }
-    }
-    return users;
+    return cluster.nodes.stream()
+        .filter(node -> !node.remote && isUsableBy(cluster, device, node.name))
+        .map(node -> node.name)
+        .toList();
   }
 
   /** Returns false if a constraint gives the device, its group or its clone a negative score. */

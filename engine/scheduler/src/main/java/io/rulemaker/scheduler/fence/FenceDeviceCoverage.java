@@ -55,7 +55,7 @@ public final class FenceDeviceCoverage {
         : levels.stream().allMatch(level -> obstacle(level, node).isPresent());
   }
 
-  /** Returns whether a node is out of reach only because no single member may run a whole level. */
+  /** Returns whether a node is unfenceable only because no member may use a whole level. */
   public boolean needsSeveralFencers(Node node) {
     return isUnfenceable(node)
         && levels(node).stream()
@@ -63,10 +63,11 @@ public final class FenceDeviceCoverage {
   }
 
   private boolean canFenceAlone(String id, Node node) {
-    return devices().stream()
-        .anyMatch(
-            device ->
-                DeviceResources.id(device).equals(id) && obstacle(List.of(device), node).isEmpty());
+    return device(id).filter(device -> obstacle(List.of(device), node).isEmpty()).isPresent();
+  }
+
+  private Optional<Primitive> device(String id) {
+    return devices().stream().filter(each -> DeviceResources.id(each).equals(id)).findFirst();
   }
 
   /** Returns the remedy for a node that no device can fence. */
@@ -106,21 +107,17 @@ public final class FenceDeviceCoverage {
   private Optional<String> obstacle(FencingLevel level, Node node) {
     List<Primitive> named = new ArrayList<>();
     for (String id : level.devices()) {
-      Optional<Primitive> device =
-          devices().stream().filter(each -> DeviceResources.id(each).equals(id)).findFirst();
+      Optional<Primitive> device = device(id);
       if (device.isEmpty()) {
         return Optional.of(
-            "remove [" + id + "] from level [" + level.index() + "]: it is not a fence device");
+            "remove '" + id + "' from level '" + level.index() + "': it is not a fence device");
       }
       named.add(device.get());
     }
     return obstacle(named, node);
   }
 
-  /**
-   * Returns what must change before the devices can jointly fence a node; empty if they already
-   * can.
-   */
+  /** Returns what must change before the devices can jointly fence a node; empty if nothing. */
   private Optional<String> obstacle(List<Primitive> together, Node node) {
     for (Primitive device : together) {
       Optional<String> own = obstacle(device, node);
@@ -134,32 +131,24 @@ public final class FenceDeviceCoverage {
       return Optional.of(
           "add a power or storage fence device: " + ids + " cannot fence a node by itself");
     }
-    List<String> others =
-        cluster.nodes.stream()
-            .filter(each -> !each.remote && each != node)
-            .map(each -> each.name)
-            .toList();
-    boolean usable =
-        others.isEmpty()
-            || others.stream()
-                .anyMatch(
-                    name -> together.stream().allMatch(device -> usersOf(device).contains(name)));
-    return usable
-        ? Optional.empty()
-        : Optional.of(
-            "change the location constraints of "
-                + ids
-                + ": a member other than the target must be allowed to use "
-                + (ids.size() == 1 ? "it" : "all of them"));
+    List<Node> others = cluster.nodes.stream().filter(n -> !n.remote && n != node).toList();
+    if (others.isEmpty() || others.stream().anyMatch(other -> mayUseAll(other, together))) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "change the location constraints of "
+            + ids
+            + ": a member other than the target must be allowed to use "
+            + (ids.size() == 1 ? "it" : "all of them"));
   }
 
   private Optional<String> obstacle(Primitive device, Node node) {
     String id = DeviceResources.id(device);
     if (!mayReach(device, node)) {
-      return Optional.of("add the node to pcmk_host_list or pcmk_host_map of device [" + id + "]");
+      return Optional.of("add the node to pcmk_host_list or pcmk_host_map of device '" + id + "'");
     }
     if (!DeviceResources.isEnabled(device)) {
-      return Optional.of("set target-role of device [" + id + "] to Started");
+      return Optional.of("set target-role of device '" + id + "' to Started");
     }
     Optional<String> unusable =
         findNonFencingAction(device).or(() -> findInsufficientTimeout(device));
@@ -167,10 +156,10 @@ public final class FenceDeviceCoverage {
       return unusable;
     }
     try {
-      hostMap(device);
+      HostMap.parse(ConfiguredParameter.of(cluster, device, "pcmk_host_map"));
       return Optional.empty();
     } catch (IllegalArgumentException e) {
-      return Optional.of("fix device [" + id + "]: " + e.getMessage());
+      return Optional.of("fix device '" + id + "': " + e.getMessage());
     }
   }
 
@@ -181,8 +170,7 @@ public final class FenceDeviceCoverage {
       String action = ConfiguredParameter.of(cluster, device, setting);
       if (NON_FENCING_ACTIONS.contains(action)) {
         return Optional.of(
-            ("remove %s=%s from device [%s]: it prevents the device from powering the"
-                    + " node off")
+            "remove %s=%s from device '%s': it prevents the device from powering the node off"
                 .formatted(setting, action, DeviceResources.id(device)));
       }
     }
@@ -201,7 +189,7 @@ public final class FenceDeviceCoverage {
     return timeoutMs >= neededMs
         ? Optional.empty()
         : Optional.of(
-            "increase %s of device [%s]: its agent needs at least %d ms, but is killed after %d ms"
+            "increase %s of device '%s': its agent needs at least %d ms, but is killed after %d ms"
                 .formatted(setting, DeviceResources.id(device), neededMs, timeoutMs));
   }
 
@@ -209,8 +197,8 @@ public final class FenceDeviceCoverage {
     return users.computeIfAbsent(device, each -> DeviceResources.users(cluster, each));
   }
 
-  private HostMap hostMap(Primitive device) {
-    return HostMap.parse(ConfiguredParameter.of(cluster, device, "pcmk_host_map"));
+  private boolean mayUseAll(Node member, List<Primitive> together) {
+    return together.stream().allMatch(device -> usersOf(device).contains(member.name));
   }
 
   private boolean mayReach(Primitive device, Node node) {

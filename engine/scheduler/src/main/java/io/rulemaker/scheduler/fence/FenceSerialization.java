@@ -18,7 +18,7 @@ final class FenceSerialization {
   private final List<Action> fencings = new ArrayList<>();
 
   private final List<Action> shutdowns = new ArrayList<>();
-  private Action controllerFencing;
+  private Action controllerAction;
   private boolean controllerShutsDown;
 
   FenceSerialization(Cluster cluster) {
@@ -28,7 +28,7 @@ final class FenceSerialization {
   /** Adds a fencing action; must be called in node order. */
   void fencing(Action fencing) {
     if (fencing.node() == cluster.dc()) {
-      controllerFencing = fencing;
+      controllerAction = fencing;
     } else if (cluster.options().concurrentFencing || fencings.isEmpty()) {
       fencings.add(fencing);
     } else {
@@ -40,7 +40,7 @@ final class FenceSerialization {
   /** Adds a shutdown action; must be called in node order. */
   void shutdown(Action shutdown) {
     if (shutdown.node() == cluster.dc()) {
-      controllerFencing = shutdown;
+      controllerAction = shutdown;
       controllerShutsDown = true;
     } else {
       shutdowns.add(shutdown);
@@ -49,12 +49,12 @@ final class FenceSerialization {
 
   /** Orders the controller's own fencing or shutdown after the others. */
   void finish() {
-    if (controllerFencing == null) {
+    if (controllerAction == null) {
       return;
     }
     if (controllerShutsDown) {
-      shutdowns.forEach(shutdown -> Orderings.link(shutdown, controllerFencing, Kind.ORDER));
+      shutdowns.forEach(shutdown -> Orderings.link(shutdown, controllerAction, Kind.ORDER));
     }
-    fencings.forEach(fencing -> Orderings.link(fencing, controllerFencing, Kind.ORDER));
+    fencings.forEach(fencing -> Orderings.link(fencing, controllerAction, Kind.ORDER));
   }
 }

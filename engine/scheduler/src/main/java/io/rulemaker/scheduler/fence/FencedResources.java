@@ -16,6 +16,7 @@ import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.request.Actions;
 import io.rulemaker.scheduler.request.Orderings;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -25,51 +26,31 @@ import java.util.List;
 final class FencedResources {
   private final Cluster cluster;
 
-  /**
-   * The managed primitives in resource order, each with its actions that require quorum or fencing.
-   */
-  private final List<AffectedResource> concerned = new ArrayList<>();
+  /** The managed primitives in order, each with its actions that require quorum or fencing. */
+  private final List<AffectedResource> affectedResources = new ArrayList<>();
 
-  private record AffectedResource(Primitive resource, List<Action> needy) {}
+  private record AffectedResource(Primitive resource, List<Action> actions) {}
 
   FencedResources(Cluster cluster) {
     this.cluster = cluster;
   }
 
-  /**
-   * Orders the actions of all resources relative to the fencing of a cluster, remote or guest node.
-   */
+  /** Orders the actions of all resources relative to the fencing of any kind of node. */
   void order(Action fencing) {
-    if (concerned.isEmpty()) {
-      collect(cluster.resources);
+    if (affectedResources.isEmpty()) {
+      cluster.primitives().stream().filter(Resource::isManaged).forEach(this::addAffected);
     }
-    for (AffectedResource affected : concerned) {
+    for (AffectedResource affected : affectedResources) {
       orderStarts(affected, fencing);
       markStopsImplied(affected.resource, fencing);
     }
   }
 
-  private void collect(List<? extends Resource> resources) {
-    for (Resource resource : resources) {
-      if (resource instanceof Primitive primitive) {
-        if (primitive.isManaged()) {
-          concerned.add(new AffectedResource(primitive, needy(primitive)));
-        }
-      } else {
-        collect(resource.children());
-      }
-    }
-  }
-
-  private static List<Action> needy(Primitive resource) {
-    List<Action> needy = new ArrayList<>(2);
-    List<Action> all = resource.plan.actions;
-    for (int i = all.size() - 1; i >= 0; i--) {
-      if (needs(all.get(i)) != ActionPrerequisite.NOTHING) {
-        needy.add(all.get(i));
-      }
-    }
-    return needy;
+  private void addAffected(Primitive resource) {
+    List<Action> actions = new ArrayList<>(resource.plan.actions);
+    actions.removeIf(action -> needs(action) == ActionPrerequisite.NOTHING);
+    Collections.reverse(actions);
+    affectedResources.add(new AffectedResource(resource, actions));
   }
 
   /**
@@ -85,29 +66,22 @@ final class FencedResources {
 
   private void orderStarts(AffectedResource affected, Action fencing) {
     Node target = fencing.node();
-    for (Action action : affected.needy) {
-      // An action that requires fencing always waits, so skip the costly per-pair node table
-      // lookup.
-      WaitForFencing wait =
-          needs(action) == ActionPrerequisite.FENCING
-              ? ask(new NeedyAction(true, action.is(Task.START), false, false))
-              : ask(
-                  new NeedyAction(
-                      false,
-                      action.is(Task.START),
-                      affected.resource.placement.allowed().contains(target),
-                      isUnknownOn(affected.resource, target)));
+    for (Action action : affected.actions) {
+      // An action that requires fencing always waits, so skip the costly node lookups.
+      boolean always = needs(action) == ActionPrerequisite.FENCING;
+      NeedyAction situation =
+          new NeedyAction(
+              always,
+              action.is(Task.START),
+              !always && affected.resource.placement.allowed().contains(target),
+              !always && isUnknownOn(affected.resource, target));
+      WaitForFencing wait = cluster.policies.askOne(Phase.FENCE, situation, WaitForFencing.class);
       if (wait != null) {
-        // A guest's launcher starts after the guest is "fenced", even though it brings the guest
-        // up.
+        // GUEST_OK: a guest's launcher starts only after the guest has been fenced.
         int kinds = Kind.ORDER | Kind.GUEST_OK | (wait.blocking() ? Kind.BLOCK : Kind.NONE);
         Orderings.link(fencing, action, kinds);
       }
     }
-  }
-
-  private WaitForFencing ask(NeedyAction situation) {
-    return cluster.policies.askOne(Phase.FENCE, situation, WaitForFencing.class);
   }
 
   /**
@@ -131,8 +105,7 @@ final class FencedResources {
     List<Action> stops = Actions.withTask(resource, Task.STOP, target);
     for (int i = stops.size() - 1; i >= 0; i--) {
       Action stop = stops.get(i);
-      stop.makePseudo();
-      stop.allow();
+      stop.makeRunnablePseudo();
       if (implied) {
         if (!bundled) {
           Orderings.link(fencing, stop, Kind.ORDER);
@@ -143,14 +116,13 @@ final class FencedResources {
         Notifications.createForFencing(cluster, resource, stop, fencing);
       }
     }
-    if (target.online() && !target.unclean() && !resource.hasFailed()) {
+    if (target.isOnlineAndClean() && !resource.hasFailed()) {
       return;
     }
     List<Action> demotes = Actions.withTask(resource, Task.DEMOTE, target);
     for (int i = demotes.size() - 1; i >= 0; i--) {
       Action demote = demotes.get(i);
-      demote.makePseudo();
-      demote.allow();
+      demote.makeRunnablePseudo();
       if (implied && !bundled) {
         Orderings.link(fencing, demote, Kind.ORDER);
       }

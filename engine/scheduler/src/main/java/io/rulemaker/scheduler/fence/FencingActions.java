@@ -1,19 +1,19 @@
 package io.rulemaker.scheduler.fence;
 
+import io.rulemaker.cib.value.Task;
 import io.rulemaker.rules.Phase;
 import io.rulemaker.rules.fence.NodeCondition;
 import io.rulemaker.rules.fence.NodeFate;
 import io.rulemaker.scheduler.model.Action;
 import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Kind;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.request.Actions;
 import io.rulemaker.scheduler.request.FenceRequests;
-import java.util.List;
+import io.rulemaker.scheduler.request.Orderings;
 
-/**
- * Phase 15: creates required fencing, guest pseudo-fencing and node shutdown actions (F-16 to F-22,
- * N-1, AC-49).
- */
+/** Phase 15: creates the fencing and shutdown actions (F-16 to F-22, N-1, AC-49). */
 public final class FencingActions {
   private FencingActions() {}
 
@@ -22,7 +22,10 @@ public final class FencingActions {
     FencedResources resources = new FencedResources(cluster);
     NodeShutdown shutdown = new NodeShutdown(cluster);
     FenceSerialization sequence = new FenceSerialization(cluster);
-    boolean managed = anyManaged(cluster.resources);
+    boolean managed =
+        cluster.resources.stream()
+            .flatMap(top -> top.subtree().stream())
+            .anyMatch(Resource::isManaged);
     for (Node node : cluster.nodes) {
       NodeFate fate =
           cluster.policies.askOne(Phase.FENCE, condition(cluster, node, managed), NodeFate.class);
@@ -30,7 +33,7 @@ public final class FencingActions {
         continue;
       }
       switch (fate.fate()) {
-        case FENCE_WITH_LAUNCHER -> GuestFencing.fence(cluster, node, resources);
+        case FENCE_WITH_LAUNCHER -> resources.order(fenceGuest(cluster, node));
         case FENCE -> {
           Action fencing =
               FenceRequests.operation(cluster, node, null, false, "node is unclean", false);
@@ -44,7 +47,7 @@ public final class FencingActions {
   }
 
   private static NodeCondition condition(Cluster cluster, Node node, boolean managed) {
-    boolean mayNeedIt = node.unclean() || node.resetNeeded();
+    boolean mayNeedFencing = node.unclean() || node.resetNeeded();
     return new NodeCondition(
         node.isGuest(),
         node.isRemoteNode(),
@@ -52,16 +55,29 @@ public final class FencingActions {
         node.unclean(),
         node.resetNeeded(),
         node.shuttingDown(),
-        mayNeedIt && FenceRequests.canFence(cluster, node),
+        mayNeedFencing && FenceRequests.canFence(cluster, node),
         managed);
   }
 
-  private static boolean anyManaged(List<? extends Resource> resources) {
-    for (Resource resource : resources) {
-      if (resource.isManaged() || anyManaged(resource.children())) {
-        return true;
-      }
+  /**
+   * Fences a guest or bundle node. The fencing is a pseudo-action: the actual work is done by
+   * restarting the launcher or by fencing its host (F-22, BR-32).
+   */
+  private static Action fenceGuest(Cluster cluster, Node guest) {
+    Resource launcher = guest.connection().launcher();
+    Action stop = Actions.newest(launcher, Task.STOP, null);
+    String operation = Actions.newest(launcher, Task.START, null) != null ? "reboot" : "off";
+    Action fencing =
+        FenceRequests.operation(cluster, guest, operation, false, "guest is unclean", false);
+    fencing.makeRunnablePseudo();
+    if (stop != null && stop.pseudo()) {
+      Action hostFencing = FenceRequests.operation(cluster, stop.node(), null, false, null, false);
+      Orderings.link(hostFencing, fencing, Kind.FORCE | Kind.BLOCK);
+    } else if (stop != null) {
+      Orderings.link(stop, fencing, Kind.FORCE | Kind.BLOCK);
+    } else {
+      Orderings.link(Actions.newest(guest.connection(), Task.STOP, null), fencing, Kind.ORDER);
     }
-    return false;
+    return fencing;
   }
 }

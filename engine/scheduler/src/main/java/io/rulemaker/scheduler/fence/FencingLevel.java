@@ -3,9 +3,9 @@ package io.rulemaker.scheduler.fence;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Integers;
 import io.rulemaker.cib.value.PosixPattern;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * One level of the fencing topology (L-31): a list of devices that must all succeed.
@@ -35,17 +35,13 @@ public record FencingLevel(
    */
   static FencingLevel read(Element element) {
     int index = (int) Integers.parse(element.get("index")).orElse(0);
-    List<String> devices = new ArrayList<>();
-    for (String device : element.get("devices", "").split(",")) {
-      if (!device.isBlank()) {
-        devices.add(device.strip());
-      }
-    }
+    List<String> devices =
+        Stream.of(element.get("devices", "").split(","))
+            .map(String::strip)
+            .filter(device -> !device.isEmpty())
+            .toList();
     if (index < 1 || index > 9 || devices.isEmpty()) {
-      throw new IllegalArgumentException(
-          "fencing level ["
-              + element.id()
-              + "] is ignored: it requires an index from 1 to 9 and at least one device");
+      throw invalid(element, "it requires an index from 1 to 9 and at least one device");
     }
     if (element.has("target")) {
       return new FencingLevel(Kind.NAME, index, element.get("target"), null, null, devices);
@@ -58,21 +54,20 @@ public record FencingLevel(
       return new FencingLevel(
           Kind.ATTRIBUTE, index, element.get("target-attribute"), value, null, devices);
     }
-    throw new IllegalArgumentException(
-        "fencing level [" + element.id() + "] is ignored: it has no target");
+    throw invalid(element, "it has no target");
   }
 
   private static PosixPattern pattern(Element element) {
-    PosixPattern pattern = PosixPattern.compile(element.get("target-pattern"), true);
+    String text = element.get("target-pattern");
+    PosixPattern pattern = PosixPattern.compile(text, true);
     if (pattern == null) {
-      throw new IllegalArgumentException(
-          "fencing level ["
-              + element.id()
-              + "] is ignored: target-pattern ["
-              + element.get("target-pattern")
-              + "] is not a valid regular expression");
+      throw invalid(element, "target-pattern '" + text + "' is not a valid regular expression");
     }
     return pattern;
+  }
+
+  private static IllegalArgumentException invalid(Element level, String why) {
+    return new IllegalArgumentException("fencing level '" + level.id() + "' is ignored: " + why);
   }
 
   /** Returns whether the level applies to a node with these attributes. */

@@ -27,7 +27,7 @@ public record HostMap(Map<String, List<String>> ports) {
       int separator = entry.replace('=', ':').indexOf(':');
       if (separator <= 0 || separator == entry.length() - 1) {
         throw new IllegalArgumentException(
-            "pcmk_host_map entry [" + entry + "] has no port; expected NODE:PORT;NODE2:PORT2");
+            "pcmk_host_map entry '" + entry + "' has no port; expected NODE:PORT;NODE2:PORT2");
       }
       List<String> list =
           ports.computeIfAbsent(entry.substring(0, separator), k -> new ArrayList<>());

@@ -19,10 +19,7 @@ import java.util.Map;
 final class NodeShutdown {
   private final Cluster cluster;
 
-  /**
-   * Stop actions by node, oldest first. Built once, because all nodes may shut down at the same
-   * time.
-   */
+  /** The stops by node, oldest first. Built once, because all nodes may shut down together. */
   private Map<Node, List<Action>> stops;
 
   NodeShutdown(Cluster cluster) {
@@ -32,13 +29,13 @@ final class NodeShutdown {
   /** Creates the shutdown action for a node and orders it after the stops on that node. */
   Action of(Node node) {
     Action shutdown =
-        cluster.newAction("do_shutdown-" + node.name, null, Task.DO_SHUTDOWN.toString(), node);
+        cluster.newAction("do_shutdown-" + node.name, Task.DO_SHUTDOWN.toString(), node);
     shutdown.require();
     shutdown.meta.put("op_no_wait", "true");
     List<Action> there = stopsOn(node);
     for (int i = there.size() - 1; i >= 0; i--) {
       Action stop = there.get(i);
-      if (holds(stop)) {
+      if (delaysShutdown(stop)) {
         stop.require();
         Orderings.store(cluster, stop, shutdown, Kind.ORDER | Kind.BLOCK);
       }
@@ -46,7 +43,7 @@ final class NodeShutdown {
     return shutdown;
   }
 
-  private boolean holds(Action stop) {
+  private boolean delaysShutdown(Action stop) {
     Resource resource = stop.resource;
     LeavingStop situation =
         new LeavingStop(

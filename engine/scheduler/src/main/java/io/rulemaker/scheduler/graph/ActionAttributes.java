@@ -7,10 +7,10 @@ import io.rulemaker.scheduler.model.Action;
 import io.rulemaker.scheduler.model.Bundle;
 import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
-import io.rulemaker.scheduler.model.CurrentNode;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Tasks;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -32,10 +32,8 @@ public final class ActionAttributes {
     if (action.resource instanceof Primitive primitive) {
       Parameters.of(cluster, primitive, action.node()).forEach(parameters::putIfAbsent);
       BundleAddress.resolve(primitive, parameters);
-      String address = Bundle.addressOf(primitive);
-      if (address != null) {
-        parameters.put("pcmk_external_ip", address);
-      }
+      Bundle bundle = primitive.enclosingBundle();
+      put(parameters, "pcmk_external_ip", bundle == null ? null : bundle.addressOf(primitive));
     }
     parameters.put("crm_feature_set", FEATURE_SET);
     return parameters;
@@ -76,19 +74,19 @@ public final class ActionAttributes {
 
   private static void addHierarchyAttributes(Resource resource, Map<String, String> into) {
     if (resource instanceof Primitive primitive) {
-      put(into, "clone", ActionRecords.instanceNumber(primitive));
+      put(into, "clone", primitive.enclosingClone() == null ? null : primitive.number());
       put(into, "remote_node", primitive.config.meta("remote-node"));
       put(into, "container", containerOf(primitive));
     } else if (resource instanceof Clone clone) {
-      put(into, "globally_unique", Boolean.toString(clone.isUnique()));
-      put(into, "notify", Boolean.toString(clone.notifies()));
-      put(into, "clone_max", Integer.toString(clone.settings.max()));
-      put(into, "clone_node_max", Integer.toString(clone.settings.nodeMax()));
+      put(into, "globally_unique", clone.isUnique());
+      put(into, "notify", clone.notifies());
+      put(into, "clone_max", clone.settings.max());
+      put(into, "clone_node_max", clone.settings.nodeMax());
       if (clone.config.promotable()) {
-        put(into, "promoted_max", Integer.toString(clone.settings.promotedMax()));
-        put(into, "promoted_node_max", Integer.toString(clone.settings.promotedNodeMax()));
-        put(into, "master_max", Integer.toString(clone.settings.promotedMax()));
-        put(into, "master_node_max", Integer.toString(clone.settings.promotedNodeMax()));
+        put(into, "promoted_max", clone.settings.promotedMax());
+        put(into, "promoted_node_max", clone.settings.promotedNodeMax());
+        put(into, "master_max", clone.settings.promotedMax());
+        put(into, "master_node_max", clone.settings.promotedNodeMax());
       }
     }
   }
@@ -104,31 +102,28 @@ public final class ActionAttributes {
 
   private static void addGuest(Action action, Map<String, String> into) {
     Node host = physicalHost(action);
-    if (host == null) {
-      return;
+    if (host != null) {
+      String target = action.resource.config.meta("container-attribute-target");
+      put(into, "container_attribute_target", target);
+      put(into, "physical_host", host.name);
     }
-    put(
-        into,
-        "container_attribute_target",
-        action.resource.config.meta("container-attribute-target"));
-    put(into, "physical_host", host.name);
   }
 
   /** Returns the node that hosts a guest at the time the action is executed (BR-42). */
   private static Node physicalHost(Action action) {
     Resource container = action.node().connection().launcher();
-    boolean isNotification = action.is(Task.NOTIFY) || action.is(Task.NOTIFIED);
+    boolean isNotification = Tasks.isNotification(action.task());
     Task task = isNotification ? Task.of(action.meta.get("notify_operation")) : action.task();
     return switch (task) {
-      case STOP, STOPPED, DEMOTE, DEMOTED -> CurrentNode.of(container);
+      case STOP, STOPPED, DEMOTE, DEMOTED -> container.currentNode();
       case START, RUNNING, MONITOR, PROMOTE, PROMOTED -> container.placement.assigned();
       default -> null;
     };
   }
 
-  private static void put(Map<String, String> into, String name, String value) {
+  private static void put(Map<String, String> into, String name, Object value) {
     if (value != null) {
-      into.put(name, value);
+      into.put(name, value.toString());
     }
   }
 }

@@ -1,13 +1,15 @@
 package io.rulemaker.scheduler.graph;
 
+import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.scheduler.act.RemoteConnections;
 import io.rulemaker.scheduler.model.Action;
+import io.rulemaker.scheduler.model.ActionKey;
+import io.rulemaker.scheduler.model.AgentName;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Lock;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
-import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.transition.ActionHead;
 import io.rulemaker.scheduler.transition.GraphAction;
 
@@ -64,10 +66,7 @@ final class ActionRecords {
     };
   }
 
-  /**
-   * Returns whether an action's record includes its node. Pseudo-actions have no node, except for
-   * guest fencing.
-   */
+  /** Returns whether a record names its node; pseudo-actions do only for a guest's fencing. */
   static boolean includesNode(Action action) {
     return action.node() != null && (!action.pseudo() || action.is(Task.STONITH));
   }
@@ -78,32 +77,23 @@ final class ActionRecords {
         : RemoteConnections.router(action);
   }
 
-  /**
-   * Returns the action key based on the instance's name in the operation history, or null if it has
-   * no separate name there.
-   */
+  /** Returns the key with the instance's name in the history; null if that name is its id. */
   static String historyKey(Action action) {
     String name = action.resource == null ? null : action.resource.seen.historyName();
     if (name == null) {
       return null;
     }
     if (action.is(Task.NOTIFY)) {
-      return name
-          + "_"
-          + action.meta.get("notify_type")
-          + "_notify_"
-          + action.meta.get("notify_operation")
-          + "_0";
+      String task =
+          action.meta.get("notify_type") + "_notify_" + action.meta.get("notify_operation");
+      return ActionKey.text(name, task, 0);
     }
     String operation = action.is(Task.CANCEL) ? action.meta.get("operation") : action.operation();
     String interval = action.meta.get("interval");
     return name + "_" + operation + "_" + (interval == null ? "0" : interval);
   }
 
-  /**
-   * Returns the node that the action's resource is locked to, or null if there is no lock to pass
-   * to the executor.
-   */
+  /** Returns the node of the shutdown lock to pass to the executor, or null if there is none. */
   private static Node lockedTo(Action action) {
     Lock lock = action.resource.placement.lock();
     return lock == null || (lock.node().shuttingDown() && !action.is(Task.STOP))
@@ -119,25 +109,10 @@ final class ActionRecords {
       id = history;
       longId = resource.id;
     } else if (!resource.isUnique() && resource.enclosingClone() != null) {
-      id = withoutInstanceNumber(resource.id);
+      id = InstanceIds.stripInstanceNumber(resource.id);
       longId = history != null && !history.equals(id) ? history : resource.id;
     }
-    return new GraphAction.Instance(
-        id,
-        longId,
-        resource.config.agent().agentClass(),
-        resource.config.agent().provider(),
-        resource.config.agent().type());
-  }
-
-  private static String withoutInstanceNumber(String id) {
-    int colon = id.lastIndexOf(':');
-    return colon < 0 ? id : id.substring(0, colon);
-  }
-
-  /** Returns the instance number of a clone instance or of one of its members, or null if none. */
-  static String instanceNumber(Resource resource) {
-    int colon = resource.id.lastIndexOf(':');
-    return colon < 0 || resource.enclosingClone() == null ? null : resource.id.substring(colon + 1);
+    AgentName agent = resource.config.agent();
+    return new GraphAction.Instance(id, longId, agent.agentClass(), agent.provider(), agent.type());
   }
 }

@@ -3,7 +3,6 @@ package io.rulemaker.scheduler.graph;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.scheduler.model.Action;
 import io.rulemaker.scheduler.model.Cluster;
-import io.rulemaker.scheduler.model.Link;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import java.util.ArrayList;
@@ -41,10 +40,7 @@ final class AffectedNodes {
     return downed;
   }
 
-  /**
-   * Returns the remote node taken down by stopping its connection; empty if the connection is only
-   * migrating.
-   */
+  /** Returns the remote node whose connection stops; empty if the connection only migrates. */
   private static List<String> disconnected(Action action) {
     boolean disconnects =
         !action.pseudo()
@@ -55,12 +51,8 @@ final class AffectedNodes {
   }
 
   private static boolean isCausedByMigration(Action stop) {
-    for (Link input : stop.inputs) {
-      if (input.other.resource == stop.resource && input.other.is(Task.MIGRATE_FROM)) {
-        return true;
-      }
-    }
-    return false;
+    return stop.inputs.stream()
+        .anyMatch(link -> link.other.resource == stop.resource && link.other.is(Task.MIGRATE_FROM));
   }
 
   /** Returns the maintenance changes of remote nodes that an action carries, by node id. */

@@ -2,10 +2,12 @@ package io.rulemaker.scheduler.graph;
 
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.scheduler.model.Action;
+import io.rulemaker.scheduler.model.ActionKey;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Kind;
 import io.rulemaker.scheduler.model.Link;
 import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Tasks;
 import java.util.List;
 
 /** Writes the actions of a decision as a DOT graph (OG-46, SO-41, SO-42). */
@@ -105,13 +107,10 @@ public final class DotWriter {
   }
 
   private static String historyKey(Action action) {
-    if (action.is(Task.NOTIFY) || action.is(Task.NOTIFIED)) {
-      return action.resource.seen.historyName()
-          + "_"
-          + action.meta.get("notify_key_type")
-          + "_notify_"
-          + action.meta.get("notify_key_operation")
-          + "_0";
+    if (Tasks.isNotification(action.task())) {
+      String task =
+          action.meta.get("notify_key_type") + "_notify_" + action.meta.get("notify_key_operation");
+      return ActionKey.text(action.resource.seen.historyName(), task, 0);
     }
     return ActionRecords.historyKey(action);
   }

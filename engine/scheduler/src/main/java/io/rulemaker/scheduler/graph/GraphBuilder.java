@@ -1,33 +1,38 @@
 package io.rulemaker.scheduler.graph;
 
+import io.rulemaker.cib.value.Score;
 import io.rulemaker.scheduler.model.Action;
 import io.rulemaker.scheduler.model.Bundle;
 import io.rulemaker.scheduler.model.Bundle.Replica;
 import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Group;
+import io.rulemaker.scheduler.model.Link;
 import io.rulemaker.scheduler.model.Options;
 import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.transition.ActionHead;
 import io.rulemaker.scheduler.transition.TransitionGraph;
 import io.rulemaker.scheduler.transition.TransitionGraph.Synapse;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.Consumer;
 
 /** Converts a finished plan into a transition graph without modifying the plan (OG-38 to OG-45). */
 public final class GraphBuilder {
-  private final Cluster cluster;
-  private final SynapseCollector synapses;
+  private final Consumer<Synapse> synapses;
+  private final ActionRecords records;
+  private final BitSet added = new BitSet();
 
   private GraphBuilder(Cluster cluster, Consumer<Synapse> synapses) {
-    this.cluster = cluster;
-    this.synapses = new SynapseCollector(cluster, synapses);
+    this.synapses = synapses;
+    this.records = new ActionRecords(cluster);
   }
 
   /** Builds the graph. */
   public static TransitionGraph build(Cluster cluster) {
-    TransitionGraph.Options options = options(cluster);
     List<Synapse> synapses = new ArrayList<>();
-    new GraphBuilder(cluster, synapses::add).build();
+    TransitionGraph.Options options = build(cluster, synapses::add).options();
     return new TransitionGraph(options, synapses);
   }
 
@@ -39,7 +44,9 @@ public final class GraphBuilder {
    */
   public static TransitionGraph build(Cluster cluster, Consumer<Synapse> synapses) {
     TransitionGraph.Options options = options(cluster);
-    new GraphBuilder(cluster, synapses).build();
+    GraphBuilder builder = new GraphBuilder(cluster, synapses);
+    cluster.resources.forEach(builder::add);
+    builder.addAll(cluster.actions);
     return new TransitionGraph(options, List.of());
   }
 
@@ -52,11 +59,6 @@ public final class GraphBuilder {
         options.batchLimit,
         Math.max(0, options.migrationLimit),
         cluster.recheckAt());
-  }
-
-  private void build() {
-    cluster.resources.forEach(this::add);
-    addAll(cluster.actions);
   }
 
   /** Adds the actions of a resource and its descendants, in the order defined by OG-41. */
@@ -72,28 +74,46 @@ public final class GraphBuilder {
     }
   }
 
-  /**
-   * Adds the actions of a bundle's children. The bundle's own actions are added last, together with
-   * the node actions (BR-23).
-   */
+  /** A bundle's own actions are added last, together with the node actions (BR-23). */
   private void addBundle(Bundle bundle) {
     if (bundle.inner() != null) {
       add(bundle.inner());
     }
     for (Replica replica : bundle.replicas) {
-      if (replica.address() != null) {
-        add(replica.address());
-      }
-      add(replica.container());
-      if (replica.connection() != null) {
-        add(replica.connection());
-      }
+      replica.parts().forEach(this::add);
     }
   }
 
   private void addAll(List<Action> actions) {
     for (int i = actions.size() - 1; i >= 0; i--) {
-      synapses.add(actions.get(i));
+      add(actions.get(i));
     }
+  }
+
+  /** Adds an action if it belongs in the graph and has not been added yet (OG-43). */
+  private void add(Action action) {
+    if (!action.inGraph() || added.get(action.id)) {
+      return;
+    }
+    added.set(action.id);
+    int priority = action.resource == null ? 0 : Math.max(0, action.resource.priority());
+    if (hasTopPriority(action)) {
+      priority = Score.INFINITY;
+    }
+    List<ActionHead> inputs = new ArrayList<>();
+    for (Link link : action.inputs) {
+      if (link.inGraph()) {
+        inputs.add(ActionRecords.head(link.other));
+      }
+    }
+    synapses.accept(new Synapse(priority, records.full(action), inputs));
+  }
+
+  /** Completion events of clones and bundles, and post-notifications, have top priority. */
+  private static boolean hasTopPriority(Action action) {
+    return switch (action.task()) {
+      case RUNNING, STOPPED, PROMOTED, DEMOTED -> !(action.resource instanceof Group);
+      default -> "post".equals(action.meta.get("notify_type"));
+    };
   }
 }

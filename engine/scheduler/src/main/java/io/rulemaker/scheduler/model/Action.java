@@ -9,6 +9,9 @@ import java.util.function.Supplier;
 
 /** An operation to execute, or an anchor for orderings (chapter 06 §2). */
 public final class Action {
+  /** Outputs are indexed from this count on, because a fencing may precede every action. */
+  private static final int OUTPUT_INDEX_THRESHOLD = 16;
+
   /** The sequence number in creation order, starting at 1. */
   public final int id;
 
@@ -34,24 +37,17 @@ public final class Action {
   private int minRunnablePredecessors;
   private String reason;
   private Map<String, String> parameters;
+  private Map<Action, Integer> outputIndex;
 
   /** Meta-attributes of the operation, printed as {@code CRM_meta_*}. */
   public final CopyOnWriteSortedMap meta = new CopyOnWriteSortedMap();
 
-  /**
-   * The links to this action's predecessors, oldest first. The rules of chapter 07 traverse them in
-   * reverse.
-   */
+  /** The links to predecessors, oldest first. The rules of chapter 07 traverse them in reverse. */
   public final List<Link> inputs = new ArrayList<>();
 
   /** The links to this action's successors, oldest first. */
   public final List<Link> outputs = new ArrayList<>();
 
-  /**
-   * Creates an action.
-   *
-   * @param operation the name of its task
-   */
   Action(int id, String key, Resource resource, String operation, long intervalMs, Node node) {
     this.id = id;
     this.key = key;
@@ -62,22 +58,10 @@ public final class Action {
     this.node = node;
   }
 
-  /**
-   * The number of outputs at which they get indexed; a fencing may precede every action in a
-   * cluster.
-   */
-  private static final int OUTPUT_INDEX_THRESHOLD = 16;
-
-  private Map<Action, int[]> outputIndex;
-
-  /**
-   * Returns the union of the kinds of all output links to an action, or {@link Kind#NONE} if there
-   * are none (OG-3).
-   */
+  /** Returns the combined kinds of all links to an action, or {@link Kind#NONE} (OG-3). */
   public int outputKinds(Action then) {
     if (outputIndex != null) {
-      int[] known = outputIndex.get(then);
-      return known == null ? Kind.NONE : known[0];
+      return outputIndex.getOrDefault(then, Kind.NONE);
     }
     int kinds = Kind.NONE;
     for (Link link : outputs) {
@@ -101,7 +85,7 @@ public final class Action {
   }
 
   private void index(Link link) {
-    outputIndex.computeIfAbsent(link.other, key -> new int[1])[0] |= link.kinds();
+    outputIndex.merge(link.other, link.kinds(), (a, b) -> a | b);
   }
 
   /** Returns the task. A recurring operation may be turned into its own cancellation. */
@@ -133,17 +117,14 @@ public final class Action {
     required = true;
   }
 
-  /** Marks the action as required if the condition holds. */
   public void requireIf(boolean condition) {
     required |= condition;
   }
 
-  /** Marks the action as optional. */
   public void makeOptional() {
     required = false;
   }
 
-  /** Returns whether the action can be executed. */
   public boolean runnable() {
     return runnable;
   }
@@ -164,6 +145,11 @@ public final class Action {
 
   public void makePseudo() {
     pseudo = true;
+  }
+
+  public void makeRunnablePseudo() {
+    pseudo = true;
+    runnable = true;
   }
 
   /** Turns a pseudo-action into one that is actually executed. */
@@ -207,7 +193,6 @@ public final class Action {
     return reissued;
   }
 
-  /** Marks an active recurring operation to be reissued. */
   public void reissue() {
     reissued = true;
   }
@@ -217,7 +202,6 @@ public final class Action {
     return minRunnablePredecessors;
   }
 
-  /** Sets how many predecessors must be runnable for this action to be runnable (kind MIN). */
   public void setMinRunnablePredecessors(int minimum) {
     minRunnablePredecessors = minimum;
   }
@@ -258,9 +242,13 @@ public final class Action {
     parameters = parameters == null ? evaluation.get() : parameters;
   }
 
-  /** Returns whether the action has the given task. */
   public boolean is(Task wanted) {
     return task == wanted;
+  }
+
+  /** Returns whether the action belongs to a group, clone or bundle. */
+  public boolean isCollective() {
+    return resource != null && resource.isCollective();
   }
 
   /** Returns the name of the task as passed to agents. */

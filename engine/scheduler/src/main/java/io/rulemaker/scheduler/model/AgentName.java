@@ -1,5 +1,7 @@
 package io.rulemaker.scheduler.model;
 
+import io.rulemaker.cib.Element;
+
 /**
  * An agent as named in a configuration or an operation history; omitted parts are null.
  *
@@ -11,7 +13,11 @@ public record AgentName(String agentClass, String provider, String type) {
   /** The empty agent name, used by collectives. */
   public static final AgentName NONE = new AgentName(null, null, null);
 
-  /** Returns whether this is a fence agent. */
+  /** Reads the agent of a {@code <primitive>} or an {@code <lrm_resource>}. */
+  public static AgentName of(Element xml) {
+    return new AgentName(xml.get("class"), xml.get("provider"), xml.get("type"));
+  }
+
   public boolean isFenceDevice() {
     return "stonith".equalsIgnoreCase(agentClass);
   }

@@ -2,6 +2,8 @@ package io.rulemaker.scheduler.model;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /** A set of container replicas, each running an instance of one primitive (chapter 05). */
 public final class Bundle extends Resource {
@@ -23,9 +25,17 @@ public final class Bundle extends Resource {
       Primitive connection,
       Primitive instance,
       Node node,
-      String ipAddress) {}
+      String ipAddress) {
+    /** Returns the address, container and connection, in start order, as far as they exist. */
+    public List<Primitive> parts() {
+      return existing(address, container, connection);
+    }
+  }
 
   public final List<Replica> replicas = new ArrayList<>();
+
+  /** The containers in their current order, which placement changes by sorting. */
+  public final List<Primitive> containers = new ArrayList<>();
 
   private Settings settings;
   private Clone inner;
@@ -53,21 +63,12 @@ public final class Bundle extends Resource {
     inner = clone;
   }
 
-  /**
-   * Returns the container, address and connection of each replica in turn, then the inner clone
-   * (BR-8).
-   */
+  /** Returns each replica's container, address and connection, then the inner clone (BR-8). */
   @Override
   public List<Resource> children() {
     List<Resource> list = new ArrayList<>();
     for (Replica replica : replicas) {
-      list.add(replica.container());
-      if (replica.address() != null) {
-        list.add(replica.address());
-      }
-      if (replica.connection() != null) {
-        list.add(replica.connection());
-      }
+      list.addAll(existing(replica.container(), replica.address(), replica.connection()));
     }
     if (inner != null) {
       list.add(inner);
@@ -75,33 +76,28 @@ public final class Bundle extends Resource {
     return list;
   }
 
-  /** The containers in their current order; clone-like placement sorts this list. */
-  public final List<Primitive> containers = new ArrayList<>();
+  private static List<Primitive> existing(Primitive... parts) {
+    return Stream.of(parts).filter(Objects::nonNull).toList();
+  }
 
-  /**
-   * Returns the replica that a container, address, connection or inner instance belongs to, or
-   * null.
-   */
-  public Replica replicaOf(Resource part) {
+  /** Returns the inner instance that runs in a container; null for any other resource. */
+  public Primitive instanceIn(Resource container) {
     for (Replica replica : replicas) {
-      if (replica.container() == part
-          || replica.address() == part
-          || replica.connection() == part
-          || replica.instance() == part) {
-        return replica;
+      if (replica.container() == container) {
+        return replica.instance();
       }
     }
     return null;
   }
 
-  /**
-   * Returns the IP address of a bundle's inner instance, or null if the primitive is not such an
-   * instance or has no address.
-   */
-  public static String addressOf(Primitive instance) {
-    Bundle bundle = instance.enclosingBundle();
-    Replica replica = bundle == null ? null : bundle.replicaOf(instance);
-    return replica == null || replica.instance() != instance ? null : replica.ipAddress();
+  /** Returns the IP address of an inner instance; null if it has none or is another part. */
+  public String addressOf(Primitive instance) {
+    for (Replica replica : replicas) {
+      if (replica.instance() == instance) {
+        return replica.ipAddress();
+      }
+    }
+    return null;
   }
 
   /** Returns the replica that provides the given bundle node, or null. */

@@ -2,14 +2,12 @@ package io.rulemaker.scheduler.model;
 
 import io.rulemaker.cib.Element;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /** Several instances of one primitive or group (chapter 04). */
 public final class Clone extends Resource {
-  /**
-   * The instances in their current order. The order is significant, and placement re-sorts them (CL
-   * trap 2).
-   */
+  /** The instances. Their order matters, and placement sorts them (chapter 04, trap 2). */
   public final List<Resource> instances = new ArrayList<>();
 
   public final Settings settings;
@@ -46,13 +44,15 @@ public final class Clone extends Resource {
     return instances;
   }
 
-  /**
-   * Returns whether notifications are enabled. The clone in a bundle inherits this from its inner
-   * primitive.
-   */
+  /** The clone in a bundle inherits this setting from its inner primitive. */
   @Override
   public boolean notifies() {
     return config.notifies()
         || parent instanceof Bundle && !instances.isEmpty() && instances.get(0).notifies();
+  }
+
+  /** Sorts the instances by their number. */
+  public void sortInstances() {
+    instances.sort(Comparator.comparingInt(Resource::number));
   }
 }

@@ -3,7 +3,6 @@ package io.rulemaker.scheduler.model;
 import io.rulemaker.cib.CibDocument;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Booleans;
-import io.rulemaker.cib.value.Task;
 import io.rulemaker.rules.Conclusions;
 import io.rulemaker.rules.Derivation;
 import io.rulemaker.rules.PolicySet;
@@ -18,12 +17,11 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
 
-/**
- * The working set of one scheduler run: all inputs that were read and all results being computed.
- */
+/** The working set of one scheduler run: its inputs and the results computed so far. */
 public final class Cluster {
   /** The {@code <cib>} root element, upgraded to the current schema. */
   public final Element cib;
@@ -31,7 +29,7 @@ public final class Cluster {
   /** The sections of the CIB and the targets of its references. */
   public final CibDocument document;
 
-  /** The current time, in seconds since the Unix epoch. */
+  /** The current time, in epoch seconds. */
   public final long now;
 
   /**
@@ -40,7 +38,6 @@ public final class Cluster {
    */
   public final ZoneId zone;
 
-  /** The active policies. */
   public final PolicySet policies;
 
   /** The conclusions of the user policies; empty if there are none. */
@@ -49,10 +46,7 @@ public final class Cluster {
   /** The conclusions of the built-in placement rules. */
   public final Conclusions placeConclusions = new Conclusions();
 
-  /**
-   * The derivation of each conclusion drawn by a built-in rule that the user changed, keyed by
-   * identity.
-   */
+  /** The derivations of the conclusions of built-in rules that the user changed. */
   public final Map<Object, Derivation> changedRules = new IdentityHashMap<>();
 
   /** The {@code on-fail} values set by user policies, keyed by {@code resource/operation}. */
@@ -96,7 +90,7 @@ public final class Cluster {
   /** Stored orderings in creation order. */
   public final List<Ordering> orderings = Collections.unmodifiableList(orderingList);
 
-  /** All actions, oldest first. */
+  /** All actions, oldest first. AC-2 lists them newest first, so phases read them in reverse. */
   public final List<Action> actions = Collections.unmodifiableList(actionList);
 
   /** Failed operations to be shown (ST-32). */
@@ -109,26 +103,21 @@ public final class Cluster {
   public final List<Problem> problems = new ArrayList<>();
 
   private final Set<Problem> knownProblems = new HashSet<>();
+  private final Set<Map.Entry<String, Node>> listedFailures = new HashSet<>();
   private Options options = Options.DEFAULT;
   private QuorumPolicy noQuorumPolicy = QuorumPolicy.STOP;
   private boolean fencingAvailable;
   private boolean unfencingInUse;
   private long recheckAt = Long.MAX_VALUE;
   private Map<String, Clone> clonesByHistoryName;
-  private final Map<String, List<Action>> nodeActions = new HashMap<>();
+  private final Map<String, Action> actionsWithoutResource = new HashMap<>();
   private final Map<Class<?>, Object> parts = new HashMap<>();
 
   public Cluster(Element cib, long now, PolicySet policies) {
     this(cib, now, policies, PlacementRecorder.NONE);
   }
 
-  /**
-   * Creates an empty working set.
-   *
-   * @param cib the configuration and status, upgraded to the current schema
-   * @param now the current time, in seconds since the Unix epoch
-   * @param recorder receives the placement reasons
-   */
+  /** Creates an empty working set. The parameters are described at the fields. */
   public Cluster(Element cib, long now, PolicySet policies, PlacementRecorder recorder) {
     this.cib = cib;
     this.document = new CibDocument(cib);
@@ -164,7 +153,7 @@ public final class Cluster {
     return fencingAvailable;
   }
 
-  public void findFenceDevice() {
+  public void markFencingAvailable() {
     fencingAvailable = true;
   }
 
@@ -206,21 +195,56 @@ public final class Cluster {
     }
     if (clonesByHistoryName == null) {
       clonesByHistoryName = new HashMap<>();
-      for (Resource resource : resources) {
-        for (Primitive primitive : resource.primitives()) {
-          Clone clone = primitive.enclosingClone();
-          if (clone != null && primitive.seen.historyName() != null) {
-            clonesByHistoryName.putIfAbsent(primitive.seen.historyName(), clone);
-          }
+      for (Primitive primitive : primitives()) {
+        Clone clone = primitive.enclosingClone();
+        if (clone != null && primitive.seen.historyName() != null) {
+          clonesByHistoryName.putIfAbsent(primitive.seen.historyName(), clone);
         }
       }
     }
     return clonesByHistoryName.get(id);
   }
 
-  /** Returns the primitives of all resources, in order. */
+  /** Returns whether an id in a constraint refers to a template or a tag, not a resource. */
+  public boolean isTemplateOrTag(String id) {
+    return id != null && named(id) == null && (templates.containsKey(id) || tags.containsKey(id));
+  }
+
+  /** Returns the member ids of a template or tag in order, or otherwise the id itself (CF-60). */
+  public List<String> expand(String id) {
+    return isTemplateOrTag(id)
+        ? templates.getOrDefault(id, tags.get(id))
+        : Collections.singletonList(id);
+  }
+
+  /** Returns all primitives in resource order. */
   public List<Primitive> primitives() {
     return resources.stream().flatMap(resource -> resource.primitives().stream()).toList();
+  }
+
+  /** Returns the {@code <node_state>} elements of the status section. */
+  public List<Element> nodeStates() {
+    Element status = document.section("status");
+    return status == null ? List.of() : status.children("node_state");
+  }
+
+  /** Lists an operation that failed on an online node, once per key and node (ST-32). */
+  public void addFailedOperation(String key, Node node, Element entry) {
+    if (node.online() && listedFailures.add(Map.entry(key, node))) {
+      failedOperations.add(new FailedOperationEntry(key, node.name, entry));
+    }
+  }
+
+  /** Parses a configured score. An absent score is 0; so is an invalid one, which is reported. */
+  public int score(Element where, String text) {
+    OptionalInt score = options.score(text);
+    if (text != null && score.isEmpty()) {
+      error(
+          where,
+          "invalid score '" + text + "'; using 0",
+          "use a number from -1000000 to 1000000, INFINITY or -INFINITY");
+    }
+    return score.orElse(0);
   }
 
   /** Returns the number of failures that bans a resource from a node; 0 means never. */
@@ -228,19 +252,14 @@ public final class Cluster {
     return policyThresholds.getOrDefault(resource, resource.config.migrationThreshold());
   }
 
-  /**
-   * Registers a time, in seconds since the Unix epoch, at which the decision may change (CF-12).
-   */
+  /** Registers a time, in epoch seconds, at which the decision may change (CF-12). */
   public void requestRecheckAt(long epochSeconds) {
     if (epochSeconds > now) {
       recheckAt = Math.min(recheckAt, epochSeconds);
     }
   }
 
-  /**
-   * Returns the earliest registered recheck time, in seconds since the Unix epoch; 0 if there is
-   * none.
-   */
+  /** Returns the earliest registered recheck time in epoch seconds; 0 if there is none. */
   public long recheckAt() {
     return recheckAt == Long.MAX_VALUE ? 0 : recheckAt;
   }
@@ -250,37 +269,27 @@ public final class Cluster {
     return nodes.stream().anyMatch(node -> node.remote);
   }
 
-  /** Adds a location preference. */
   public void prefer(LocationPreference location) {
     locationList.add(location);
   }
 
-  /** Adds a colocation. */
   public void colocate(Colocation colocation) {
     colocationList.add(colocation);
   }
 
-  /** Adds an ordering. */
   public void order(Ordering ordering) {
     orderingList.add(ordering);
   }
 
-  /** Returns the actions with this key that belong to no resource, oldest first. */
-  public List<Action> actionsWithoutResource(String key) {
-    return nodeActions.getOrDefault(key, List.of());
+  /** Returns the action with this key that belongs to no resource, or null. */
+  public Action actionWithoutResource(String key) {
+    return actionsWithoutResource.get(key);
   }
 
-  /**
-   * Creates an action and appends it to the lists. AC-2 inserts it "in front", so the lists are
-   * read in reverse.
-   */
-  public Action newAction(String key, Resource resource, String operation, Node node) {
-    if (resource != null) {
-      return newAction(
-          resource.plan.getOrCreateKeyed(key, Task.of(operation)), resource, operation, node);
-    }
+  /** Creates an action that belongs to no resource. */
+  public Action newAction(String key, String operation, Node node) {
     Action action = append(key, null, operation, 0, node);
-    nodeActions.computeIfAbsent(key, k -> new ArrayList<>(1)).add(action);
+    actionsWithoutResource.putIfAbsent(key, action);
     return action;
   }
 
@@ -312,7 +321,16 @@ public final class Cluster {
     problem(Severity.WARNING, where, message, remedy);
   }
 
-  public void problem(Severity severity, Element where, String message, String remedy) {
+  /** Records that a rule's conclusion names a resource or node that does not exist. */
+  public void reportUnknownName(String rule, String kind, String name) {
+    error(
+        null,
+        "%s refers to %s '%s', which does not exist; the conclusion is ignored"
+            .formatted(rule, kind, name),
+        "correct the policy so that it refers to an existing " + kind);
+  }
+
+  private void problem(Severity severity, Element where, String message, String remedy) {
     Problem problem =
         new Problem(severity, where == null ? null : where.toString(), message, remedy);
     if (knownProblems.add(problem)) {

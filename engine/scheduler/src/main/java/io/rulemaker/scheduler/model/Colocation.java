@@ -1,5 +1,7 @@
 package io.rulemaker.scheduler.model;
 
+import io.rulemaker.cib.value.Score;
+
 /**
  * A preference of one resource to run with, or apart from, another (PL §5).
  *
@@ -28,6 +30,22 @@ public record Colocation(
 
   /** Returns whether the score is INFINITY or -INFINITY. */
   public boolean mandatory() {
-    return Math.abs(score) >= io.rulemaker.cib.value.Score.INFINITY;
+    return Math.abs(score) >= Score.INFINITY;
+  }
+
+  /**
+   * Returns whether the dependent's preferences influence the primary, or the given instance of it
+   * (PL-25). An inactive primary can always be influenced, because nothing has to move. A healthy,
+   * running bundle container is never moved to suit its connection (BR-13).
+   */
+  public boolean influences(Resource target) {
+    boolean isRunningContainer =
+        dependent instanceof Primitive connection
+            && connection.connectsTo() != null
+            && connection.launcher() == target
+            && connection.enclosingBundle() != null
+            && !target.hasFailed()
+            && target.seen.activeOn.size() == 1;
+    return !isRunningContainer && (influence || !target.seen.active());
   }
 }

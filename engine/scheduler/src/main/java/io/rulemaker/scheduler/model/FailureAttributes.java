@@ -5,7 +5,8 @@ import io.rulemaker.cib.value.Integers;
 import io.rulemaker.cib.value.Score;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The fail counts and last failure times on one node, read from its {@code
@@ -16,15 +17,16 @@ public final class FailureAttributes {
   private static final String COUNT_PREFIX = "fail-count-";
   private static final String TIME_PREFIX = "last-failure-";
 
+  /** What follows the prefix: {@code NAME#TASK_INTERVAL}. */
+  private static final Pattern OPERATION = Pattern.compile("([^#]+)#.+_[0-9]+");
+
   /**
    * The failures of one resource.
    *
    * @param count the fail count; 1000000 means infinity
-   * @param lastFailure the time of the last failure, in seconds since the Unix epoch; 0 if none is
-   *     recorded
+   * @param lastFailure the time of the last failure, in epoch seconds; 0 if none is recorded
    */
   public record Failures(int count, long lastFailure) {
-    /** No failure. */
     public static final Failures NONE = new Failures(0, 0);
 
     /** Returns the sum of both fail counts, with the later failure time. */
@@ -80,14 +82,12 @@ public final class FailureAttributes {
     return true;
   }
 
-  /** Parses the failure attributes of a node. */
   static FailureAttributes of(Map<String, String> attributes) {
     FailureAttributes records = new FailureAttributes();
     attributes.forEach(
         (attribute, value) -> {
           if (attribute.startsWith(COUNT_PREFIX)) {
-            int count = countOf(value);
-            records.add(attribute, COUNT_PREFIX, new Failures(count, 0));
+            records.add(attribute, COUNT_PREFIX, new Failures(countOf(value), 0));
           } else if (attribute.startsWith(TIME_PREFIX)) {
             long time = Integers.parse(value).orElse(0);
             records.add(attribute, TIME_PREFIX, new Failures(0, time));
@@ -100,27 +100,16 @@ public final class FailureAttributes {
     if (value.equals("INFINITY") || value.equals("+INFINITY")) {
       return Score.INFINITY;
     }
-    OptionalLong count = Integers.parse(value);
-    return count.isPresent() ? Score.clamp(count.getAsLong()) : 0;
+    return Score.clamp(Integers.parse(value).orElse(0));
   }
 
-  /** Adds an attribute only if it names an operation: {@code PREFIX}NAME{@code #}TASK_INTERVAL. */
+  /** Adds an attribute, unless it names no operation. */
   private void add(String attribute, String prefix, Failures failures) {
-    int hash = attribute.indexOf('#', prefix.length());
-    int underscore = attribute.lastIndexOf('_');
-    if (hash > prefix.length() && underscore > hash + 1 && isNumber(attribute, underscore + 1)) {
-      String name = attribute.substring(prefix.length(), hash);
+    Matcher matcher = OPERATION.matcher(attribute.substring(prefix.length()));
+    if (matcher.matches()) {
+      String name = matcher.group(1);
       byName.merge(name, failures, Failures::and);
       byNameWithoutNumber.merge(InstanceIds.stripInstanceNumber(name), failures, Failures::and);
     }
-  }
-
-  private static boolean isNumber(String text, int from) {
-    for (int i = from; i < text.length(); i++) {
-      if (text.charAt(i) < '0' || text.charAt(i) > '9') {
-        return false;
-      }
-    }
-    return from < text.length();
   }
 }

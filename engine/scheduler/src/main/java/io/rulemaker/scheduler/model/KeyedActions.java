@@ -15,7 +15,8 @@ import java.util.function.Supplier;
  * a lookup by node must not scan them.
  */
 public final class KeyedActions {
-  private static final int FEW = 8;
+  /** Up to this many actions, a scan is cheaper than the index. */
+  private static final int MAX_SCANNED = 8;
 
   public final String key;
 
@@ -36,16 +37,13 @@ public final class KeyedActions {
   private Settings settings;
   private Map<String, String> extended;
   private final List<Action> all = new ArrayList<>(1);
-  private final List<Action> withoutNode = new ArrayList<>(0);
   private Action[] byNode = {};
   private int indexed;
-  private boolean hasDuplicateNode;
 
   KeyedActions(String key, Task task) {
     this.key = key;
     this.task = task;
-    ActionKey parts = ActionKey.parse(key);
-    this.intervalMs = parts == null ? 0 : parts.intervalMs();
+    this.intervalMs = ActionKey.intervalMs(key);
   }
 
   /** Returns the shared settings, reading them on first use. */
@@ -54,9 +52,7 @@ public final class KeyedActions {
     return settings;
   }
 
-  /**
-   * Sets a meta-attribute on one of these actions. Actions with the same change share one table.
-   */
+  /** Sets a meta-attribute on one of these actions. Equal changes share one table. */
   public void putMeta(Action action, String name, String value) {
     if (!action.meta.refersTo(settings.meta())) {
       action.meta.put(name, value);
@@ -73,10 +69,7 @@ public final class KeyedActions {
     all.add(action);
   }
 
-  /**
-   * Returns a fixed-size view of the current actions, so that adding actions does not affect
-   * iteration.
-   */
+  /** Returns a view of the current actions that later additions do not affect. */
   public List<Action> list() {
     int size = all.size();
     return new AbstractList<>() {
@@ -97,65 +90,22 @@ public final class KeyedActions {
     return all.isEmpty() ? null : all.get(0);
   }
 
-  /** Returns the newest action, or null if there is none. */
-  public Action newest() {
-    return all.isEmpty() ? null : all.get(all.size() - 1);
-  }
-
-  /**
-   * Returns the newest action on a node, or on any node if the argument is null; null if there is
-   * none. Does not assign a node to any action.
-   */
+  /** Returns the newest action on exactly this node (any if null), or null if there is none. */
   public Action newestOn(Node node) {
-    if (node == null) {
-      return newest();
-    }
-    if (all.size() > FEW && !hasDuplicateNode) {
-      updateIndex();
-      if (!hasDuplicateNode) {
-        return node.index < byNode.length ? byNode[node.index] : null;
-      }
-    }
-    for (int i = all.size() - 1; i >= 0; i--) {
-      if (all.get(i).node() == node) {
-        return all.get(i);
+    List<Action> candidates = node == null ? all : candidates(node);
+    for (int i = candidates.size() - 1; i >= 0; i--) {
+      if (node == null || candidates.get(i).node() == node) {
+        return candidates.get(i);
       }
     }
     return null;
   }
 
-  /**
-   * Returns the actions on a node, oldest first. An action without a node matches any node (AC-2).
-   */
+  /** Returns the actions on a node, oldest first. One without a node matches any node (AC-2). */
   public List<Action> matching(Node node) {
-    if (all.size() <= FEW || hasDuplicateNode) {
-      return scan(node);
-    }
-    updateIndex();
-    if (hasDuplicateNode || !withoutNode.isEmpty()) {
-      return scan(node);
-    }
-    Action there = node.index < byNode.length ? byNode[node.index] : null;
-    return there == null ? List.of() : List.of(there);
-  }
-
-  private List<Action> scan(Node node) {
-    Action first = null;
-    List<Action> matches = null;
-    for (Action action : all) {
-      if (action.node() == null || action.node() == node) {
-        if (first == null) {
-          first = action;
-        } else {
-          matches = matches == null ? new ArrayList<>(List.of(first)) : matches;
-          matches.add(action);
-        }
-      }
-    }
-    if (matches != null) {
-      return matches;
-    }
-    return first == null ? List.of() : List.of(first);
+    List<Action> matches = new ArrayList<>(candidates(node));
+    matches.removeIf(action -> action.node() != null && action.node() != node);
+    return matches;
   }
 
   /**
@@ -164,37 +114,18 @@ public final class KeyedActions {
    * unchanged.
    */
   public Action adoptOldest(Node node) {
-    Action found = null;
-    if (all.size() <= FEW || hasDuplicateNode) {
-      for (Action action : all) {
-        if (action.node() == null || action.node() == node) {
-          found = action;
-          break;
-        }
-      }
-    } else {
-      updateIndex();
-      found = node.index < byNode.length ? byNode[node.index] : null;
-      if (!withoutNode.isEmpty() && (found == null || withoutNode.get(0).id < found.id)) {
-        found = withoutNode.get(0);
+    for (Action action : candidates(node)) {
+      if (action.node() == null || action.node() == node) {
+        action.adopt(node);
+        return action;
       }
     }
-    if (found != null) {
-      found.adopt(node);
-    }
-    return found;
+    return null;
   }
 
-  /**
-   * Returns the oldest action on exactly this node, ignoring those without a node; null if there is
-   * none.
-   */
+  /** Returns the oldest action on exactly this node, or null if there is none. */
   public Action oldestExactlyOn(Node node) {
-    if (all.size() > FEW && !hasDuplicateNode) {
-      updateIndex();
-      return node.index < byNode.length ? byNode[node.index] : null;
-    }
-    for (Action action : all) {
+    for (Action action : candidates(node)) {
       if (action.node() == node) {
         return action;
       }
@@ -202,33 +133,30 @@ public final class KeyedActions {
     return null;
   }
 
-  private void updateIndex() {
-    for (int i = 0; i < withoutNode.size(); i++) {
-      Action action = withoutNode.get(i);
-      if (action.node() != null) {
-        withoutNode.remove(i--);
-        index(action);
-      }
+  /** Returns a superset of the actions that match a node, oldest first. */
+  private List<Action> candidates(Node node) {
+    if (all.size() <= MAX_SCANNED || !updateIndex()) {
+      return all;
     }
-    for (; indexed < all.size(); indexed++) {
-      Action action = all.get(indexed);
-      if (action.node() == null) {
-        withoutNode.add(action);
-      } else {
-        index(action);
-      }
-    }
+    Action there = node.index < byNode.length ? byNode[node.index] : null;
+    return there == null ? List.of() : List.of(there);
   }
 
-  private void index(Action action) {
-    int slot = action.node().index;
-    if (slot >= byNode.length) {
-      byNode = Arrays.copyOf(byNode, Math.max(slot + 1, 2 * byNode.length));
+  /** Indexes the new actions. Returns false unless every action has a node to itself. */
+  private boolean updateIndex() {
+    for (; indexed < all.size(); indexed++) {
+      Node node = all.get(indexed).node();
+      if (node == null) {
+        return false;
+      }
+      if (node.index >= byNode.length) {
+        byNode = Arrays.copyOf(byNode, Math.max(node.index + 1, 2 * byNode.length));
+      }
+      if (byNode[node.index] != null) {
+        return false;
+      }
+      byNode[node.index] = all.get(indexed);
     }
-    if (byNode[slot] != null) {
-      hasDuplicateNode = true;
-    } else {
-      byNode[slot] = action;
-    }
+    return true;
   }
 }

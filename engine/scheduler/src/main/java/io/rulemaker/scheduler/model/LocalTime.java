@@ -6,22 +6,16 @@ import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.util.Optional;
 
-/**
- * Determines the time zone for date rules and policies from the CIB, if it specifies one (CF-9).
- */
+/** Reads the time zone for date rules and policies from the CIB (CF-9). */
 public final class LocalTime {
   /**
-   * The name of the option. A leader sets it if it is missing, so that every decision is
-   * reproducible.
+   * The option's name. A leader sets the option if it is missing, to make decisions reproducible.
    */
   public static final String OPTION = "time-zone";
 
   private LocalTime() {}
 
-  /**
-   * Returns the first valid {@code time-zone}, ignoring the rule of its set, since rules may need
-   * the zone.
-   */
+  /** Returns the first valid zone. Rules on its set are ignored, since they may need the zone. */
   static Optional<ZoneId> zone(CibDocument document) {
     Element section = document.section("crm_config");
     return section == null

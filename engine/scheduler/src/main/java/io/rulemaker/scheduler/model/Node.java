@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A place where resources can run: a cluster node, a remote node, a guest or a bundle node. Its
+ * A host on which resources can run: a cluster node, a remote node, a guest or a bundle node. Its
  * configuration is set when the node is read; the remaining state is set by the status reader and
  * during assignment.
  */
@@ -26,10 +26,7 @@ public final class Node {
   /** The list that contains this node; null if it was created outside a cluster. */
   NodeList list;
 
-  /**
-   * The static attributes, overridden by transient ones, plus built-in attributes such as {@code
-   * #uname}.
-   */
+  /** The permanent attributes, overridden by transient ones, and built-ins like {@code #uname}. */
   public final Map<String, String> attributes = new HashMap<>();
 
   public final Map<String, Integer> utilization = new HashMap<>();
@@ -78,17 +75,22 @@ public final class Node {
     return remote && !isGuest();
   }
 
-  /** Returns whether the node belongs to a bundle. */
   public boolean isBundleNode() {
     return isGuest() && connection.enclosingBundle() != null;
   }
 
-  /**
-   * Returns whether the node is online and not shutting down, unclean, in standby or in maintenance
-   * (PL-2).
-   */
+  /** Returns whether the node may be given resources (PL-2). */
   public boolean available() {
     return online && !shuttingDown && !unclean && !standby && !maintenance;
+  }
+
+  public boolean isOnlineAndClean() {
+    return online && !unclean;
+  }
+
+  /** Returns whether the node's attributes request its shutdown (ST-3). */
+  public boolean isShutdownRequested() {
+    return !attributes.getOrDefault("shutdown", "0").equals("0");
   }
 
   /** Returns the value of a node attribute, or null if it is not set. */
@@ -108,18 +110,12 @@ public final class Node {
     return failures;
   }
 
-  /**
-   * Returns the {@code ocf:pacemaker:remote} primitive of a remote-type node, or null if there is
-   * none.
-   */
+  /** Returns the connection resource of a remote, guest or bundle node, or null. */
   public Primitive connection() {
     return connection;
   }
 
-  /**
-   * Returns the node's initial score in every table; -INFINITY while it is offline or shutting
-   * down.
-   */
+  /** Returns the initial score in every table; -INFINITY while offline or shutting down. */
   public int baseScore() {
     return baseScore;
   }
@@ -134,7 +130,7 @@ public final class Node {
   }
 
   /** Reserves this bundle node for the bundle's own resources. */
-  public void reserve() {
+  public void reserveForBundle() {
     baseScore = -Score.INFINITY;
     baseDiscovery = Discovery.NEVER;
   }
@@ -182,14 +178,11 @@ public final class Node {
     return maintenance;
   }
 
-  public void maintain() {
+  public void enterMaintenance() {
     maintenance = true;
   }
 
-  /**
-   * Returns whether a remote-type node's executor has not been informed of a maintenance change
-   * (M-7).
-   */
+  /** Returns whether a remote executor has yet to learn of a maintenance change (M-7). */
   public boolean maintenanceChanged() {
     return remote && maintenance != recordedMaintenance;
   }
@@ -208,10 +201,7 @@ public final class Node {
     shuttingDown = true;
   }
 
-  /**
-   * Returns whether no state was read for the node. The fencing of an unseen remote node can be
-   * revoked.
-   */
+  /** Returns whether no state was read. The fencing of an unseen remote node can be revoked. */
   public boolean unseen() {
     return unseen;
   }
@@ -238,10 +228,7 @@ public final class Node {
     wasFenced = is;
   }
 
-  /**
-   * Returns when the node joined, in seconds since the Unix epoch; 0 if it is not a member, -1 if
-   * unknown.
-   */
+  /** Returns when the node joined, in epoch seconds; 0 if it is not a member, -1 if unknown. */
   public long memberSince() {
     return memberSince;
   }
@@ -251,7 +238,7 @@ public final class Node {
     return expectedUp;
   }
 
-  public void member(long since, boolean expected) {
+  public void setMembership(long since, boolean expected) {
     memberSince = since;
     expectedUp = expected;
   }
@@ -260,14 +247,11 @@ public final class Node {
     return historyRead;
   }
 
-  public void readHistory() {
+  public void markHistoryRead() {
     historyRead = true;
   }
 
-  /**
-   * Returns the total priority of the resources active here, used for priority-fencing-delay
-   * (F-24).
-   */
+  /** Returns the total priority of the active resources, for priority-fencing-delay (F-24). */
   public int prioritySum() {
     return prioritySum;
   }
@@ -282,7 +266,6 @@ public final class Node {
     return assignedCount;
   }
 
-  /** Adjusts the number of assigned primitives; a negative value decreases it. */
   public void adjustAssignedCount(int delta) {
     assignedCount += delta;
   }

@@ -16,21 +16,20 @@ public final class NodeList extends AbstractList<Node> {
   private final Map<String, Node> byName = new HashMap<>();
   private final Map<String, Node> byId = new HashMap<>();
   private List<Node> hashed;
-  private int created;
 
   /** Creates a node and inserts it in sort order. */
   public Node create(String id, String name, boolean remote) {
-    Node node = new Node(id, name, created++, remote);
+    Node node = new Node(id, name, size(), remote);
     node.list = this;
-    sorted.add(behind(name), node);
+    sorted.add(insertionPoint(name), node);
     hashed = null;
     byName.putIfAbsent(name.toLowerCase(Locale.ROOT), node);
     byId.putIfAbsent(id.toLowerCase(Locale.ROOT), node);
     return node;
   }
 
-  /** Returns the insertion point after all nodes whose names sort at or before the given name. */
-  private int behind(String name) {
+  /** Returns the position after all nodes whose names sort at or before the given name. */
+  private int insertionPoint(String name) {
     int low = 0;
     int high = sorted.size();
     while (low < high) {
@@ -55,26 +54,20 @@ public final class NodeList extends AbstractList<Node> {
   }
 
   /**
-   * Returns all nodes in the iteration order of the C scheduler's hash tables, which breaks ties
-   * between equally good nodes.
+   * Returns all nodes in the iteration order of Pacemaker's hash tables (see {@link HashOrder}),
+   * which breaks ties between equally good nodes.
    */
   public List<Node> hashed() {
     if (hashed == null) {
-      Map<String, Integer> places = new HashMap<>();
+      Map<String, Integer> positions = new HashMap<>();
       HashOrder.of(sorted.stream().map(node -> node.id).distinct().toList())
-          .forEach(id -> places.put(id, places.size()));
+          .forEach(id -> positions.put(id, positions.size()));
       hashed =
-          sorted.stream().sorted(Comparator.comparing((Node node) -> places.get(node.id))).toList();
+          sorted.stream()
+              .sorted(Comparator.comparing((Node node) -> positions.get(node.id)))
+              .toList();
     }
     return hashed;
-  }
-
-  /**
-   * Returns the number of nodes created so far, which is the capacity that a {@link NodeTable}
-   * needs.
-   */
-  int created() {
-    return created;
   }
 
   @Override

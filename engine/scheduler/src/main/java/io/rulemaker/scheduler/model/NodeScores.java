@@ -1,6 +1,7 @@
 package io.rulemaker.scheduler.model;
 
 import io.rulemaker.cib.value.Score;
+import java.util.List;
 
 /** Changes a resource's node scores and notifies the placement recorder. */
 public final class NodeScores {
@@ -16,25 +17,26 @@ public final class NodeScores {
     for (Resource child : resource.children()) {
       add(cluster, child, node, score, source);
     }
-    NodeTable table = resource.placement.allowed();
-    if (node != null) {
-      table.add(node, score);
-      cluster.placementRecorder.contributed(resource, node, score, source);
-      return;
+    for (Node each : node == null ? cluster.nodes : List.of(node)) {
+      resource.placement.allowed().add(each, score);
+      cluster.placementRecorder.contributed(resource, each, score, source);
     }
-    for (Node every : cluster.nodes) {
-      table.add(every, score);
-      cluster.placementRecorder.contributed(resource, every, score, source);
-    }
+  }
+
+  /** Adds -INFINITY, as by {@link #add}. */
+  public static void ban(Cluster cluster, Resource resource, Node node, String source) {
+    add(cluster, resource, node, -Score.INFINITY, source);
+  }
+
+  /** Overwrites a node's score with -INFINITY, for the resource alone. */
+  public static void exclude(Cluster cluster, Resource resource, Node node, String source) {
+    resource.placement.allowed().put(node, -Score.INFINITY);
+    cluster.placementRecorder.replaced(resource, node, -Score.INFINITY, source);
   }
 
   /** Resets a resource's score to -INFINITY on every node (PL-6, last sentence). */
   public static void banEverywhere(Cluster cluster, Resource resource, String source) {
-    NodeTable table = resource.placement.allowed();
-    table.clear();
-    for (Node node : cluster.nodes) {
-      table.put(node, -Score.INFINITY);
-      cluster.placementRecorder.replaced(resource, node, -Score.INFINITY, source);
-    }
+    resource.placement.allowed().clear();
+    cluster.nodes.forEach(node -> exclude(cluster, resource, node, source));
   }
 }

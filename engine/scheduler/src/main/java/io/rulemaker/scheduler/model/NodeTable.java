@@ -3,14 +3,16 @@ package io.rulemaker.scheduler.model;
 import io.rulemaker.cib.value.Score;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
+import java.util.NoSuchElementException;
 
 /**
  * Maps nodes to a score, a probe mode and an instance counter (PL-3). Array-based, because a run
  * has an entry for every resource and node. Iterates in node list order. A node that is absent from
  * the table cannot be chosen and contributes nothing.
  */
-public final class NodeTable {
+public final class NodeTable implements Iterable<Node> {
   private static final byte ABSENT = 0;
 
   private final NodeList nodes;
@@ -21,8 +23,8 @@ public final class NodeTable {
 
   public NodeTable(NodeList nodes) {
     this.nodes = nodes;
-    this.score = new int[nodes.created()];
-    this.mode = new byte[nodes.created()];
+    this.score = new int[nodes.size()];
+    this.mode = new byte[nodes.size()];
   }
 
   private NodeTable(NodeTable other) {
@@ -33,7 +35,6 @@ public final class NodeTable {
     this.size = other.size;
   }
 
-  /** Returns an independent copy. */
   public NodeTable copy() {
     return new NodeTable(this);
   }
@@ -74,15 +75,6 @@ public final class NodeTable {
     score[node.index] = Score.add(score[node.index], value);
   }
 
-  /** Removes a node. */
-  public void remove(Node node) {
-    if (contains(node)) {
-      mode[node.index] = ABSENT;
-      size--;
-    }
-  }
-
-  /** Removes all nodes. */
   public void clear() {
     Arrays.fill(mode, ABSENT);
     size = 0;
@@ -103,7 +95,6 @@ public final class NodeTable {
     return count == null || node.index >= count.length ? 0 : count[node.index];
   }
 
-  /** Changes the instance counter of a node. */
   public void addCount(Node node, int delta) {
     grow(node);
     if (count == null) {
@@ -114,32 +105,49 @@ public final class NodeTable {
     count[node.index] += delta;
   }
 
-  /** Sets all instance counters to 0. */
   public void resetCounts() {
     count = null;
   }
 
-  /** Returns all nodes of the cluster, present or not, in node list order. */
-  public List<Node> nodes() {
-    return nodes;
+  /** Iterates over the nodes that are present. Scores may be changed meanwhile. */
+  @Override
+  public Iterator<Node> iterator() {
+    return new Iterator<>() {
+      private int position;
+
+      @Override
+      public boolean hasNext() {
+        while (position < nodes.size() && !contains(nodes.get(position))) {
+          position++;
+        }
+        return position < nodes.size();
+      }
+
+      @Override
+      public Node next() {
+        if (!hasNext()) {
+          throw new NoSuchElementException();
+        }
+        return nodes.get(position++);
+      }
+    };
   }
 
-  /** Returns the nodes present in the table, in node list order. */
+  /** Returns a modifiable list of the nodes that are present. */
   public List<Node> present() {
     List<Node> list = new ArrayList<>(size);
-    for (Node node : nodes) {
-      if (contains(node)) {
-        list.add(node);
-      }
-    }
+    forEach(list::add);
     return list;
   }
 
-  /** Returns whether any node is available with a score of at least 0 (PL-2 "usable"). */
+  /** Returns whether a node is available and present with a score of at least 0 (PL-2). */
+  public boolean isUsable(Node node) {
+    return scoreOrBanned(node) >= 0 && node.available();
+  }
+
   public boolean hasUsableNode() {
-    for (int i = 0, n = nodes.size(); i < n; i++) {
-      Node node = nodes.get(i);
-      if (contains(node) && score[node.index] >= 0 && node.available()) {
+    for (Node node : this) {
+      if (isUsable(node)) {
         return true;
       }
     }
@@ -148,8 +156,8 @@ public final class NodeTable {
 
   private void grow(Node node) {
     if (node.index >= score.length) {
-      score = Arrays.copyOf(score, nodes.created());
-      mode = Arrays.copyOf(mode, nodes.created());
+      score = Arrays.copyOf(score, nodes.size());
+      mode = Arrays.copyOf(mode, nodes.size());
     }
   }
 }

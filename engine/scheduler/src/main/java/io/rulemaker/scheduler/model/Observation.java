@@ -59,27 +59,22 @@ public final class Observation {
     this.failureTimeoutMs = config.failureTimeoutMs();
   }
 
-  /** Returns whether the resource is active on any node. */
   public boolean active() {
     return !active.isEmpty();
   }
 
-  /** Records that the resource is active on a node. */
   public void addActive(Node node) {
     active.add(node);
   }
 
-  /** Records that the resource's state on a node is known. */
   public void addKnown(Node node) {
     known.add(node);
   }
 
-  /** Records that a migration source still needs a stop. */
   public void addDanglingSource(Node node) {
     dangling.add(node);
   }
 
-  /** Records that a result of a recurring operation has expired. */
   public void addExpiredResult(Element result) {
     expired.add(result);
   }
@@ -98,7 +93,6 @@ public final class Observation {
     return historyName;
   }
 
-  /** Sets the instance's name in the operation history; null if that is its id. */
   public void setHistoryName(String name) {
     historyName = name;
   }
@@ -118,13 +112,12 @@ public final class Observation {
   }
 
   /** Records that the resource's node is in maintenance. */
-  public void maintain() {
+  public void enterMaintenance() {
     managed = false;
     maintenance = true;
   }
 
-  /** Marks the resource as unmanaged. */
-  public void leaveAlone() {
+  public void markUnmanaged() {
     managed = false;
   }
 
@@ -153,12 +146,11 @@ public final class Observation {
     failureIgnored = true;
   }
 
-  /** Returns whether a start is pending. */
   public boolean startPending() {
     return startPending;
   }
 
-  public void expectStart() {
+  public void markStartPending() {
     startPending = true;
   }
 

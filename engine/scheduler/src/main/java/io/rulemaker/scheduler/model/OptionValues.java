@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalInt;
-import java.util.OptionalLong;
 import java.util.function.BiConsumer;
 
 /**
@@ -18,48 +17,41 @@ import java.util.function.BiConsumer;
  * @param problems receives a description of each problem and its remedy
  */
 record OptionValues(Map<String, String> texts, BiConsumer<String, String> problems) {
-  String text(String name, String olderName) {
-    String value = texts.get(name);
-    return value == null && olderName != null ? texts.get(olderName) : value;
-  }
-
   boolean flag(String name, boolean otherwise) {
     return flag(name, null, otherwise);
   }
 
   boolean flag(String name, String olderName, boolean otherwise) {
-    String text = text(name, olderName);
-    if (text != null && Booleans.parse(text).isEmpty()) {
-      invalid(written(name, olderName), text, "use true or false");
+    String written = written(name, olderName);
+    if (Booleans.parse(texts.get(written)).isEmpty()) {
+      reportIfSet(written, "use true or false");
     }
-    return Booleans.parse(text).orElse(otherwise);
+    return Booleans.parse(texts.get(written)).orElse(otherwise);
   }
 
   /** Returns one of the allowed words, ignoring case; defaults to the first. */
   String word(String name, List<String> allowed) {
-    String text = text(name, null);
-    return word(name, text, text == null ? null : text.toLowerCase(Locale.ROOT), allowed);
+    String text = texts.get(name);
+    return choose(name, text == null ? null : text.toLowerCase(Locale.ROOT), allowed);
   }
 
   /** Returns one of the allowed words, matching case; defaults to the first. */
-  String parseChoice(String name, String olderName, List<String> allowed) {
-    String text = text(name, olderName);
-    return word(written(name, olderName), text, text, allowed);
+  String exactWord(String name, String olderName, List<String> allowed) {
+    return choose(written(name, olderName), texts.get(written(name, olderName)), allowed);
   }
 
-  private String word(String name, String text, String word, List<String> allowed) {
-    if (word == null || allowed.contains(word)) {
-      return word == null ? allowed.get(0) : word;
+  private String choose(String name, String word, List<String> allowed) {
+    if (word != null && allowed.contains(word)) {
+      return word;
     }
-    invalid(name, text, "use one of " + String.join(" ", allowed));
+    reportIfSet(name, "use one of " + String.join(" ", allowed));
     return allowed.get(0);
   }
 
   int score(String name, int otherwise) {
-    String text = text(name, null);
-    OptionalInt score = Score.parse(text);
-    if (text != null && score.isEmpty()) {
-      invalid(name, text, "use an integer, INFINITY or -INFINITY");
+    OptionalInt score = Score.parse(texts.get(name));
+    if (score.isEmpty()) {
+      reportIfSet(name, "use an integer, INFINITY or -INFINITY");
     }
     return score.orElse(otherwise);
   }
@@ -69,33 +61,32 @@ record OptionValues(Map<String, String> texts, BiConsumer<String, String> proble
   }
 
   String duration(String name, String olderName, String otherwise) {
-    String text = text(name, olderName);
-    if (text == null) {
-      return otherwise;
+    String written = written(name, olderName);
+    if (Durations.interval(texts.get(written)).isPresent()) {
+      return texts.get(written);
     }
-    OptionalLong ms = Durations.interval(text);
-    if (ms.isEmpty()) {
-      invalid(written(name, olderName), text, "use a duration such as 60s");
-      return otherwise;
-    }
-    return text;
+    reportIfSet(written, "use a duration such as 60s");
+    return otherwise;
   }
 
   String integer(String name, String otherwise) {
-    String text = text(name, null);
-    if (text != null && Integers.parse(text).isEmpty()) {
-      invalid(name, text, "use an integer");
-      return otherwise;
+    if (Integers.parse(texts.get(name)).isPresent()) {
+      return texts.get(name);
     }
-    return text == null ? otherwise : text;
+    reportIfSet(name, "use an integer");
+    return otherwise;
   }
 
   /** Returns the name, current or legacy, under which the user configured an option. */
   private String written(String name, String olderName) {
-    return texts.containsKey(name) ? name : olderName;
+    return texts.containsKey(name) || olderName == null ? name : olderName;
   }
 
-  private void invalid(String name, String value, String remedy) {
-    problems.accept("option " + name + " [" + value + "] is invalid; the default applies", remedy);
+  private void reportIfSet(String name, String remedy) {
+    String value = texts.get(name);
+    if (value != null) {
+      problems.accept(
+          "option " + name + " '" + value + "' is invalid; the default applies", remedy);
+    }
   }
 }

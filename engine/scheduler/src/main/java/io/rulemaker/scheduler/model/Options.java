@@ -73,7 +73,7 @@ public final class Options {
     this.texts = texts;
     OptionValues given = new OptionValues(texts, problems);
     fencingEnabled = given.flag("fencing-enabled", "stonith-enabled", true);
-    fencingAction = given.parseChoice("fencing-action", "stonith-action", List.of("reboot", "off"));
+    fencingAction = given.exactWord("fencing-action", "stonith-action", List.of("reboot", "off"));
     fencingTimeout = given.duration("fencing-timeout", "stonith-timeout", "60s");
     haveWatchdog = given.flag("have-watchdog", false);
     concurrentFencing = given.flag("concurrent-fencing", true);
@@ -90,13 +90,10 @@ public final class Options {
     nodePendingTimeoutMs = given.durationMs("node-pending-timeout");
     shutdownLock = given.flag("shutdown-lock", false);
     shutdownLockLimitMs = given.durationMs("shutdown-lock-limit");
-    placementStrategy =
-        Placement.valueOf(
-            given
-                .word(
-                    "placement-strategy", List.of("default", "utilization", "minimal", "balanced"))
-                .toUpperCase(Locale.ROOT));
-    clusterName = given.text("cluster-name", null);
+    String placement =
+        given.word("placement-strategy", List.of("default", "utilization", "minimal", "balanced"));
+    placementStrategy = Placement.valueOf(placement.toUpperCase(Locale.ROOT));
+    clusterName = texts.get("cluster-name");
     healthStrategy =
         given.word(
             "node-health-strategy",

@@ -19,19 +19,13 @@ public final class Placement {
   private boolean exclusiveDiscovery;
   private String promotionVeto;
 
-  /**
-   * Whether placement made the resource unmanaged, although its configuration and state would allow
-   * actions.
-   */
-  boolean leftAlone;
+  /** Whether placement made the resource unmanaged, regardless of configuration and state. */
+  boolean unmanaged;
 
   /** Whether the resource is blocked until an operator intervenes or a ticket changes (T-4). */
   boolean blocked;
 
-  /**
-   * Whether the Started role is treated as Unpromoted, because the clone has promoted instances
-   * (CL-30).
-   */
+  /** Whether the Started role counts as Unpromoted, as it does in a promotable clone (CL-30). */
   boolean countsAsUnpromoted;
 
   /** Colocations in which this resource is the dependent, most important first (PL-27). */
@@ -53,8 +47,7 @@ public final class Placement {
     return nextRole;
   }
 
-  /** Sets the role that the resource should have after the transition. */
-  public void become(Role role) {
+  public void setNextRole(Role role) {
     nextRole = role;
   }
 
@@ -82,7 +75,6 @@ public final class Placement {
     return decided;
   }
 
-  /** Assigns the resource to a node. */
   public void assign(Node node, int score) {
     assigned = node;
     assignedScore = score;
@@ -98,11 +90,9 @@ public final class Placement {
     decided = false;
   }
 
-  /**
-   * Returns the node from which orderings removed the resource after assignment (CL-40), or null.
-   */
-  public Node unassignedFrom() {
-    return unassignedFrom;
+  /** Returns the assigned node, even if orderings later removed the resource from it (CL-40). */
+  public Node initiallyAssigned() {
+    return unassignedFrom == null ? assigned : unassignedFrom;
   }
 
   /** Records that orderings removed the resource from its assigned node. */
@@ -119,36 +109,25 @@ public final class Placement {
     lock = to;
   }
 
-  /**
-   * Returns the configured priority or, once it has been computed, the promotion priority (CL-29 to
-   * CL-36).
-   */
+  /** Returns the configured priority, later replaced by the promotion priority (CL-29). */
   public int priority() {
     return priority;
   }
 
-  /** Sets the priority. */
-  public void rank(int by) {
-    priority = by;
+  public void setPriority(int priority) {
+    this.priority = priority;
   }
 
-  /**
-   * Returns whether the resource is probed only where a location constraint specifies {@code
-   * exclusive}.
-   */
+  /** Returns whether probes are limited to nodes with {@code resource-discovery=exclusive}. */
   public boolean exclusiveDiscovery() {
     return exclusiveDiscovery;
   }
 
-  /** Restricts probes to the nodes where a location constraint specifies exclusive discovery. */
   public void enableExclusiveDiscovery() {
     exclusiveDiscovery = true;
   }
 
-  /**
-   * Returns the source that forbids promotion on all nodes, such as a ticket (CL-33 step 3), or
-   * null.
-   */
+  /** Returns what forbids promotion on all nodes, such as a ticket (CL-33 step 3), or null. */
   public String promotionVeto() {
     return promotionVeto;
   }
@@ -157,11 +136,10 @@ public final class Placement {
     promotionVeto = source;
   }
 
-  public void leaveAlone() {
-    leftAlone = true;
+  public void markUnmanaged() {
+    unmanaged = true;
   }
 
-  /** Blocks the resource until an operator intervenes or a ticket changes. */
   public void block() {
     blocked = true;
   }

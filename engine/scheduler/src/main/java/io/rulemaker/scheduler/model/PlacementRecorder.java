@@ -54,7 +54,7 @@ public interface PlacementRecorder {
       Resource resource, Colocation by, Node node, int before, int after, boolean fromDependent) {}
 
   /** Called when a colocation is ignored because it would have left no usable node. */
-  default void setAside(Resource resource, Colocation by) {}
+  default void colocationSkipped(Resource resource, Colocation by) {}
 
   /** Called when a colocation changes the promotion priority of an instance (CL-31, CL-32). */
   default void promotionChanged(Resource instance, Colocation by, int score) {}

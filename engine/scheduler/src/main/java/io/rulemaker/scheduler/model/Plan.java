@@ -18,15 +18,12 @@ public final class Plan {
   boolean resetsNode;
 
   /** Whether a migration in progress is abandoned (AC-14). */
-  boolean migrationForgotten;
+  boolean migrationAbandoned;
 
   /** Whether promotion is denied for lack of quorum, regardless of placement. */
   boolean notPromoted;
 
-  /**
-   * The nodes where the resource is not probed, because a constraint marks other nodes as {@code
-   * exclusive}.
-   */
+  /** The nodes that exclusive discovery excludes from probing. */
   final Set<Node> unprobed = new HashSet<>();
 
   /** The actions of this resource, oldest first; appended to by {@link Cluster#newAction} only. */
@@ -36,8 +33,7 @@ public final class Plan {
 
   /** Returns the actions with this key, ignoring case, or null if there are none. */
   public KeyedActions keyed(String key) {
-    for (int i = 0, n = byKey.size(); i < n; i++) {
-      KeyedActions keyed = byKey.get(i);
+    for (KeyedActions keyed : byKey) {
       if (keyed.key.equalsIgnoreCase(key)) {
         return keyed;
       }
@@ -47,8 +43,7 @@ public final class Plan {
 
   /** Returns the actions for a non-recurring task, or null if none was ever requested. */
   public KeyedActions oneTime(Task task) {
-    for (int i = 0, n = byKey.size(); i < n; i++) {
-      KeyedActions keyed = byKey.get(i);
+    for (KeyedActions keyed : byKey) {
       if (keyed.intervalMs == 0 && keyed.task == task) {
         return keyed;
       }
@@ -73,8 +68,7 @@ public final class Plan {
    */
   public List<Action> actionsCreatedFor(Task task) {
     List<Action> found = List.of();
-    for (int i = 0, n = byKey.size(); i < n; i++) {
-      KeyedActions keyed = byKey.get(i);
+    for (KeyedActions keyed : byKey) {
       if (keyed.task == task) {
         found = found.isEmpty() ? keyed.list() : merged(found, keyed.list());
       }
@@ -108,17 +102,14 @@ public final class Plan {
     resetsNode = true;
   }
 
-  /** Abandons a migration in progress. */
   public void abandonMigration() {
-    migrationForgotten = true;
+    migrationAbandoned = true;
   }
 
-  /** Keeps the resource unpromoted because there is no quorum. */
   public void denyPromotion() {
     notPromoted = true;
   }
 
-  /** Excludes a node, so that the resource is not even probed there. */
   public void excludeFromProbing(Node node) {
     unprobed.add(node);
   }

@@ -14,9 +14,7 @@ public final class Primitive extends Resource {
     super(id, parent, config);
   }
 
-  /**
-   * Returns the remote-type node that this resource connects to, or null if it is not a connection.
-   */
+  /** Returns the node that this resource connects to, or null if it is not a connection. */
   public Node connectsTo() {
     return connectsTo;
   }

@@ -1,23 +1,21 @@
 package io.rulemaker.scheduler.model;
 
+import java.util.Locale;
+
 /**
  * A problem found in a configuration.
  *
  * @param severity an error overrides or invalidates the configured value; a warning does not
  * @param where the affected element, with its id; null for the whole CIB
- * @param message a description of the problem, with values in [brackets]
+ * @param message a description of the problem, with values in single quotes
  * @param remedy how to fix it
  */
 public record Problem(Severity severity, String where, String message, String remedy) {
-  /**
-   * Returns whether a user-defined rule caused the problem; such a message starts with the rule and
-   * its file.
-   */
+  /** Returns whether a user-defined rule caused the problem, which the message then names. */
   public boolean isCausedByPolicy() {
     return message.startsWith("rule \"");
   }
 
-  /** The severity of a problem. */
   public enum Severity {
     WARNING,
     ERROR
@@ -25,7 +23,7 @@ public record Problem(Severity severity, String where, String message, String re
 
   @Override
   public String toString() {
-    return severity.name().toLowerCase(java.util.Locale.ROOT)
+    return severity.name().toLowerCase(Locale.ROOT)
         + ": "
         + (where == null ? "" : where + ": ")
         + message

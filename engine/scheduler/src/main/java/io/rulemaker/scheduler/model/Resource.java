@@ -1,5 +1,6 @@
 package io.rulemaker.scheduler.model;
 
+import io.rulemaker.cib.value.Integers;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -35,10 +36,7 @@ public abstract sealed class Resource permits Primitive, Group, Clone, Bundle {
     this.plan = new Plan();
   }
 
-  /**
-   * Returns whether the resource is globally unique, so that instances are distinguished by number
-   * (CF-43).
-   */
+  /** Returns whether instances are distinguished by number: {@code globally-unique} (CF-43). */
   public boolean isUnique() {
     return config.unique() && !anonymous;
   }
@@ -48,9 +46,7 @@ public abstract sealed class Resource permits Primitive, Group, Clone, Bundle {
     anonymous = true;
   }
 
-  /**
-   * Returns whether the resource is no longer configured and was launched by a container (ST-21).
-   */
+  /** Returns whether the resource is no longer configured and has a launcher (ST-21). */
   public boolean isRemovedLaunched() {
     return seen.removed() && config.meta("container") != null;
   }
@@ -62,7 +58,7 @@ public abstract sealed class Resource permits Primitive, Group, Clone, Bundle {
 
   /** Returns whether the cluster may act on the resource. */
   public boolean isManaged() {
-    return seen.managed && !placement.leftAlone;
+    return seen.managed && !placement.unmanaged;
   }
 
   /** Returns whether the resource is blocked until an operator intervenes. */
@@ -85,10 +81,31 @@ public abstract sealed class Resource permits Primitive, Group, Clone, Bundle {
     return placement.countsAsUnpromoted && seen.role == Role.STARTED ? Role.UNPROMOTED : seen.role;
   }
 
+  /** Returns the node on which the resource counts as running (PL-4); null if it is inactive. */
+  public Node currentNode() {
+    List<Node> active = seen.activeOn;
+    if (migrationSource() != null && active.contains(migrationSource())) {
+      return migrationSource();
+    }
+    for (Node node : active) {
+      if (config.needsFencing() || node.isOnlineAndClean()) {
+        return node;
+      }
+    }
+    return active.isEmpty() ? null : active.get(0);
+  }
+
   /**
-   * Returns the role after the transition: the placement's role, limited to Unpromoted if promotion
-   * lacks quorum.
+   * Returns whether the resource is active on several nodes. Unclean and offline nodes count only
+   * if it requires fencing (F-21).
    */
+  public boolean isMultipleActive() {
+    return seen.activeOn.size() > 1
+        && (config.needsFencing()
+            || seen.activeOn.stream().filter(Node::isOnlineAndClean).count() > 1);
+  }
+
+  /** Returns the role after the transition; at most Unpromoted if promotion lacks quorum. */
   public Role nextRole() {
     Role placed = placement.nextRole();
     return plan.notPromoted && placed.above(Role.UNPROMOTED) ? Role.UNPROMOTED : placed;
@@ -104,9 +121,7 @@ public abstract sealed class Resource permits Primitive, Group, Clone, Bundle {
         : placement.priority();
   }
 
-  /**
-   * Returns the allowed nodes, regardless of score, except those where the resource is not probed.
-   */
+  /** Returns the allowed nodes with any score, except those where it is not probed. */
   public List<Node> eligibleNodes() {
     NodeTable allowed = placement.allowed();
     List<Node> nodes = allowed == null ? new ArrayList<>() : allowed.present();
@@ -116,12 +131,12 @@ public abstract sealed class Resource permits Primitive, Group, Clone, Bundle {
 
   /** Returns the source node of a migration in progress, or null if there is none. */
   public Node migrationSource() {
-    return plan.migrationForgotten ? null : seen.migrationSource;
+    return plan.migrationAbandoned ? null : seen.migrationSource;
   }
 
   /** Returns the target node of a migration in progress, or null if there is none. */
   public Node migrationTarget() {
-    return plan.migrationForgotten ? null : seen.migrationTarget;
+    return plan.migrationAbandoned ? null : seen.migrationTarget;
   }
 
   /** Returns the resource that launches this one (meta-attribute {@code container}), or null. */
@@ -135,28 +150,22 @@ public abstract sealed class Resource permits Primitive, Group, Clone, Bundle {
     launched.add(other);
   }
 
+  /** Returns whether this resource launches a guest or bundle node. */
+  public boolean launchesNode() {
+    return launched.stream().anyMatch(other -> other.config.remoteConnection());
+  }
+
   /** Returns the direct children in their current order; empty for a primitive. */
   public abstract List<? extends Resource> children();
 
-  /**
-   * Returns the outermost ancestor other than a bundle, such as an instance's clone, or this
-   * resource if there is none.
-   */
+  /** Returns the outermost ancestor that is not a bundle, or this resource if there is none. */
   public Resource top() {
-    Resource top = this;
-    while (top.parent != null && !(top.parent instanceof Bundle)) {
-      top = top.parent;
-    }
-    return top;
+    return parent == null || parent instanceof Bundle ? this : parent.top();
   }
 
   /** Returns the outermost ancestor, including bundles, or this resource if there is none. */
   public Resource rootIncludingBundle() {
-    Resource top = this;
-    while (top.parent != null) {
-      top = top.parent;
-    }
-    return top;
+    return parent == null ? this : parent.rootIncludingBundle();
   }
 
   /** Returns the bundle that contains this resource, or null. */
@@ -167,37 +176,37 @@ public abstract sealed class Resource permits Primitive, Group, Clone, Bundle {
 
   /** Returns the nearest clone that contains this resource, or null. */
   public Clone enclosingClone() {
-    for (Resource r = parent; r != null; r = r.parent) {
-      if (r instanceof Clone clone) {
-        return clone;
-      }
+    if (parent instanceof Clone clone) {
+      return clone;
     }
-    return null;
+    return parent == null ? null : parent.enclosingClone();
   }
 
-  /** Returns whether this is an ancestor of another resource. */
   public boolean isAncestorOf(Resource other) {
-    for (Resource r = other == null ? null : other.parent; r != null; r = r.parent) {
-      if (r == this) {
-        return true;
-      }
-    }
-    return false;
+    return other != null && (other.parent == this || isAncestorOf(other.parent));
+  }
+
+  /** Returns this resource and its descendants, each parent before its children. */
+  public List<Resource> subtree() {
+    List<Resource> all = new ArrayList<>();
+    all.add(this);
+    children().forEach(child -> all.addAll(child.subtree()));
+    return all;
   }
 
   /** Returns all primitives in this resource's subtree, in order. */
   public List<Primitive> primitives() {
-    List<Primitive> list = new ArrayList<>();
-    collect(this, list);
-    return list;
+    if (this instanceof Primitive primitive) {
+      return List.of(primitive);
+    }
+    List<Primitive> all = new ArrayList<>();
+    children().forEach(child -> all.addAll(child.primitives()));
+    return all;
   }
 
-  private static void collect(Resource resource, List<Primitive> into) {
-    if (resource instanceof Primitive primitive) {
-      into.add(primitive);
-    } else {
-      resource.children().forEach(child -> collect(child, into));
-    }
+  /** Returns the number at the end of an instance's id: {@code X:3} or {@code X-docker-3}. */
+  public int number() {
+    return Integers.parse(id.substring(Math.max(id.lastIndexOf(':'), id.lastIndexOf('-')) + 1), 0);
   }
 
   /** Returns the name used in the operation history: the recorded name, or else the id. */
@@ -213,6 +222,33 @@ public abstract sealed class Resource permits Primitive, Group, Clone, Bundle {
   /** Returns whether this is a collective, i.e. anything other than a primitive. */
   public boolean isCollective() {
     return !(this instanceof Primitive);
+  }
+
+  /** Returns whether this is a clone or a bundle, whose parts are numbered instances. */
+  public boolean hasInstances() {
+    return this instanceof Clone || this instanceof Bundle;
+  }
+
+  /** Returns how many instances of a clone or bundle may share a node. */
+  public int maxInstancesPerNode() {
+    return this instanceof Clone clone
+        ? clone.settings.nodeMax()
+        : ((Bundle) this).settings().replicasPerHost();
+  }
+
+  /** Returns a group's members, a clone's instances or a bundle's containers. */
+  public List<? extends Resource> parts() {
+    return this instanceof Bundle bundle ? bundle.containers : children();
+  }
+
+  /** Returns whether this is a promotable clone, or part of one. */
+  public boolean isInPromotableClone() {
+    return top() instanceof Clone clone && clone.config.promotable();
+  }
+
+  /** Returns whether this resource, or its {@link #top}, uses exclusive discovery. */
+  public boolean hasExclusiveDiscovery() {
+    return placement.exclusiveDiscovery() || top().placement.exclusiveDiscovery();
   }
 
   @Override

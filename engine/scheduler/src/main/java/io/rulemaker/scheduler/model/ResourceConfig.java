@@ -53,7 +53,6 @@ public record ResourceConfig(
     return meta.get(name);
   }
 
-  /** Returns whether the resource is a fence device. */
   public boolean fenceDevice() {
     return agent.isFenceDevice();
   }

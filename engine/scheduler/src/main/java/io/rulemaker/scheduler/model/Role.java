@@ -22,9 +22,7 @@ public enum Role {
     return text;
   }
 
-  /**
-   * Parses a role name, ignoring case and accepting legacy names (CF-10); empty if it is invalid.
-   */
+  /** Parses a role name, ignoring case and accepting legacy names; empty if invalid (CF-10). */
   public static Optional<Role> parse(String text) {
     return switch (text == null ? "" : text.toLowerCase(Locale.ROOT)) {
       case "stopped" -> Optional.of(STOPPED);

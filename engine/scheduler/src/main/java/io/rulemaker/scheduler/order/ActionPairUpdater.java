@@ -3,10 +3,10 @@ package io.rulemaker.scheduler.order;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.scheduler.model.Action;
 import io.rulemaker.scheduler.model.Kind;
-import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
+import java.util.Collections;
 
 /**
  * Applies one ordering kind to the flags of its two actions (OG-28, OG-32, OG-33). Flags change in
@@ -49,9 +49,7 @@ final class ActionPairUpdater {
           coupleRestart(first, then);
         }
       }
-      default -> {
-        // The other kinds do not change flags.
-      }
+      default -> {} // the other kinds do not change flags
     }
     return (Changes.flags(first) == firstBefore ? 0 : FIRST)
         | (Changes.flags(then) == thenBefore ? 0 : THEN);
@@ -74,11 +72,8 @@ final class ActionPairUpdater {
     Resource resource = then.resource;
     return !then.required()
         && ((then.is(Task.STOP) && resource.role() == Role.STOPPED)
-            || (then.is(Task.START) && isActiveOnlyOn(resource, then.node())));
-  }
-
-  private static boolean isActiveOnlyOn(Resource resource, Node node) {
-    return resource.seen.activeOn.size() == 1 && resource.seen.activeOn.get(0) == node;
+            || (then.is(Task.START)
+                && resource.seen.activeOn.equals(Collections.singletonList(then.node()))));
   }
 
   private void need(Action first, Action then, int view) {

@@ -9,6 +9,7 @@ import io.rulemaker.scheduler.model.Group;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Tasks;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -60,19 +61,16 @@ public final class ActionViews {
     if (resource == null || resource instanceof Primitive) {
       return own(action);
     }
-    int anywhere = remembered(action);
+    int anywhere = cached(action);
     return node != null && resource instanceof Clone
         ? instancesView(action, node) | (anywhere & RUNNABLE)
         : anywhere;
   }
 
-  /**
-   * Returns the view of an instance's action as seen by its clone, restricted to a node unless that
-   * is null.
-   */
+  /** Returns the view of an instance's action for its clone, on a node (any if null). */
   int instanceView(Action action, Node node) {
     if (action.resource instanceof Group group) {
-      return node == null ? remembered(action) : groupView(action, group, node);
+      return node == null ? cached(action) : groupView(action, group, node);
     }
     return own(action);
   }
@@ -83,7 +81,7 @@ public final class ActionViews {
         | (action.migratable() ? MIGRATABLE : 0);
   }
 
-  private int remembered(Action action) {
+  private int cached(Action action) {
     int id = action.id;
     if (id >= known.length) {
       return compute(action);
@@ -105,18 +103,17 @@ public final class ActionViews {
     MemberActions below =
         memberActions.computeIfAbsent(action, absent -> new MemberActions(action, group));
     List<Action> members = node == null ? below.all : below.on(node);
-    boolean down = below.task == Task.STOP || below.task == Task.DEMOTE;
+    boolean down = Tasks.deactivates(below.task);
     int view = OPTIONAL | RUNNABLE;
     if (!down && members.size() < group.members.size()) {
       view &= ~RUNNABLE;
     }
-    for (int i = 0, n = members.size(); i < n; i++) {
-      Action member = members.get(i);
+    for (Action member : members) {
       if (member.required()) {
         view &= ~OPTIONAL;
         changes.require(action);
       }
-      if (!member.runnable() && below.mapped) {
+      if (!member.runnable() && below.isCompletion) {
         view &= ~RUNNABLE;
         changes.forbid(action);
       }
@@ -129,14 +126,13 @@ public final class ActionViews {
         instanceActions.computeIfAbsent(action, absent -> new InstanceActions(action));
     boolean required = false;
     boolean runnable = node != null && below.hasInstanceWithNothingToStop(node);
-    List<Action> counted = node == null ? below.all : below.on(node);
-    for (int i = 0, n = counted.size(); i < n; i++) {
+    for (Action instance : node == null ? below.all : below.on(node)) {
       if (required && runnable && !below.ofGroups) {
         // The remaining actions cannot change the result. Groups are not skipped, because viewing
         // also updates them.
         break;
       }
-      int view = instanceView(counted.get(i), node);
+      int view = instanceView(instance, node);
       required |= (view & OPTIONAL) == 0;
       runnable |= (view & RUNNABLE) != 0;
     }
@@ -153,36 +149,22 @@ public final class ActionViews {
   private static final class MemberActions {
     private final Group group;
     private final Task task;
-    private final boolean mapped;
-    private final List<Action> all = new ArrayList<>();
+    private final boolean isCompletion;
+    private final List<Action> all;
 
     MemberActions(Action action, Group group) {
       this.group = group;
       task = Tasks.atomic(action.task());
-      mapped = task != action.task();
-      for (Primitive member : group.members) {
-        Action newest = Tasks.newest(member, task, null);
-        if (newest != null) {
-          all.add(newest);
-        }
-      }
+      isCompletion = task != action.task();
+      all = on(null);
     }
 
     List<Action> on(Node node) {
-      List<Action> there = new ArrayList<>(all.size());
-      for (Primitive member : group.members) {
-        Action newest = Tasks.newest(member, task, node);
-        if (newest != null) {
-          there.add(newest);
-        }
-      }
-      return there;
+      return Collectives.newestOfEach(group.members, task, node);
     }
   }
 
-  /**
-   * The actions of a clone's or bundle's instances that correspond to one action of the collective.
-   */
+  /** The actions of a clone's or bundle's instances that correspond to one of its own. */
   private static final class InstanceActions {
     private final List<Action> all = new ArrayList<>();
     private final Map<Node, List<Action>> byNode = new HashMap<>();
@@ -191,13 +173,13 @@ public final class ActionViews {
     private int groups;
 
     InstanceActions(Action action) {
-      Task task = Tasks.subject(action);
+      Task task = Collectives.subject(action);
       List<? extends Resource> instances = instances(action.resource, action.task(), task);
       boolean atomic = !instances.isEmpty() && instances.get(0) instanceof Primitive;
       Task below = atomic ? Tasks.atomic(task) : task;
       ofGroups = !atomic;
       Task atomicTask = Tasks.atomic(below);
-      groupsDeactivate = atomicTask == Task.STOP || atomicTask == Task.DEMOTE;
+      groupsDeactivate = Tasks.deactivates(atomicTask);
       for (Resource instance : instances) {
         add(instance, below, atomicTask);
       }
@@ -208,11 +190,11 @@ public final class ActionViews {
           && (Tasks.isNotification(ownTask) || Tasks.isPromoteOrDemote(task))) {
         return bundle.inner() == null ? List.of() : bundle.inner().instances;
       }
-      return Tasks.parts(resource);
+      return resource.parts();
     }
 
     private void add(Resource instance, Task task, Task atomicTask) {
-      Action newest = Tasks.newest(instance, task, null);
+      Action newest = Collectives.newest(instance, task, null);
       if (newest != null) {
         all.add(newest);
       }

@@ -10,16 +10,11 @@ import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.request.ActionFactory;
 import io.rulemaker.scheduler.request.Orderings;
 
-/**
- * Orders stops on a node before the starts and migrations that need the freed capacity (OG-13.5).
- */
+/** Orders stops before the starts and migrations that need the freed capacity (OG-13.5). */
 final class CapacityOrderings {
   private CapacityOrderings() {}
 
-  /**
-   * Adds the orderings for a managed primitive, if it has utilization and the placement strategy
-   * considers it.
-   */
+  /** Adds the orderings for a managed primitive, if its utilization is considered. */
   static void add(Cluster cluster, Primitive primitive) {
     if (primitive.config.utilization().isEmpty()
         || cluster.options().placementStrategy == Placement.DEFAULT) {
@@ -28,7 +23,7 @@ final class CapacityOrderings {
     for (Node node : primitive.seen.activeOn) {
       Orderings.store(cluster, primitive, Task.STOP, capacityFreed(cluster, node), Kind.LOAD);
     }
-    for (Node node : primitive.placement.allowed().present()) {
+    for (Node node : primitive.placement.allowed()) {
       Action freed = capacityFreed(cluster, node);
       Orderings.store(cluster, freed, primitive, Task.START, Kind.LOAD);
       Orderings.store(cluster, freed, primitive, Task.MIGRATE_TO, Kind.LOAD);
@@ -36,8 +31,7 @@ final class CapacityOrderings {
   }
 
   private static Action capacityFreed(Cluster cluster, Node node) {
-    String key = "load_stopped_" + node.name;
-    Action freed = ActionFactory.pseudo(cluster, null, key, key);
+    Action freed = ActionFactory.pseudo(cluster, "load_stopped_" + node.name);
     freed.require();
     freed.adopt(node);
     return freed;

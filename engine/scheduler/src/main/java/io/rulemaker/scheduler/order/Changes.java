@@ -30,14 +30,10 @@ final class Changes {
 
   /** Returns when the flags of an action, or anything that its view depends on, last changed. */
   int last(Action action) {
-    Resource resource = action.resource;
-    int changed;
-    if (resource == null || !resource.isCollective()) {
-      changed = action.id < changedAt.length ? changedAt[action.id] : 0;
-    } else {
-      changed = subtreeChangedAt.getOrDefault(resource, 0);
+    if (action.isCollective()) {
+      return Math.max(subtreeChangedAt.getOrDefault(action.resource, 0), globalChangeAt);
     }
-    return Math.max(changed, globalChangeAt);
+    return Math.max(action.id < changedAt.length ? changedAt[action.id] : 0, globalChangeAt);
   }
 
   /** Records that the flags of an action changed. */
@@ -58,9 +54,9 @@ final class Changes {
     globalChangeAt = ++clock;
   }
 
-  void require(Action action, Action because) {
+  void require(Action action, Action cause) {
     if (!action.required()) {
-      explain(action, "required", because);
+      explain(action, "required", cause);
       require(action);
     }
   }
@@ -73,9 +69,9 @@ final class Changes {
     }
   }
 
-  void forbid(Action action, Action because) {
+  void forbid(Action action, Action cause) {
     if (action.runnable()) {
-      explain(action, "unrunnable", because);
+      explain(action, "unrunnable", cause);
       forbid(action);
     }
   }
@@ -88,10 +84,10 @@ final class Changes {
     }
   }
 
-  void forbidMigration(Action action, Action because) {
+  void forbidMigration(Action action, Action cause) {
     if (action.migratable()) {
       action.forbidMigration();
-      explain(action, "unmigrateable", because);
+      explain(action, "unmigrateable", cause);
       changed(action);
     }
   }
@@ -110,10 +106,10 @@ final class Changes {
     }
   }
 
-  private static void explain(Action action, String what, Action because) {
-    if (action.reason() == null && action.resource != because.resource) {
-      String who = because.resource == null ? "" : because.resource.id + " ";
-      action.explain(what + " " + who + because.operation());
+  private static void explain(Action action, String what, Action cause) {
+    if (action.reason() == null && action.resource != cause.resource) {
+      String who = cause.resource == null ? "" : cause.resource.id + " ";
+      action.explain(what + " " + who + cause.operation());
     }
   }
 

@@ -27,8 +27,7 @@ final class ColocationDependents {
       return;
     }
     Resource top = action.resource.rootIncludingBundle();
-    // For a group this includes colocations with its members, since no member runs where another
-    // cannot.
+    // For a group this includes its members' colocations, since all members share a node.
     List<Colocation> colocations = ColocationLists.primaryColocations(top);
     if (colocations.isEmpty() || someChildMayStillRun(top, action.task())) {
       return;
@@ -44,29 +43,23 @@ final class ColocationDependents {
   }
 
   private static boolean someChildMayStillRun(Resource top, Task task) {
-    for (Resource child : top.children()) {
-      Action action = Tasks.newest(child, task, null);
-      if (action == null || action.runnable()) {
-        return true;
-      }
-    }
-    return false;
+    return top.children().stream()
+        .map(child -> Collectives.newest(child, task, null))
+        .anyMatch(action -> action == null || action.runnable());
   }
 
-  private void block(Resource dependent, Task task, Resource because) {
+  private void block(Resource dependent, Task task, Resource primary) {
     List<Action> actions = dependent.plan.actionsCreatedFor(task);
     for (int i = actions.size() - 1; i >= 0; i--) {
       Action action = actions.get(i);
       if (action.runnable() && action.intervalMs == 0) {
         action.forbid();
-        action.setReasonIfAbsent("colocation with " + because.id);
+        action.setReasonIfAbsent("colocation with " + primary.id);
         changes.changed(action);
         propagation.blockColocatedDependents(action);
         propagation.update(action);
       }
     }
-    for (Resource child : dependent.children()) {
-      block(child, task, because);
-    }
+    dependent.children().forEach(child -> block(child, task, primary));
   }
 }

@@ -3,11 +3,11 @@ package io.rulemaker.scheduler.order;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.scheduler.model.Action;
 import io.rulemaker.scheduler.model.ActionKey;
-import io.rulemaker.scheduler.model.Bundle;
-import io.rulemaker.scheduler.model.Clone;
-import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.KeyedActions;
 import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Tasks;
+import java.util.IdentityHashMap;
+import java.util.Map;
 
 /**
  * Maps a collective's action to its completion event, such as {@code start} to {@code running},
@@ -15,46 +15,26 @@ import io.rulemaker.scheduler.model.Resource;
  * created in this phase.
  */
 final class CompletionEvents {
-  private final Action[] known;
+  private final Map<Action, Action> known = new IdentityHashMap<>();
 
-  CompletionEvents(Cluster cluster) {
-    known = new Action[cluster.actions.size() + 1];
-  }
-
-  /**
-   * Returns the action that other resources wait for instead of this one, or the action itself if
-   * there is none.
-   */
+  /** Returns the action that other resources wait for, which may be the action itself. */
   Action of(Action action) {
-    if (action.resource == null || !action.resource.isCollective()) {
-      return action;
-    }
-    Action completion = known[action.id];
-    if (completion == null) {
-      completion = find(action);
-      known[action.id] = completion;
-    }
-    return completion;
+    return action.isCollective() ? known.computeIfAbsent(action, CompletionEvents::find) : action;
   }
 
   private static Action find(Action action) {
-    if (action.intervalMs > 0 || Tasks.isNotification(action.task())) {
-      return action;
-    }
     Task completed = Tasks.completed(action.task());
-    if (completed == null) {
+    if (completed == null || action.intervalMs > 0) {
       return action;
     }
     Resource resource = action.resource;
     String prefix = notifies(resource) ? "confirmed-post_notify_" : "";
     KeyedActions found = resource.plan.keyed(ActionKey.text(resource.id, prefix + completed, 0));
-    return found == null || found.newest() == null ? action : found.newest();
+    Action newest = found == null ? null : found.newestOn(null);
+    return newest == null ? action : newest;
   }
 
   private static boolean notifies(Resource resource) {
-    return resource.notifies()
-        && (resource instanceof Clone
-            || resource instanceof Bundle
-            || resource.enclosingBundle() != null);
+    return resource.notifies() && (resource.hasInstances() || resource.enclosingBundle() != null);
   }
 }

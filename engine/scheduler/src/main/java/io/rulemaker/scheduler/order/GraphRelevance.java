@@ -34,7 +34,7 @@ final class GraphRelevance {
     }
     return action.is(Task.LRM_DELETE)
         || (node.isGuest() && !node.resetNeeded())
-        || (node.online() && !node.unclean());
+        || node.isOnlineAndClean();
   }
 
   /**
@@ -53,7 +53,7 @@ final class GraphRelevance {
       return false;
     }
     if (kinds == Kind.LOAD || kinds == Kind.ANTI) {
-      boolean holds = kinds == Kind.LOAD ? sharesLoad(first, then) : freesCapacity(first, then);
+      boolean holds = kinds == Kind.LOAD ? sharesLoad(first, then) : freesNode(first, then);
       if (!holds) {
         link.disable();
       }
@@ -77,14 +77,11 @@ final class GraphRelevance {
     return first.node() == then.node() && first.required();
   }
 
-  private static boolean freesCapacity(Action first, Action then) {
+  private static boolean freesNode(Action first, Action then) {
     return !Changes.differ(first.node(), then.node()) && first.required();
   }
 
-  /**
-   * Returns whether {@code first} stops a failed, unmanaged resource; such a stop does not block a
-   * clone.
-   */
+  /** The stop of a failed, unmanaged resource does not block a clone. */
   private static boolean isAbandonedStop(Action first, Action then) {
     Resource stopped = first.resource;
     return first.is(Task.STOP)

@@ -24,7 +24,6 @@ import io.rulemaker.scheduler.model.Role;
 import io.rulemaker.scheduler.place.ImplicitColocations;
 import io.rulemaker.scheduler.request.Orderings;
 import io.rulemaker.scheduler.request.Unfencing;
-import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -69,7 +68,7 @@ public final class ImplicitOrderings {
       return;
     }
     order(x, Task.STOP, x, Task.START, ORDER | FORCE | RESTART);
-    if (x.role() == Role.PROMOTED || isPromotable(x.top())) {
+    if (x.role() == Role.PROMOTED || x.isInPromotableClone()) {
       order(x, Task.DEMOTE, x, Task.STOP, NEED_PROMOTED);
       order(x, Task.START, x, Task.PROMOTE, BLOCK);
     }
@@ -90,7 +89,9 @@ public final class ImplicitOrderings {
     if (x.config.remoteConnection()) {
       order(launcher, Task.MONITOR, x, Task.STOP, ORDER);
     }
-    if (!isConnection(launcher) && (x.config.remoteConnection() || !hasGuest(launcher))) {
+    if (!launcher.config.remoteConnection()
+        && (x.config.remoteConnection()
+            || launcher.subtree().stream().noneMatch(Resource::launchesNode))) {
       order(launcher, Task.START, x, Task.START, FORCE | BLOCK);
       order(x, Task.STOP, launcher, Task.STOP, NEED);
     }
@@ -101,7 +102,7 @@ public final class ImplicitOrderings {
     order(g, Task.STOP, g, Task.STOPPED, BLOCK);
     order(g, Task.STOPPED, g, Task.START, ORDER);
     order(g, Task.START, g, Task.RUNNING, BLOCK);
-    boolean promotable = isPromotable(g.top());
+    boolean promotable = g.isInPromotableClone();
     Primitive previous = null;
     Primitive earlierActive = null;
     for (Primitive m : g.members) {
@@ -150,10 +151,7 @@ public final class ImplicitOrderings {
     }
   }
 
-  /**
-   * Adds the orderings of a clone (OG-15, CL-38). Permanently sorts an ordered clone's instances by
-   * number.
-   */
+  /** Adds a clone's orderings (OG-15, CL-38), and sorts the instances of an ordered one. */
   private void addClone(Clone c) {
     order(c, Task.STOPPED, c, Task.START, ORDER);
     order(c, Task.START, c, Task.RUNNING, BLOCK);
@@ -163,7 +161,7 @@ public final class ImplicitOrderings {
       order(c, Task.RUNNING, c, Task.PROMOTE, BLOCK);
     }
     if (c.settings.ordered()) {
-      c.instances.sort(Comparator.comparingInt(ImplicitOrderings::number));
+      c.sortInstances();
     }
     List<Resource> instances = c.instances;
     for (int i = 0; i < instances.size(); i++) {
@@ -261,23 +259,5 @@ public final class ImplicitOrderings {
     if (replica.connection() != null) {
       addAll(replica.connection());
     }
-  }
-
-  private static boolean isPromotable(Resource resource) {
-    return resource instanceof Clone clone && clone.config.promotable();
-  }
-
-  private static boolean isConnection(Resource resource) {
-    return resource instanceof Primitive primitive && primitive.config.remoteConnection();
-  }
-
-  /** Returns whether a resource or one of its descendants launches a guest node. */
-  private static boolean hasGuest(Resource resource) {
-    return resource.launched.stream().anyMatch(ImplicitOrderings::isConnection)
-        || resource.children().stream().anyMatch(ImplicitOrderings::hasGuest);
-  }
-
-  private static int number(Resource instance) {
-    return Integer.parseInt(instance.id.substring(instance.id.lastIndexOf(':') + 1));
   }
 }

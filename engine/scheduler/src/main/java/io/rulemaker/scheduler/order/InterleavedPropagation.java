@@ -3,13 +3,13 @@ package io.rulemaker.scheduler.order;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.scheduler.model.Action;
 import io.rulemaker.scheduler.model.Bundle;
-import io.rulemaker.scheduler.model.Bundle.Replica;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Kind;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Resource;
-import io.rulemaker.scheduler.model.Role;
+import io.rulemaker.scheduler.model.Tasks;
 import io.rulemaker.scheduler.place.InstancePairing;
+import io.rulemaker.scheduler.place.InstancePairing.PairingBasis;
 import io.rulemaker.scheduler.request.Orderings;
 import java.util.HashMap;
 import java.util.Map;
@@ -24,11 +24,8 @@ final class InterleavedPropagation {
   /** Cache of partner instances; cleared when an instance is unassigned. */
   private final Map<Pairing, Resource> partners = new HashMap<>();
 
-  /**
-   * The key for looking up an instance's partner in another collective, by current or by assigned
-   * node.
-   */
-  private record Pairing(Resource instance, Resource collective, boolean current) {}
+  /** Identifies the partner of an instance in a collective, by current or by assigned node. */
+  private record Pairing(Resource instance, Resource collective, PairingBasis basis) {}
 
   InterleavedPropagation(
       Cluster cluster, LinkPropagation links, Changes changes, ActionViews views) {
@@ -41,9 +38,10 @@ final class InterleavedPropagation {
   /** Applies one link kind; the result is as for {@link LinkPropagation#push}. */
   int push(Action first, Action then, Node node, int kind) {
     boolean current = first.key.endsWith("_stopped_0") || first.key.endsWith("_demoted_0");
+    PairingBasis basis = current ? PairingBasis.CURRENT : PairingBasis.ASSIGNED;
     int changed = 0;
-    for (Resource instance : Tasks.parts(then.resource)) {
-      Resource partner = partner(new Pairing(instance, first.resource, current));
+    for (Resource instance : then.resource.parts()) {
+      Resource partner = partner(new Pairing(instance, first.resource, basis));
       changed |=
           partner == null
               ? propagateWithoutPartner(instance, current, kind)
@@ -53,20 +51,12 @@ final class InterleavedPropagation {
   }
 
   private Resource partner(Pairing pairing) {
-    Resource known = partners.get(pairing);
-    if (known == null && !partners.containsKey(pairing)) {
-      known =
-          InstancePairing.instance(
-              cluster,
-              pairing.instance,
-              pairing.collective,
-              Role.UNKNOWN,
-              pairing.current
-                  ? InstancePairing.PairingBasis.CURRENT
-                  : InstancePairing.PairingBasis.ASSIGNED);
-      partners.put(pairing, known);
+    if (!partners.containsKey(pairing)) {
+      partners.put(
+          pairing,
+          InstancePairing.instance(cluster, pairing.instance, pairing.collective, pairing.basis));
     }
-    return known;
+    return partners.get(pairing);
   }
 
   /** Unassigns an instance that depends on a partner instance on its node and has none. */
@@ -84,15 +74,10 @@ final class InterleavedPropagation {
 
   private int propagateToPair(
       Action first, Resource partner, Action then, Resource instance, Node node, int kind) {
-    Action firstBelow =
-        below(
-            first.resource,
-            partner,
-            Tasks.atomic(Tasks.subject(first)),
-            node,
-            usesInnerResourceForFirst(first));
-    Action thenBelow =
-        below(then.resource, instance, then.task(), node, usesInnerResourceForThen(then));
+    // In a bundle, wait for the resource inside the container, unless the container stops.
+    Task firstTask = Tasks.atomic(Collectives.subject(first));
+    Action firstBelow = below(partner, firstTask, node, firstTask != Task.STOP);
+    Action thenBelow = below(instance, then.task(), node, Tasks.isPromoteOrDemote(then.task()));
     if (firstBelow == null || thenBelow == null) {
       return 0;
     }
@@ -104,30 +89,11 @@ final class InterleavedPropagation {
     return changed | links.push(instance, firstBelow, thenBelow, node, view, kind);
   }
 
-  /**
-   * Returns the newest action of an instance or, if requested, of the resource inside its
-   * container.
-   */
-  private static Action below(
-      Resource collective, Resource instance, Task task, Node node, boolean inside) {
-    if (inside && collective instanceof Bundle bundle) {
-      Replica replica = bundle.replicaOf(instance);
-      if (replica != null && replica.instance() != null) {
-        return Tasks.newest(replica.instance(), task, null);
-      }
+  /** Returns an instance's newest action or, if requested, that of the resource inside it. */
+  private static Action below(Resource instance, Task task, Node node, boolean inside) {
+    if (inside && instance.parent instanceof Bundle bundle && bundle.inner() != null) {
+      return Collectives.newest(bundle.instanceIn(instance), task, null);
     }
-    return Tasks.newest(instance, task, node);
-  }
-
-  /**
-   * Returns whether to wait for the resource inside the container rather than the container; true
-   * except for stops.
-   */
-  private static boolean usesInnerResourceForFirst(Action first) {
-    return Tasks.atomic(Tasks.subject(first)) != Task.STOP;
-  }
-
-  private static boolean usesInnerResourceForThen(Action then) {
-    return Tasks.isPromoteOrDemote(then.task());
+    return Collectives.newest(instance, task, node);
   }
 }

@@ -17,7 +17,6 @@ final class InvalidLinks {
     visited = new int[cluster.actions.size() + 1];
   }
 
-  /** Runs phase H. */
   static void disable(Cluster cluster) {
     List<Action> actions = cluster.actions;
     if (cluster.hasRemoteNodes()) {
@@ -41,7 +40,7 @@ final class InvalidLinks {
     }
     for (Link link : then.inputs) {
       Action first = link.other;
-      if ((link.kinds() & Kind.GUEST_OK) == 0
+      if (!link.has(Kind.GUEST_OK)
           && first.resource != null
           && first.node() != null
           && first.node().isGuest()

@@ -23,9 +23,7 @@ final class LinkEffects {
   private final ActionViews views;
   private final LinkPropagation links;
 
-  /**
-   * The number of runnable predecessors found for each action that needs a minimum number of them.
-   */
+  /** The runnable predecessors counted so far for each action that needs a minimum number. */
   private final Map<Action, Integer> runnablePredecessorCounts = new HashMap<>();
 
   LinkEffects(Changes changes, ActionViews views, LinkPropagation links) {
@@ -40,31 +38,26 @@ final class LinkEffects {
    * @param link the input copy held by {@code then}
    * @param firstNode the node of {@code first}, used for the view of {@code then}
    * @param thenNode the node of {@code then}, used for the view of {@code first}
-   * @return a combination of {@link ActionPairUpdater#FIRST} and {@link ActionPairUpdater#THEN}
-   *     that indicates whose flags changed
+   * @return whose flags changed, as for {@link ActionPairUpdater#apply}
    */
   int apply(Link link, Action then, Node firstNode, Node thenNode) {
     Action first = link.other;
-    if ((link.kinds() & ~NO_EFFECT_KINDS) == 0 && isSingle(first) && isSingle(then)) {
+    if ((link.kinds() & ~NO_EFFECT_KINDS) == 0 && !first.isCollective() && !then.isCollective()) {
       return 0;
     }
     int view = views.of(first, thenNode);
     int thenView = views.of(then, firstNode);
     Node node = then.node();
-    if ((link.kinds() & Kind.FORCE_SAME_NODE) != 0) {
+    if (link.has(Kind.FORCE_SAME_NODE)) {
       link.replace(Kind.FORCE_SAME_NODE, Kind.FORCE);
       node = first.node();
     }
-    int changed = spread(link, first, then, node, view);
+    int changed = propagate(link, first, then, node, view);
     propagateGraphInclusion(link, first, then, view, thenView);
     return changed | blockDependentsOfBlocked(link, first, then);
   }
 
-  private static boolean isSingle(Action action) {
-    return action.resource == null || !action.resource.isCollective();
-  }
-
-  private int spread(Link link, Action first, Action then, Node node, int view) {
+  private int propagate(Link link, Action first, Action then, Node node, int view) {
     Resource resource = then.resource;
     int changed = 0;
     if (link.has(Kind.FORCE)) {
@@ -143,14 +136,14 @@ final class LinkEffects {
    * reason for the action is more informative.
    */
   private int blockDependentsOfBlocked(Link link, Action first, Action then) {
-    boolean stuck =
-        (link.kinds() & (Kind.FORCE | Kind.NEED | Kind.RESTART)) != 0
+    boolean blocked =
+        link.has(Kind.FORCE | Kind.NEED | Kind.RESTART)
             && first.is(Task.STOP)
             && !first.runnable()
             && first.resource != null
             && !first.resource.isManaged()
             && first.resource.isBlocked();
-    if (!stuck || !then.runnable()) {
+    if (!blocked || !then.runnable()) {
       return 0;
     }
     changes.forbid(then);

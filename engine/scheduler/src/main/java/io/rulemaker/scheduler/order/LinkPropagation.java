@@ -6,6 +6,10 @@ import io.rulemaker.scheduler.model.Kind;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Tasks;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
 
 /** Applies one kind of a link to a resource and its descendants (OG-27). */
 final class LinkPropagation {
@@ -13,7 +17,9 @@ final class LinkPropagation {
   private final ActionViews views;
   private final ActionPairUpdater pairs;
   private final InterleavedPropagation interleaved;
-  private final ChildActions parts = new ChildActions();
+
+  /** A cache, which stays valid because no actions are created while flags propagate. */
+  private final Map<Action, List<Action>> childActions = new IdentityHashMap<>();
 
   LinkPropagation(Cluster cluster, Propagation propagation, Changes changes, ActionViews views) {
     this.propagation = propagation;
@@ -29,15 +35,14 @@ final class LinkPropagation {
    * @param node restricts the actions of a collective's children to this node; null for any node
    * @param view the view of {@code first}
    * @param kind one bit of {@link Kind}
-   * @return a combination of {@link ActionPairUpdater#FIRST} and {@link ActionPairUpdater#THEN}
-   *     that indicates whose flags changed
+   * @return whose flags changed, as for {@link ActionPairUpdater#apply}
    */
   int push(Resource resource, Action first, Action then, Node node, int view, int kind) {
     if (resource instanceof Primitive) {
       return pair(resource, first, then, view, kind);
     }
-    boolean multiple = Tasks.isCloneOrBundle(resource);
-    if (multiple && Tasks.isInterleaved(first, then)) {
+    boolean multiple = resource.hasInstances();
+    if (multiple && Collectives.isInterleaved(first, then)) {
       return interleaved.push(first, then, node, kind);
     }
     if (kind == Kind.ORDER || kind == Kind.SERIAL) {
@@ -62,7 +67,7 @@ final class LinkPropagation {
 
   private int propagateToMembers(Action first, Action then, Node node, int view, int kind) {
     int changed = 0;
-    for (Action action : parts.of(then, node)) {
+    for (Action action : childActions(then, node)) {
       changed |= push(action.resource, first, action, node, view, kind);
     }
     return changed;
@@ -70,7 +75,7 @@ final class LinkPropagation {
 
   private int propagateToInstances(Action first, Action then, Node node, int view, int kind) {
     int changed = 0;
-    for (Action action : parts.of(then, node)) {
+    for (Action action : childActions(then, node)) {
       if ((views.instanceView(action, node) & ActionViews.RUNNABLE) == 0) {
         continue;
       }
@@ -81,5 +86,18 @@ final class LinkPropagation {
       }
     }
     return changed;
+  }
+
+  /** Returns the children's actions for the same task, on a node (any if null). */
+  private List<Action> childActions(Action action, Node node) {
+    List<? extends Resource> parts = action.resource == null ? List.of() : action.resource.parts();
+    boolean isCompletion = Tasks.atomic(action.task()) != action.task();
+    if (parts.isEmpty() || (isCompletion && parts.get(0) instanceof Primitive)) {
+      return List.of(); // only collectives have completion events
+    }
+    return node == null
+        ? childActions.computeIfAbsent(
+            action, key -> Collectives.newestOfEach(parts, key.task(), null))
+        : Collectives.newestOfEach(parts, action.task(), node);
   }
 }

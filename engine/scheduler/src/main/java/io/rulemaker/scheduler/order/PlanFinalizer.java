@@ -32,9 +32,9 @@ public final class PlanFinalizer {
 
   /** Finalizes a plan after all orderings have been applied. */
   public static void apply(Cluster cluster) {
-    PlanFinalizer completion = new PlanFinalizer(cluster);
-    cluster.resources.forEach(completion::notifyInstances);
-    completion.addMaintenanceAction();
+    PlanFinalizer finalizer = new PlanFinalizer(cluster);
+    cluster.resources.forEach(finalizer::notifyInstances);
+    finalizer.addMaintenanceAction();
     cluster.actions.forEach(PlanFinalizer::select);
   }
 
@@ -44,7 +44,7 @@ public final class PlanFinalizer {
     } else if (resource instanceof Clone clone) {
       List<Action> own = clone.plan.actions;
       for (int i = own.size() - 1; i >= 0; i--) {
-        views.of(own.get(i), null);
+        views.of(own.get(i), null); // updates the flags of the clone's action
       }
       Notifications.createForInstances(cluster, clone);
     }
@@ -52,13 +52,8 @@ public final class PlanFinalizer {
 
   /** M-7: adds the action that informs the executors of remote nodes about maintenance changes. */
   private void addMaintenanceAction() {
-    for (Node node : cluster.nodes) {
-      if (node.maintenanceChanged()) {
-        String name = Task.MAINTENANCE_NODES.toString();
-        Action note = ActionFactory.pseudo(cluster, null, name, name);
-        note.keepInGraph();
-        return;
-      }
+    if (cluster.nodes.stream().anyMatch(Node::maintenanceChanged)) {
+      ActionFactory.pseudo(cluster, Task.MAINTENANCE_NODES.toString()).keepInGraph();
     }
   }
 

@@ -19,19 +19,12 @@ import java.util.List;
 final class ProbeOrderings {
   private ProbeOrderings() {}
 
-  /** Adds the links. */
   static void add(Cluster cluster) {
-    cluster.resources.forEach(ProbeOrderings::addFor);
-    for (Ordering ordering : cluster.orderings) {
-      addForStop(ordering);
-    }
+    cluster.primitives().forEach(ProbeOrderings::addFor);
+    cluster.orderings.forEach(ProbeOrderings::addForStop);
   }
 
-  private static void addFor(Resource resource) {
-    if (!(resource instanceof Primitive)) {
-      resource.children().forEach(ProbeOrderings::addFor);
-      return;
-    }
+  private static void addFor(Primitive resource) {
     for (Action probe : probes(resource)) {
       if (!probe.runnable()) {
         List<Link> outputs = probe.outputs;
@@ -50,9 +43,9 @@ final class ProbeOrderings {
   /** OG-20.1: an unrunnable probe blocks the starts of inactive instances. */
   private static void orderBeforeInstances(Action probe, Link link) {
     Resource collective = link.other.resource;
-    if ((link.kinds() & Kind.BLOCK) != 0
+    if (link.has(Kind.BLOCK)
         || !link.other.is(Task.START)
-        || !Tasks.isCloneOrBundle(collective)
+        || !Collectives.hasInstances(link.other)
         || !collective.isAncestorOf(probe.resource)) {
       return;
     }
@@ -68,10 +61,7 @@ final class ProbeOrderings {
     }
   }
 
-  /**
-   * OG-21: an action that waits for a stop also waits for the probes that may find something to
-   * stop.
-   */
+  /** OG-21: what waits for a stop also waits for the probes that may find something to stop. */
   private static void addForStop(Ordering ordering) {
     Resource first = ordering.firstResource();
     if (ordering.kinds() == Kind.NONE
@@ -105,10 +95,7 @@ final class ProbeOrderings {
         && ordering.thenTask() == Task.STOP;
   }
 
-  /**
-   * Returns whether an action need not wait for a probe: it unfences the probe's node or shuts down
-   * another node.
-   */
+  /** Unfencing the probe's node and shutting down another node need not wait for the probe. */
   private static boolean isIndependentOfProbe(Action probe, Action then) {
     if (then.is(Task.DO_SHUTDOWN)) {
       return then.node() != probe.node();

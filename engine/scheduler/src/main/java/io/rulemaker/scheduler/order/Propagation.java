@@ -25,7 +25,7 @@ final class Propagation {
   private static final int MAX_DEPTH = 250;
 
   private final Changes changes = new Changes();
-  private final CompletionEvents completion;
+  private final CompletionEvents completion = new CompletionEvents();
   private final LinkEffects effects;
   private final ColocationDependents dependents;
   private final ArrayDeque<Runnable> deferredUpdates = new ArrayDeque<>();
@@ -33,7 +33,6 @@ final class Propagation {
 
   Propagation(Cluster cluster) {
     ActionViews views = new ActionViews(cluster, changes);
-    completion = new CompletionEvents(cluster);
     effects = new LinkEffects(changes, views, new LinkPropagation(cluster, this, changes, views));
     dependents = new ColocationDependents(this, changes);
   }
@@ -42,7 +41,7 @@ final class Propagation {
   void blockDependents(List<Action> actions) {
     for (int i = actions.size() - 1; i >= 0; i--) {
       blockColocatedDependents(actions.get(i));
-      catchUp();
+      runDeferredUpdates();
     }
   }
 
@@ -50,11 +49,11 @@ final class Propagation {
   void updateAll(List<Action> actions) {
     for (int i = actions.size() - 1; i >= 0; i--) {
       update(actions.get(i));
-      catchUp();
+      runDeferredUpdates();
     }
   }
 
-  private void catchUp() {
+  private void runDeferredUpdates() {
     while (!deferredUpdates.isEmpty()) {
       deferredUpdates.poll().run();
     }
@@ -67,11 +66,10 @@ final class Propagation {
       return;
     }
     depth++;
-    int before = Changes.flags(then);
-    boolean changed =
-        then.minRunnablePredecessors() > 0 ? countInputs(then, before) : applyInputs(then);
+    boolean wasRunnable = then.runnable();
+    boolean changed = then.minRunnablePredecessors() > 0 ? countInputs(then) : applyInputs(then);
     if (changed) {
-      if ((before & 2) != 0 && !then.runnable()) {
+      if (wasRunnable && !then.runnable()) {
         blockColocatedDependents(then);
       }
       update(then);
@@ -99,11 +97,9 @@ final class Propagation {
     }
   }
 
-  /**
-   * Re-evaluates an action that needs a minimum number of runnable predecessors, starting from
-   * unrunnable (kind MIN).
-   */
-  private boolean countInputs(Action then, int before) {
+  /** Re-evaluates an action that needs a minimum number of runnable predecessors (kind MIN). */
+  private boolean countInputs(Action then) {
+    int before = Changes.flags(then);
     if (count(then)) {
       // Count again to include the completion events that have just replaced starts.
       count(then);
@@ -118,9 +114,7 @@ final class Propagation {
   private boolean count(Action then) {
     effects.recount(then);
     then.forbid();
-    for (Link link : then.inputs) {
-      link.reset();
-    }
+    then.inputs.forEach(Link::reset);
     return applyInputs(then);
   }
 
@@ -140,9 +134,9 @@ final class Propagation {
   /** Applies one input; returns whether {@code then} changed. */
   private boolean applyInput(Link link, Action then) {
     Action first = link.other;
-    Node firstNode = Tasks.node(first);
-    Node thenNode = Tasks.node(then);
-    if ((link.kinds() & Kind.SAME_NODE) != 0 && Changes.differ(firstNode, thenNode)) {
+    Node firstNode = Collectives.node(first);
+    Node thenNode = Collectives.node(then);
+    if (link.has(Kind.SAME_NODE) && Changes.differ(firstNode, thenNode)) {
       link.disable();
       return false;
     }
@@ -175,7 +169,7 @@ final class Propagation {
   }
 
   private boolean cancelFirst(Link link, Action first, Action then) {
-    if ((link.kinds() & Kind.CANCEL_FIRST) == 0 || !then.required() || !first.required()) {
+    if (!link.has(Kind.CANCEL_FIRST) || !then.required() || !first.required()) {
       return false;
     }
     changes.makeOptional(first);

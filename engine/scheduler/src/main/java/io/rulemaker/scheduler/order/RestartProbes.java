@@ -1,7 +1,6 @@
 package io.rulemaker.scheduler.order;
 
 import io.rulemaker.cib.value.Task;
-import io.rulemaker.scheduler.constraint.InverseTasks;
 import io.rulemaker.scheduler.model.Action;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Group;
@@ -9,8 +8,9 @@ import io.rulemaker.scheduler.model.Kind;
 import io.rulemaker.scheduler.model.Link;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
-import io.rulemaker.scheduler.model.Role;
+import io.rulemaker.scheduler.model.Tasks;
 import io.rulemaker.scheduler.place.InstancePairing;
+import io.rulemaker.scheduler.place.InstancePairing.PairingBasis;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -48,47 +48,36 @@ final class RestartProbes {
   void add() {
     relevantActions = findActionsLeadingToRestart();
     if (!relevantActions.isEmpty()) {
-      cluster.resources.forEach(this::addFor);
+      cluster.primitives().forEach(this::addFor);
     }
   }
 
-  /**
-   * Returns the actions from which links lead to the start or promotion of a resource that is being
-   * stopped or demoted.
-   */
+  /** Returns the actions that lead to the start or promotion of a restarting resource. */
   private BitSet findActionsLeadingToRestart() {
     BitSet leading = new BitSet();
     for (Action action : cluster.actions) {
       if (isStoppingOrDemoting(action)) {
-        for (Action up : action.resource.plan.actionsCreatedFor(InverseTasks.of(action.task()))) {
-          toVisit.push(up);
-        }
+        toVisit.addAll(action.resource.plan.actionsCreatedFor(Tasks.inverse(action.task())));
       }
     }
     while (!toVisit.isEmpty()) {
       Action action = toVisit.pop();
       if (!leading.get(action.id)) {
         leading.set(action.id);
-        for (Link link : action.inputs) {
-          toVisit.push(link.other);
-        }
+        action.inputs.forEach(link -> toVisit.push(link.other));
       }
     }
     return leading;
   }
 
   private static boolean isStoppingOrDemoting(Action action) {
-    return (action.is(Task.STOP) || action.is(Task.DEMOTE))
+    return Tasks.deactivates(action.task())
         && !action.pseudo()
         && (action.required() || action.alwaysInGraph())
         && action.resource instanceof Primitive;
   }
 
-  private void addFor(Resource resource) {
-    if (!(resource instanceof Primitive)) {
-      resource.children().forEach(this::addFor);
-      return;
-    }
+  private void addFor(Primitive resource) {
     for (Action probe : ProbeOrderings.probes(resource)) {
       List<Link> outputs = probe.outputs;
       for (int i = outputsBefore[probe.id] - 1; i >= 0; i--) {
@@ -100,10 +89,7 @@ final class RestartProbes {
     }
   }
 
-  /**
-   * Returns the stops and demotions of the resources that restart after an action that waits for a
-   * probe.
-   */
+  /** Returns the stops and demotions of the resources that restart after a probe's successor. */
   private List<Action> findDeactivationsAfter(Action probe, Action start) {
     List<Action> downs = new ArrayList<>();
     visit++;
@@ -129,7 +115,7 @@ final class RestartProbes {
 
   private static void collectDeactivations(Action up, Primitive primitive, List<Action> into) {
     if (up.is(Task.START) || up.is(Task.PROMOTE)) {
-      for (Action down : primitive.plan.actionsCreatedFor(InverseTasks.of(up.task()))) {
+      for (Action down : primitive.plan.actionsCreatedFor(Tasks.inverse(up.task()))) {
         if (isStoppingOrDemoting(down)) {
           into.add(down);
         }
@@ -138,7 +124,7 @@ final class RestartProbes {
   }
 
   private boolean shouldFollowLink(Action probe, Action action, Link link) {
-    if ((link.kinds() & Kind.FORCE) != 0) {
+    if (link.has(Kind.FORCE)) {
       return true;
     }
     Resource collective = action.resource;
@@ -150,13 +136,9 @@ final class RestartProbes {
         || !(below instanceof Primitive || below instanceof Group)) {
       return false;
     }
-    return !Tasks.interleaves(collective)
+    return !Collectives.interleaves(collective)
         || InstancePairing.instance(
-                cluster,
-                probe.resource,
-                collective,
-                Role.UNKNOWN,
-                InstancePairing.PairingBasis.ASSIGNED_AT_FIRST)
+                cluster, probe.resource, collective, PairingBasis.INITIALLY_ASSIGNED)
             == below;
   }
 }

@@ -10,6 +10,7 @@ import io.rulemaker.scheduler.model.Role;
 import io.rulemaker.scheduler.request.ActionFactory;
 import io.rulemaker.scheduler.request.Actions;
 import io.rulemaker.scheduler.request.Orderings;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -17,25 +18,23 @@ import java.util.List;
  * actions (OG-18). A start that will never happen thereby blocks the actions that wait for it.
  */
 final class StoredOrderings {
-  private final Cluster cluster;
 
-  private StoredOrderings(Cluster cluster) {
-    this.cluster = cluster;
-  }
+  private StoredOrderings() {}
 
   /** Applies all stored orderings. */
   static void apply(Cluster cluster) {
-    StoredOrderings stored = new StoredOrderings(cluster);
-    cluster.orderings.forEach(stored::apply);
+    cluster.orderings.forEach(ordering -> apply(cluster, ordering));
   }
 
-  private void apply(Ordering ordering) {
-    List<Action> firsts = firsts(ordering);
-    for (int i = 0, n = firsts.size(); i < n; i++) {
-      Action first = firsts.get(i);
+  private static void apply(Cluster cluster, Ordering ordering) {
+    for (Action first : firsts(cluster, ordering)) {
       for (Action then : findThenActions(ordering)) {
         if (first == then) {
-          reportSelfOrdering(first);
+          // This could never be satisfied, and a typo must not stall the cluster.
+          cluster.error(
+              null,
+              "the ordering of '" + first.key + "' before itself is ignored",
+              "specify two different resources or actions");
           continue;
         }
         boolean abort =
@@ -49,18 +48,7 @@ final class StoredOrderings {
     return action.is(Task.STOP) && action.resource.seen.danglingSources.contains(action.node());
   }
 
-  /**
-   * Reports an action ordered before itself. It could never be satisfied, and a typo must not stall
-   * the cluster.
-   */
-  private void reportSelfOrdering(Action action) {
-    cluster.error(
-        null,
-        "the ordering of [" + action.key + "] before itself is ignored",
-        "specify two different resources or actions");
-  }
-
-  private List<Action> firsts(Ordering ordering) {
+  private static List<Action> firsts(Cluster cluster, Ordering ordering) {
     if (ordering.first() != null) {
       return List.of(ordering.first());
     }
@@ -75,10 +63,7 @@ final class StoredOrderings {
     return List.of(ActionFactory.request(cluster, resource, task, null, true));
   }
 
-  /**
-   * Returns whether the task stops a stopped resource or demotes an unpromoted one, which blocks
-   * nothing.
-   */
+  /** Stopping a stopped resource, or demoting an unpromoted one, blocks nothing. */
   private static boolean isRedundantTask(Resource resource, Task task) {
     return switch (task) {
       case STOP -> currentRole(resource) == Role.STOPPED;
@@ -89,15 +74,7 @@ final class StoredOrderings {
 
   /** Returns the current role; for a collective, the highest role among its descendants. */
   private static Role currentRole(Resource resource) {
-    if (!resource.isCollective()) {
-      return resource.role();
-    }
-    Role highest = Role.UNKNOWN;
-    for (Resource child : resource.children()) {
-      Role role = currentRole(child);
-      highest = role.above(highest) ? role : highest;
-    }
-    return highest;
+    return Collections.max(resource.primitives().stream().map(Resource::role).toList());
   }
 
   /** Returns the actions on the {@code then} side of an ordering. */

@@ -14,11 +14,7 @@ import java.util.List;
 public final class Assignment {
   private Assignment() {}
 
-  /**
-   * Assigns all resources.
-   *
-   * @param scores receives the score lines as they are produced (PL-51, CL-43, BR-24)
-   */
+  /** Assigns all resources, and reports their scores to a listener (PL-51, CL-43, BR-24). */
   public static void assignAll(Cluster cluster, ScoreListener scores) {
     for (Node node : cluster.nodes) {
       node.remaining.clear();
@@ -28,9 +24,7 @@ public final class Assignment {
     try (AssignmentRun run = new AssignmentRun(cluster, scores)) {
       assignAll(run);
     }
-    for (Node node : cluster.nodes) {
-      scores.capacity("Remaining", node);
-    }
+    cluster.nodes.forEach(node -> scores.capacity("Remaining", node));
   }
 
   private static void assignAll(AssignmentRun run) {
@@ -39,8 +33,7 @@ public final class Assignment {
       ResourceOrder.sort(run);
     }
     if (cluster.hasRemoteNodes()) {
-      // Assign connections first: they determine whether remote nodes are available to other
-      // resources.
+      // Assign connections first: they determine which remote nodes are available.
       for (Resource resource : cluster.resources) {
         if (isConnection(resource)) {
           run.assign(resource, resource.migrationTarget(), true);
@@ -56,23 +49,18 @@ public final class Assignment {
       }
     }
     waiting.forEach(resource -> run.assign(resource, null, true));
-    for (Resource resource : cluster.resources) {
-      resource.primitives().forEach(Assignment::chooseRole);
-    }
+    cluster.primitives().forEach(Assignment::chooseRole);
   }
 
   private static boolean isConnection(Resource resource) {
     return resource instanceof Primitive primitive && primitive.connectsTo() != null;
   }
 
-  /**
-   * Sets the next role if it is still unknown: started if the primitive has a node, otherwise
-   * stopped.
-   */
+  /** Sets a next role that is still unknown: Started with a node, otherwise Stopped. */
   private static void chooseRole(Primitive primitive) {
     Placement placement = primitive.placement;
     if (placement.nextRole() == Role.UNKNOWN) {
-      placement.become(placement.assigned() == null ? Role.STOPPED : Role.STARTED);
+      placement.setNextRole(placement.assigned() == null ? Role.STOPPED : Role.STARTED);
     }
   }
 }

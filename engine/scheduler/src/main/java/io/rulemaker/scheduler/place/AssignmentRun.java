@@ -3,45 +3,36 @@ package io.rulemaker.scheduler.place;
 import io.rulemaker.scheduler.model.Bundle;
 import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.model.Colocation;
 import io.rulemaker.scheduler.model.Group;
 import io.rulemaker.scheduler.model.LocationPreference;
 import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.NodeTable;
 import io.rulemaker.scheduler.model.PlacementRecorder;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
-/**
- * One assignment pass. Holds the shared state and dispatches each resource to the assignment logic
- * for its type.
- */
+/** One assignment pass: holds the shared state and dispatches each resource by its type. */
 final class AssignmentRun implements AutoCloseable {
   final Cluster cluster;
   final ScoreListener scores;
   final PlacementRecorder recorder;
-  final NodeAttributeResolver values;
-  final ScoreTables lines;
+  final NodeAttributeResolver attributes;
+  final ScoreTables tables;
   final ColocationEffects effects;
 
-  /**
-   * The resources currently being assigned. Re-entering one of them indicates a dependency loop.
-   */
+  /** The resources being assigned. Re-entering one of them indicates a dependency loop. */
   final Set<Resource> assigning = new HashSet<>();
 
-  /**
-   * Constraints that user policies derive from the placement so far; null if there are no such
-   * policies.
-   */
+  /** The user constraints that depend on the placement so far; null if there are none. */
   private final PlacementDependentConstraints planned;
 
   private final PrimitiveAssignment primitives;
-  private final GroupAssignment groups;
-  private final CloneAssignment clones;
   private final BundleAssignment bundles;
   private final Set<String> reported = new HashSet<>();
   private Map<Resource, List<LocationPreference>> locationsOfGroups;
@@ -50,12 +41,10 @@ final class AssignmentRun implements AutoCloseable {
     this.cluster = cluster;
     this.scores = scores;
     this.recorder = cluster.placementRecorder;
-    this.values = new NodeAttributeResolver(cluster);
-    this.lines = new ScoreTables(scores);
+    this.attributes = new NodeAttributeResolver(cluster);
+    this.tables = new ScoreTables(scores);
     this.effects = new ColocationEffects(this);
     this.primitives = new PrimitiveAssignment(this);
-    this.groups = new GroupAssignment(this);
-    this.clones = new CloneAssignment(this);
     this.bundles = new BundleAssignment(this);
     this.planned = PlacementDependentConstraints.of(this);
   }
@@ -70,6 +59,25 @@ final class AssignmentRun implements AutoCloseable {
   /** Returns whether placement reasons are being recorded. */
   boolean recording() {
     return recorder != PlacementRecorder.NONE;
+  }
+
+  /** Returns a copy of a table for {@link #recordColocation}; null if nothing is recorded. */
+  NodeTable tableForRecording(Resource resource) {
+    return recording() ? resource.placement.allowed().copy() : null;
+  }
+
+  /** Reports how a colocation changed a table, as in {@link PlacementRecorder#colocated}. */
+  void recordColocation(Resource resource, Colocation by, NodeTable before, boolean fromDependent) {
+    if (!recording()) {
+      return;
+    }
+    NodeTable after = resource.placement.allowed();
+    for (Node node : after) {
+      if (!before.contains(node) || before.score(node) != after.score(node)) {
+        recorder.colocated(
+            resource, by, node, before.scoreOrBanned(node), after.score(node), fromDependent);
+      }
+    }
   }
 
   /**
@@ -96,10 +104,10 @@ final class AssignmentRun implements AutoCloseable {
       return primitives.assign(primitive, prefer, last);
     }
     if (resource instanceof Group group) {
-      return groups.assign(group, prefer, last);
+      return GroupAssignment.assign(this, group, prefer, last);
     }
     if (resource instanceof Clone clone) {
-      clones.assign(clone, last);
+      CloneAssignment.assign(this, clone, last);
     } else {
       bundles.assign((Bundle) resource, prefer, last);
     }
@@ -109,22 +117,15 @@ final class AssignmentRun implements AutoCloseable {
   /** Returns the location preferences that apply to the group as a whole (PL-37). */
   List<LocationPreference> locationsOf(Group group) {
     if (locationsOfGroups == null) {
-      locationsOfGroups = new HashMap<>();
-      for (LocationPreference location : cluster.locations) {
-        if (location.resource() instanceof Group) {
-          locationsOfGroups
-              .computeIfAbsent(location.resource(), key -> new ArrayList<>(1))
-              .add(location);
-        }
-      }
+      locationsOfGroups =
+          cluster.locations.stream()
+              .filter(location -> location.resource() instanceof Group)
+              .collect(Collectors.groupingBy(LocationPreference::resource));
     }
     return locationsOfGroups.getOrDefault(group, List.of());
   }
 
-  /**
-   * Returns whether the resource should be assigned after all others because it currently has no
-   * eligible node.
-   */
+  /** Returns whether the resource has no eligible node yet, and is therefore assigned last. */
   boolean waits(Resource resource) {
     return planned != null && planned.isBannedEverywhere(resource);
   }
@@ -134,10 +135,7 @@ final class AssignmentRun implements AutoCloseable {
     locationsOfGroups = null;
   }
 
-  /**
-   * Returns true only on the first call for a key, so that a problem is not reported again for
-   * every instance.
-   */
+  /** Returns true only once per key, so that a problem is not repeated for every instance. */
   boolean isFirstReport(String key) {
     return reported.add(key);
   }

@@ -7,31 +7,31 @@ import io.rulemaker.scheduler.model.LocationPreference;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.NodeTable;
 import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.place.NodeAttributeResolver.NodeEquivalenceClasses;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.ToIntFunction;
 
-/**
- * The best score of a resource among the available nodes that share a node attribute value (PL-37).
- */
-abstract class BestMatch {
-  /** Returns the best score for the node, or -INFINITY if no node matches. */
-  abstract int at(Node node);
+/** Finds a resource's best score among the nodes that share an attribute value (PL-37). */
+final class BestMatch {
+  private BestMatch() {}
 
   /**
-   * Computes the best scores of the source resource.
+   * Returns the source's best score for each node; -INFINITY if no available node matches.
    *
    * @param target the resource whose table receives the scores; node attribute values are resolved
    *     from its point of view
    */
-  static BestMatch of(AssignmentRun run, Resource target, Resource source, Colocation by) {
+  static ToIntFunction<Node> of(
+      AssignmentRun run, Resource target, Resource source, Colocation by) {
     NodeTable table = tableOf(run, source, by);
     if (NodeAttributeResolver.usesHostAttributes(target)
         || NodeAttributeResolver.usesHostAttributes(source)) {
       return byValue(target, source, table, by.attribute());
     }
-    NodeAttributeResolver.NodeEquivalenceClasses classes = run.values.classes(by.attribute());
+    NodeEquivalenceClasses classes = run.attributes.classes(by.attribute());
     return classes.distinct ? byNode(table) : byClass(table, classes);
   }
 
@@ -55,49 +55,33 @@ abstract class BestMatch {
     return table;
   }
 
-  private static BestMatch byNode(NodeTable table) {
-    return new BestMatch() {
-      @Override
-      int at(Node node) {
-        return table.contains(node) && node.available() ? table.score(node) : -Score.INFINITY;
-      }
-    };
+  private static ToIntFunction<Node> byNode(NodeTable table) {
+    return node -> node.available() ? table.scoreOrBanned(node) : -Score.INFINITY;
   }
 
-  private static BestMatch byClass(
-      NodeTable table, NodeAttributeResolver.NodeEquivalenceClasses classes) {
+  private static ToIntFunction<Node> byClass(NodeTable table, NodeEquivalenceClasses classes) {
     int[] best = new int[classes.count];
     Arrays.fill(best, -Score.INFINITY);
-    for (Node node : table.nodes()) {
-      if (table.contains(node) && node.available()) {
+    for (Node node : table) {
+      if (node.available()) {
         int at = classes.of(node);
         best[at] = Math.max(best[at], table.score(node));
       }
     }
-    return new BestMatch() {
-      @Override
-      int at(Node node) {
-        return best[classes.of(node)];
-      }
-    };
+    return node -> best[classes.of(node)];
   }
 
-  private static BestMatch byValue(
+  private static ToIntFunction<Node> byValue(
       Resource target, Resource source, NodeTable table, String attribute) {
     Map<String, Integer> best = new HashMap<>();
-    for (Node node : table.nodes()) {
-      if (table.contains(node) && node.available()) {
+    for (Node node : table) {
+      if (node.available()) {
         best.merge(
             key(NodeAttributeResolver.of(source, node, attribute)), table.score(node), Math::max);
       }
     }
-    return new BestMatch() {
-      @Override
-      int at(Node node) {
-        return best.getOrDefault(
-            key(NodeAttributeResolver.of(target, node, attribute)), -Score.INFINITY);
-      }
-    };
+    return node ->
+        best.getOrDefault(key(NodeAttributeResolver.of(target, node, attribute)), -Score.INFINITY);
   }
 
   /** Returns the lookup key for a value. Missing values match each other but no actual string. */

@@ -25,15 +25,9 @@ final class BundleAssignment {
 
   void assign(Bundle bundle, Node prefer, boolean last) {
     boolean outermost = run.assigning.add(bundle);
-    emit(bundle);
+    run.tables.ofTree(ScoreTables.BUNDLE, bundle);
     StableMergeSort.sort(bundle.containers, new InstanceOrder(run, bundle));
-    new InstancePlacement(
-            run,
-            bundle,
-            bundle.containers,
-            bundle.replicas.size(),
-            bundle.settings().replicasPerHost())
-        .placeAll();
+    new InstancePlacement(run, bundle, bundle.replicas.size()).placeAll();
     for (Bundle.Replica replica : bundle.replicas) {
       assignReplica(bundle, replica, prefer, last);
     }
@@ -44,26 +38,6 @@ final class BundleAssignment {
       run.assigning.remove(bundle);
     }
     bundle.placement.decide();
-  }
-
-  private void emit(Bundle bundle) {
-    if (bundle.seen.removed()) {
-      return;
-    }
-    ScoreTables lines = run.lines;
-    lines.of(ScoreTables.BUNDLE, bundle);
-    for (Bundle.Replica replica : bundle.replicas) {
-      lines.of(ScoreTables.BUNDLE, replica.container());
-      if (replica.address() != null) {
-        lines.of(ScoreTables.BUNDLE, replica.address());
-      }
-      if (replica.connection() != null) {
-        lines.of(ScoreTables.BUNDLE, replica.connection());
-      }
-    }
-    if (bundle.inner() != null) {
-      lines.ofTree(ScoreTables.BUNDLE, bundle.inner());
-    }
   }
 
   private void assignReplica(Bundle bundle, Bundle.Replica replica, Node prefer, boolean last) {
@@ -106,10 +80,7 @@ final class BundleAssignment {
    */
   private void restrictToBundleNode(Primitive instance, Node own) {
     NodeTable table = instance.placement.allowed();
-    for (Node node : table.nodes()) {
-      if (!table.contains(node)) {
-        continue;
-      }
+    for (Node node : table) {
       if (node != own) {
         table.put(node, -Score.INFINITY);
       } else if (!hasReachedFailureThreshold(instance, own)) {
@@ -132,10 +103,8 @@ final class BundleAssignment {
 
   private void assignInner(Bundle bundle, boolean last) {
     NodeTable table = bundle.inner().placement.allowed();
-    for (Node node : table.nodes()) {
-      if (table.contains(node)) {
-        table.put(node, bundle.replicaOn(node) == null ? -Score.INFINITY : 0);
-      }
+    for (Node node : table) {
+      table.put(node, bundle.replicaOn(node) == null ? -Score.INFINITY : 0);
     }
     run.assign(bundle.inner(), null, last);
   }

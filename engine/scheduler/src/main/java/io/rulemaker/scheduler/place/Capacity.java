@@ -1,13 +1,11 @@
 package io.rulemaker.scheduler.place;
 
+import io.rulemaker.cib.value.Integers;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import java.util.Map;
 
-/**
- * Tracks the remaining utilization capacity of nodes (PL-47, PL-48). Arithmetic saturates at 32
- * bits.
- */
+/** Tracks the remaining capacity of nodes (PL-47, PL-48). Sums saturate at 32 bits. */
 final class Capacity {
   private Capacity() {}
 
@@ -46,7 +44,7 @@ final class Capacity {
   }
 
   /** Adds the primitive's utilization back to the node's remaining capacity. */
-  static void relinquish(Node node, Primitive user) {
+  static void release(Node node, Primitive user) {
     change(node, user, 1);
   }
 
@@ -54,19 +52,14 @@ final class Capacity {
     for (Map.Entry<String, Integer> used : user.config.utilization().entrySet()) {
       Integer left = node.remaining.get(used.getKey());
       if (left != null) {
-        node.remaining.put(used.getKey(), saturated(left + (long) sign * used.getValue()));
+        node.remaining.put(used.getKey(), Integers.limit(left + (long) sign * used.getValue()));
       }
     }
   }
 
   /** Adds the primitive's utilization to the total in {@code need}. */
   static void addTo(Map<String, Integer> need, Primitive user) {
-    user.config
-        .utilization()
-        .forEach((name, value) -> need.merge(name, value, (a, b) -> saturated((long) a + b)));
-  }
-
-  private static int saturated(long value) {
-    return (int) Math.max(Integer.MIN_VALUE, Math.min(Integer.MAX_VALUE, value));
+    Map<String, Integer> used = user.config.utilization();
+    used.forEach((name, value) -> need.merge(name, value, (a, b) -> Integers.limit((long) a + b)));
   }
 }

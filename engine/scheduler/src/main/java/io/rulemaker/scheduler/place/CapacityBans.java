@@ -8,28 +8,22 @@ import io.rulemaker.scheduler.model.Colocation;
 import io.rulemaker.scheduler.model.Group;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.NodeScores;
-import io.rulemaker.scheduler.model.NodeTable;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * Bans a resource from nodes that lack capacity for it and the resources colocated with it (PL-49).
- */
+/** Bans the nodes that lack capacity for a resource and those colocated with it (PL-49). */
 final class CapacityBans {
   private static final String SOURCE = "__limit_utilization__";
 
-  private final Cluster cluster;
-
-  CapacityBans(AssignmentRun run) {
-    this.cluster = run.cluster;
-  }
+  private CapacityBans() {}
 
   /**
    * Bans a resource from nodes with insufficient capacity.
@@ -37,14 +31,15 @@ final class CapacityBans {
    * @return the node with the most spare capacity if no node can hold the resource together with
    *     its colocated resources; null otherwise
    */
-  Node ban(Primitive resource) {
-    Map<String, Integer> need = requiredCapacity(together(resource));
+  static Node ban(Cluster cluster, Primitive resource) {
+    Set<Resource> together = new LinkedHashSet<>();
+    collect(resource, resource, together);
+    Map<String, Integer> need = requiredCapacity(together);
     List<Node> usable = new ArrayList<>();
     boolean anyHasRoom = false;
     Node mostFreeCapacity = null;
-    NodeTable table = resource.placement.allowed();
     for (Node node : cluster.nodes.hashed()) {
-      if (table.contains(node) && table.score(node) >= 0 && node.available()) {
+      if (resource.placement.allowed().isUsable(node)) {
         usable.add(node);
         anyHasRoom |= Capacity.hasRoom(node, need);
         if (mostFreeCapacity == null
@@ -53,26 +48,15 @@ final class CapacityBans {
         }
       }
     }
-    banInsufficientNodes(resource, usable, anyHasRoom ? need : resource.config.utilization());
+    for (Node node : usable) {
+      if (!Capacity.hasRoom(node, anyHasRoom ? need : resource.config.utilization())) {
+        NodeScores.ban(cluster, resource, node, SOURCE);
+      }
+    }
     return anyHasRoom ? null : mostFreeCapacity;
   }
 
-  private void banInsufficientNodes(
-      Primitive resource, List<Node> nodes, Map<String, Integer> need) {
-    for (Node node : nodes) {
-      if (!Capacity.hasRoom(node, need)) {
-        NodeScores.add(cluster, resource, node, -Score.INFINITY, SOURCE);
-      }
-    }
-  }
-
-  /** Returns the resource and all resources that must run on the same node. */
-  private static Set<Resource> together(Primitive resource) {
-    Set<Resource> together = new LinkedHashSet<>();
-    collect(resource, resource, together);
-    return together;
-  }
-
+  /** Collects a resource and all resources that must run on the same node. */
   private static void collect(Resource from, Resource origin, Set<Resource> into) {
     if (!into.add(from)) {
       return;
@@ -129,9 +113,7 @@ final class CapacityBans {
     }
   }
 
-  /**
-   * Adds the utilization of the unassigned group members that are not already counted individually.
-   */
+  /** Adds the utilization of the unassigned members that are not counted individually. */
   private static void addMembers(Group group, Set<Resource> together, Map<String, Integer> need) {
     for (Primitive member : group.members) {
       if (!member.placement.decided() && !together.contains(member)) {
@@ -140,15 +122,13 @@ final class CapacityBans {
     }
   }
 
-  /**
-   * Adds the utilization of one clone instance: the one known to share the node, or else the first.
-   */
+  /** Adds the utilization of one instance: the one known to share the node, or else the first. */
   private static void addInstance(Clone clone, Set<Resource> together, Map<String, Integer> need) {
     for (Resource instance : clone.instances) {
       if (together.contains(instance)) {
         return;
       }
-      if (instance instanceof Group group && !disjoint(group, together)) {
+      if (instance instanceof Group group && !Collections.disjoint(together, group.members)) {
         addMembers(group, together, need);
         return;
       }
@@ -156,14 +136,5 @@ final class CapacityBans {
     if (!clone.instances.isEmpty()) {
       addUtilization(clone.instances.get(0), together, need);
     }
-  }
-
-  private static boolean disjoint(Group group, Set<Resource> together) {
-    for (Primitive member : group.members) {
-      if (together.contains(member)) {
-        return false;
-      }
-    }
-    return true;
   }
 }

@@ -18,7 +18,8 @@ final class ColocationConstraints {
   /** The constraint being read. */
   private Element constraint;
 
-  private Boolean influence;
+  /** The node attribute that the constraint compares; sets always compare node names. */
+  private String attribute;
 
   ColocationConstraints(Cluster cluster, ConstraintIdResolver names, PlaceFacts facts) {
     this.cluster = cluster;
@@ -40,70 +41,48 @@ final class ColocationConstraints {
   /** Reads one constraint. */
   void read(Element element) {
     constraint = element;
-    influence = Booleans.parse(element.get("influence")).orElse(null);
-    int score = score(element.get("score"));
+    attribute = NodeAttributeResolver.NAME;
+    int score = cluster.score(element, element.get("score"));
     List<Element> sets = element.children("resource_set");
     String dependent = element.get("rsc");
     String primary = element.get("with-rsc");
     if (!sets.isEmpty()) {
       addSets(readSets(sets, score), score);
-    } else if (names.isTemplateOrTag(dependent) && names.isTemplateOrTag(primary)) {
-      reportTwoCollections(dependent, primary);
-    } else if (names.isTemplateOrTag(dependent) || names.isTemplateOrTag(primary)) {
-      addSets(asSets(dependent, primary, score), score);
+    } else if (cluster.isTemplateOrTag(dependent) && cluster.isTemplateOrTag(primary)) {
+      cluster.error(
+          constraint,
+          "rsc '%s' and with-rsc '%s' are both templates or tags; the constraint is ignored"
+              .formatted(dependent, primary),
+          "use resource sets instead");
+    } else if (cluster.isTemplateOrTag(dependent) || cluster.isTemplateOrTag(primary)) {
+      ColocationSet dependents = asSet(dependent, element.get("rsc-role"), score);
+      addSets(List.of(dependents, asSet(primary, element.get("with-rsc-role"), score)), score);
     } else {
       addSimple(dependent, primary, score);
     }
-  }
-
-  private int score(String text) {
-    if (text == null) {
-      return 0;
-    }
-    return cluster
-        .options()
-        .score(text)
-        .orElseGet(
-            () -> {
-              cluster.error(
-                  constraint,
-                  "invalid score [" + text + "]; the constraint has no effect",
-                  "use a number from -1000000 to 1000000, INFINITY or -INFINITY");
-              return 0;
-            });
   }
 
   private void addSimple(String dependentId, String primaryId, int score) {
     Resource dependent = names.one(constraint, dependentId);
     Resource primary = names.one(constraint, primaryId);
     if (dependent != null && primary != null) {
-      add(
-          dependent,
-          primary,
-          score,
-          constraint.get("node-attribute", NodeAttributeResolver.NAME),
-          names.role(constraint, constraint.get("rsc-role")),
-          names.role(constraint, constraint.get("with-rsc-role")),
-          dependent.config.critical());
+      attribute = constraint.get("node-attribute", attribute);
+      RoleFilter dependentRole = names.role(constraint, constraint.get("rsc-role"));
+      RoleFilter primaryRole = names.role(constraint, constraint.get("with-rsc-role"));
+      add(dependent, dependentRole, primary, primaryRole, score, dependent);
     }
   }
 
-  /** Converts both sides to sets, as required when one of them is a template or tag (PL-24). */
-  private List<ColocationSet> asSets(String dependent, String primary, int score) {
-    return List.of(
-        asSet(dependent, constraint.get("rsc-role"), score),
-        asSet(primary, constraint.get("with-rsc-role"), score));
-  }
-
   /**
-   * Converts one side to a set. Members of a template or tag are resolved individually, so one that
-   * cannot be referenced, such as the child of a clone, does not affect the others.
+   * Converts one side to a set, as required if either is a template or tag (PL-24). Members of a
+   * template or tag are resolved individually, so one that cannot be referenced, such as the child
+   * of a clone, does not affect the others.
    */
   private ColocationSet asSet(String id, String role, int score) {
     return new ColocationSet(
         names.present(constraint, id),
         names.role(constraint, role),
-        !names.isTemplateOrTag(id),
+        !cluster.isTemplateOrTag(id),
         false,
         score);
   }
@@ -123,7 +102,7 @@ final class ColocationConstraints {
               names.role(constraint, set.get("role")),
               !Booleans.isFalse(set.get("sequential")),
               ordering != null && !ordering.equals("group"),
-              set.has("score") ? score(set.get("score")) : score));
+              set.has("score") ? cluster.score(constraint, set.get("score")) : score));
     }
     return sets;
   }
@@ -149,26 +128,14 @@ final class ColocationConstraints {
       Resource later = members.get(i);
       if (set.score() < 0) {
         for (int j = 0; j < i; j++) {
-          addWithinSet(set, later, members.get(j), later);
+          add(later, set.role(), members.get(j), set.role(), set.score(), later);
         }
       } else if (set.reversed()) {
-        addWithinSet(set, members.get(i - 1), later, later);
+        add(members.get(i - 1), set.role(), later, set.role(), set.score(), later);
       } else {
-        addWithinSet(set, later, members.get(i - 1), later);
+        add(later, set.role(), members.get(i - 1), set.role(), set.score(), later);
       }
     }
-  }
-
-  private void addWithinSet(
-      ColocationSet set, Resource dependent, Resource primary, Resource influencing) {
-    add(
-        dependent,
-        primary,
-        set.score(),
-        NodeAttributeResolver.NAME,
-        set.role(),
-        set.role(),
-        influencing.config.critical());
   }
 
   /**
@@ -178,14 +145,7 @@ final class ColocationConstraints {
   private void addBetweenSets(ColocationSet dependents, ColocationSet primaries, int score) {
     for (Resource dependent : dependents.sequential() ? first(dependents) : dependents.members()) {
       for (Resource primary : primaries.sequential() ? last(primaries) : primaries.members()) {
-        add(
-            dependent,
-            primary,
-            score,
-            NodeAttributeResolver.NAME,
-            dependents.role(),
-            primaries.role(),
-            dependent.config.critical());
+        add(dependent, dependents.role(), primary, primaries.role(), score, dependent);
       }
     }
   }
@@ -199,14 +159,14 @@ final class ColocationConstraints {
     return set.members().subList(Math.max(0, size - 1), size);
   }
 
+  /** Adds a fact. The {@code critical} setting of {@code influencing} is its default influence. */
   private void add(
       Resource dependent,
-      Resource primary,
-      int score,
-      String attribute,
       RoleFilter dependentRole,
+      Resource primary,
       RoleFilter primaryRole,
-      boolean critical) {
+      int score,
+      Resource influencing) {
     if (score == 0 || dependentRole == RoleFilter.INVALID || primaryRole == RoleFilter.INVALID) {
       return;
     }
@@ -220,19 +180,7 @@ final class ColocationConstraints {
             attribute,
             dependentRole.unlessStarted(),
             primaryRole.unlessStarted(),
-            influence,
-            critical));
-  }
-
-  private void reportTwoCollections(String dependent, String primary) {
-    cluster.error(
-        constraint,
-        "rsc ["
-            + dependent
-            + "] and with-rsc ["
-            + primary
-            + "] are both templates or tags; the"
-            + " constraint is ignored",
-        "use resource sets instead");
+            Booleans.parse(constraint.get("influence")).orElse(null),
+            influencing.config.critical()));
   }
 }

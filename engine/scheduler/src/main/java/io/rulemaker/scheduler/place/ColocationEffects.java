@@ -19,29 +19,26 @@ import java.util.function.Predicate;
  */
 final class ColocationEffects {
   private final AssignmentRun run;
-  private final ClonePrimaryColocation clones;
-  private final BundlePrimaryColocation bundles;
+  private final InstanceColocation instances;
   private final PromotionEffects promotion;
 
   ColocationEffects(AssignmentRun run) {
     this.run = run;
     this.promotion = new PromotionEffects(run);
-    this.clones = new ClonePrimaryColocation(run, this, promotion);
-    this.bundles = new BundlePrimaryColocation(run, this);
+    this.instances = new InstanceColocation(run, this, promotion);
   }
 
-  /**
-   * Applies a colocation.
-   *
-   * @param primary the colocation's primary, or the relevant instance of it
-   */
+  /** Applies a colocation to its primary, or to the relevant instance of the primary. */
   void apply(Primitive dependent, Resource primary, Colocation by) {
+    if (!primary.placement.decided()) {
+      return;
+    }
     if (primary instanceof Group group) {
       applyGroup(dependent, group, by);
     } else if (primary instanceof Clone clone) {
-      clones.apply(dependent, clone, by);
+      instances.apply(dependent, clone, by);
     } else if (primary instanceof Bundle bundle) {
-      bundles.apply(dependent, bundle, by);
+      instances.apply(dependent, bundle, by);
     } else {
       applyPrimitive(dependent, (Primitive) primary, by);
     }
@@ -53,9 +50,6 @@ final class ColocationEffects {
    * first member, which all others follow.
    */
   private void applyGroup(Primitive dependent, Group group, Colocation by) {
-    if (!group.placement.decided()) {
-      return;
-    }
     if (group.colocated) {
       int index = by.score() >= Score.INFINITY ? group.members.size() - 1 : 0;
       applyPrimitive(dependent, group.members.get(index), by);
@@ -70,11 +64,8 @@ final class ColocationEffects {
     if (run.isFirstReport("group " + by.id())) {
       run.cluster.error(
           null,
-          "colocation ["
-              + by.id()
-              + "] has no effect: group ["
-              + group.id
-              + "] can span nodes because it has collocated=false",
+          "colocation '%s' has no effect: group '%s' can span nodes because it has collocated=false"
+              .formatted(by.id(), group.id),
           "colocate with a member of the group, or give the colocation a finite score");
     }
   }
@@ -94,24 +85,8 @@ final class ColocationEffects {
     }
   }
 
-  /** Applies a colocation using only the instance that is paired with the dependent. */
-  void applyPaired(Primitive dependent, Resource collective, Colocation by) {
-    Resource pair =
-        InstancePairing.instance(
-            run.cluster,
-            dependent,
-            collective,
-            Role.UNKNOWN,
-            InstancePairing.PairingBasis.ASSIGNED);
-    if (pair != null) {
-      apply(dependent, pair, by);
-    } else if (by.score() >= Score.INFINITY) {
-      NodeAssigner.assignToNoNode(dependent, true);
-    }
-  }
-
   private static boolean matches(Role wanted, Resource resource) {
-    return wanted == Role.UNKNOWN || wanted == Places.nextRole(resource);
+    return wanted == Role.UNKNOWN || wanted == Instances.nextRole(resource);
   }
 
   /**
@@ -119,41 +94,30 @@ final class ColocationEffects {
    * skipped if it would leave no usable node.
    */
   private void follow(Primitive dependent, Primitive primary, Colocation by) {
-    Node place = primary.placement.assigned();
-    if (place == null && by.score() < 0) {
+    Node host = primary.placement.assigned();
+    if (host == null && by.score() < 0) {
       return;
     }
     NodeTable before = dependent.placement.allowed();
     NodeTable after = before.copy();
-    if (place == null) {
-      addToAllNodes(after, -by.score());
+    if (host == null) {
+      after.forEach(node -> after.add(node, -by.score()));
     } else {
-      addToMatchingNodes(after, dependent, primary, place, by);
+      addToMatchingNodes(after, dependent, primary, host, by);
     }
     if (!by.mandatory() && !after.hasUsableNode()) {
-      run.recorder.setAside(dependent, by);
+      run.recorder.colocationSkipped(dependent, by);
       return;
     }
     dependent.placement.allow(after);
-    TableChanges.colocated(run, dependent, by, before, false);
-  }
-
-  private static void addToAllNodes(NodeTable table, int score) {
-    for (Node node : table.nodes()) {
-      if (table.contains(node)) {
-        table.add(node, score);
-      }
-    }
+    run.recordColocation(dependent, by, before, false);
   }
 
   private void addToMatchingNodes(
-      NodeTable table, Primitive dependent, Primitive primary, Node place, Colocation by) {
+      NodeTable table, Primitive dependent, Primitive primary, Node host, Colocation by) {
     boolean together = by.score() >= Score.INFINITY;
-    Predicate<Node> same = run.values.sameValue(primary, place, dependent, by.attribute());
-    for (Node node : table.nodes()) {
-      if (!table.contains(node)) {
-        continue;
-      }
+    Predicate<Node> same = run.attributes.sameValue(primary, host, dependent, by.attribute());
+    for (Node node : table) {
       boolean equal = same.test(node);
       if (equal && !together) {
         table.add(node, by.score());

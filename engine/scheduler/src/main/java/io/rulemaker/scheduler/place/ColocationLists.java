@@ -44,10 +44,7 @@ public final class ColocationLists {
     return resource instanceof Group ? 3 : 4;
   }
 
-  /**
-   * Stores a colocation. For a mandatory anti-colocation, also adds the orderings that keep the two
-   * resources apart (PL §5, OG-11).
-   */
+  /** Stores a colocation, and the orderings of a mandatory anti-colocation (PL §5, OG-11). */
   static void store(Cluster cluster, Colocation colocation) {
     cluster.colocate(colocation);
     insert(colocation.dependent().placement.dependentColocations, colocation, BY_PRIMARY);
@@ -57,10 +54,7 @@ public final class ColocationLists {
     }
   }
 
-  /**
-   * Stores a colocation implied by the resource structure. It matches by node name and applies to
-   * any role.
-   */
+  /** Stores a colocation that the resource structure implies; it applies to any role. */
   static void storeImplicit(
       Cluster cluster,
       String name,
@@ -83,10 +77,7 @@ public final class ColocationLists {
             cluster.colocations.size()));
   }
 
-  /**
-   * Inserts before the first element that is not smaller, so the newest of equal elements comes
-   * first.
-   */
+  /** Inserts in sort order, so that the newest of equal elements comes first. */
   private static void insert(
       List<Colocation> list, Colocation colocation, Comparator<Colocation> order) {
     int low = 0;
@@ -102,44 +93,28 @@ public final class ColocationLists {
     list.add(low, colocation);
   }
 
-  /**
-   * Returns the colocations, including inherited ones, in which the resource is the dependent
-   * (PL-28, BR-15).
-   */
+  /** Returns the own and inherited colocations of a dependent (PL-28, BR-15). */
   static List<Colocation> dependentColocations(Resource resource) {
-    List<Colocation> own = resource.placement.dependentColocations;
-    if (resource.parent == null && !(resource instanceof Group)) {
-      return own;
-    }
-    return new Collector(BY_PRIMARY, true).collect(resource);
+    return new Collector(true).collect(resource);
   }
 
-  /**
-   * Returns the colocations, including inherited ones, in which the resource is the primary (PL-28,
-   * BR-15).
-   */
+  /** Returns the own and inherited colocations of a primary (PL-28, BR-15). */
   public static List<Colocation> primaryColocations(Resource resource) {
-    List<Colocation> own = resource.placement.primaryColocations;
-    if (resource.parent == null && !(resource instanceof Group)) {
-      return own;
-    }
-    return new Collector(BY_DEPENDENT, false).collect(resource);
+    return new Collector(false).collect(resource);
   }
 
   /** Builds one effective list. Avoids copying as long as only one list contributes. */
   private static final class Collector {
-    private final Comparator<Colocation> order;
     private final boolean dependentColocations;
-    private List<Colocation> result = List.of();
+    private List<Colocation> result;
     private boolean copied;
 
-    Collector(Comparator<Colocation> order, boolean dependentColocations) {
-      this.order = order;
+    Collector(boolean dependentColocations) {
       this.dependentColocations = dependentColocations;
     }
 
     List<Colocation> collect(Resource resource) {
-      addAll(own(resource));
+      result = own(resource);
       if (resource instanceof Group group) {
         addFromGroup(group, null);
       } else if (resource.parent instanceof Group group) {
@@ -163,11 +138,7 @@ public final class ColocationLists {
         addAll(own(group));
         addFromGroup(group, member);
       } else if (dependentColocations && followsUnmanaged(group, member)) {
-        for (Colocation colocation : own(group)) {
-          if (colocation.score() >= Score.INFINITY) {
-            addOne(colocation);
-          }
-        }
+        own(group).stream().filter(by -> by.score() >= Score.INFINITY).forEach(this::addOne);
       }
     }
 
@@ -182,61 +153,43 @@ public final class ColocationLists {
       }
       for (Primitive member : group.members) {
         if (member != except) {
-          for (Colocation colocation : own(member)) {
-            if (colocation.explicit()) {
-              addOne(colocation);
-            }
-          }
+          own(member).stream().filter(Colocation::explicit).forEach(this::addOne);
         }
       }
     }
 
     private static boolean followsUnmanaged(Group group, Resource member) {
-      for (Primitive earlier : group.members) {
-        if (earlier == member) {
-          return false;
-        }
-        if (!earlier.isManaged()) {
-          return true;
-        }
-      }
-      return false;
+      return !group.members.stream()
+          .takeWhile(each -> each != member)
+          .allMatch(Resource::isManaged);
     }
 
     private void addFromParent(Resource resource) {
       if (resource.parent instanceof Clone clone) {
         addAll(own(clone));
-        addFromParent(clone, resource);
+        addFromBundle(clone, resource);
       } else if (resource.parent instanceof Bundle bundle) {
         if (resource instanceof Clone inner) {
-          addFromParent(inner, null);
+          addFromBundle(inner, inner.instances.get(0));
         } else if (bundle.containers.contains(resource)) {
           addAll(own(bundle));
         }
       }
     }
 
-    /**
-     * Adds the enclosing bundle's colocations, which apply to the inner resource only during role
-     * selection (BR-15).
-     */
-    private void addFromParent(Clone inner, Resource instance) {
+    /** A bundle's colocations apply to its inner resource only during role selection (BR-15). */
+    private void addFromBundle(Clone inner, Resource instance) {
       if (inner.parent instanceof Bundle bundle
           && inner.config.promotable()
-          && isAssigned(inner, instance)) {
+          && instance.placement.assigned() != null) {
         addAll(own(bundle));
       }
     }
 
-    private static boolean isAssigned(Clone inner, Resource instance) {
-      Resource asked = instance != null ? instance : inner.instances.get(0);
-      return asked.placement.assigned() != null;
-    }
-
     /**
      * Appends a list. Adding k colocations to a non-empty result inserts the first of them k times
-     * and none of the others. This reproduces a quirk of the reference implementation (PL-29),
-     * which determines the weight of a group's dependents relative to those of its last member.
+     * and none of the others. This reproduces a quirk of Pacemaker (PL-29), which determines the
+     * weight of a group's dependents relative to those of its last member.
      */
     private void addAll(List<Colocation> list) {
       if (list.isEmpty()) {
@@ -257,7 +210,7 @@ public final class ColocationLists {
         result = new ArrayList<>(result);
         copied = true;
       }
-      insert(result, colocation, order);
+      insert(result, colocation, dependentColocations ? BY_PRIMARY : BY_DEPENDENT);
     }
   }
 }

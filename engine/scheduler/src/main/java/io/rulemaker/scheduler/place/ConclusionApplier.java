@@ -19,7 +19,6 @@ import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
 import io.rulemaker.scheduler.request.FenceRequests;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -34,10 +33,7 @@ final class ConclusionApplier {
     this.cluster = cluster;
   }
 
-  /**
-   * Returns the resource that a conclusion refers to. Records an error and returns null if it does
-   * not exist.
-   */
+  /** Returns the resource that a conclusion names; reports an error and returns null if unknown. */
   Resource resource(String source, String id) {
     Resource resource = cluster.resource(id);
     if (resource == null) {
@@ -46,10 +42,7 @@ final class ConclusionApplier {
     return resource;
   }
 
-  /**
-   * Returns the node that a conclusion refers to. Records an error and returns null if it does not
-   * exist.
-   */
+  /** Returns the node that a conclusion names; reports an error and returns null if unknown. */
   Node node(String source, String name) {
     Node node = cluster.nodes.named(name);
     if (node == null) {
@@ -59,18 +52,12 @@ final class ConclusionApplier {
   }
 
   private void reportUnknown(String source, String what, String name) {
-    cluster.error(
-        null,
-        // Omit the rule's reason from the source.
-        (source.startsWith("rule \"")
-                ? source.replaceFirst("(?<=\\)): .*", "")
-                : "policy [" + source + "]")
-            + " refers to "
-            + what
-            + " ["
-            + name
-            + "], which does not exist; the conclusion is ignored",
-        "correct the policy so that it refers to an existing " + what);
+    // Omit the rule's reason from the source.
+    String rule =
+        source.startsWith("rule \"")
+            ? source.replaceFirst("(?<=\\)): .*", "")
+            : "policy '" + source + "'";
+    cluster.reportUnknownName(rule, what, name);
   }
 
   /**
@@ -92,60 +79,32 @@ final class ConclusionApplier {
     if (resource == null) {
       return;
     }
-    Map<Node, Integer> scores = scores(source, location);
+    Map<Node, Integer> scores = new LinkedHashMap<>();
+    for (Map.Entry<String, Integer> score : location.scores().entrySet()) {
+      Node node = node(source, score.getKey());
+      if (node != null) {
+        scores.put(node, Score.clamp(score.getValue()));
+      }
+    }
     if (cluster.userConclusions.derivationOf(location) != null
         && location.role() != RoleFilter.PROMOTED) {
-      scores = withoutBundleNodes(scores);
+      // Rules often score all nodes, but only a bundle's own resources may run on its nodes.
+      scores.keySet().removeIf(Node::isBundleNode);
     }
     if (!scores.isEmpty() || location.probes() == ProbeMode.EXCLUSIVE) {
-      add(
-          new LocationPreference(
-              source,
-              resource,
-              scores,
-              toRole(location.role()),
-              Discovery.valueOf(location.probes().name())));
+      Discovery discovery = Discovery.valueOf(location.probes().name());
+      add(new LocationPreference(source, resource, scores, toRole(location.role()), discovery));
     }
   }
 
-  /**
-   * Removes bundle nodes from the scores. Rules often score all nodes, but only a bundle's own
-   * resources may run on its nodes.
-   */
-  private static Map<Node, Integer> withoutBundleNodes(Map<Node, Integer> scores) {
-    Map<Node, Integer> outside = new LinkedHashMap<>(scores);
-    outside.keySet().removeIf(Node::isBundleNode);
-    return outside;
-  }
-
-  private Map<Node, Integer> scores(String source, LocationScore location) {
-    if (location.scores().size() == 1) {
-      Map.Entry<String, Integer> only = location.scores().entrySet().iterator().next();
-      Node node = node(source, only.getKey());
-      return node == null ? Map.of() : Collections.singletonMap(node, Score.clamp(only.getValue()));
-    }
-    Map<Node, Integer> scores = new LinkedHashMap<>();
-    location
-        .scores()
-        .forEach(
-            (name, score) -> {
-              Node node = node(source, name);
-              if (node != null) {
-                scores.put(node, Score.clamp(score));
-              }
-            });
-    return scores;
-  }
-
-  void add(LocationPreference location) {
+  private void add(LocationPreference location) {
     cluster.prefer(location);
     Resource resource = location.resource();
     if (location.discovery() == Discovery.EXCLUSIVE) {
       resource.placement.enableExclusiveDiscovery();
     }
     if (location.role() == Role.PROMOTED) {
-      // Matched against the nodes of promotable instances, which for a bundle belong to its inner
-      // clone (BR-14).
+      // The promotable instances of a bundle belong to its inner clone (BR-14).
       boolean inside = resource instanceof Bundle bundle && bundle.inner() != null;
       (inside ? ((Bundle) resource).inner() : resource).placement.locations.add(location);
     }
@@ -162,11 +121,7 @@ final class ConclusionApplier {
     if (dependent == primary) {
       cluster.error(
           null,
-          "["
-              + source
-              + "] colocates ["
-              + dependent.id
-              + "] with itself; the colocation is ignored",
+          "'%s' colocates '%s' with itself; the colocation is ignored".formatted(source, dependent),
           "specify two different resources");
       return;
     }
@@ -198,7 +153,7 @@ final class ConclusionApplier {
     Resource resource = resource(source(demand, demand.source()), demand.resource());
     if (resource != null) {
       for (Primitive primitive : resource.primitives()) {
-        primitive.placement.leaveAlone();
+        primitive.placement.markUnmanaged();
         primitive.placement.block();
       }
     }
@@ -214,12 +169,6 @@ final class ConclusionApplier {
   }
 
   private static Role toRole(RoleFilter filter) {
-    return switch (filter) {
-      case STOPPED -> Role.STOPPED;
-      case STARTED -> Role.STARTED;
-      case UNPROMOTED -> Role.UNPROMOTED;
-      case PROMOTED -> Role.PROMOTED;
-      default -> Role.UNKNOWN;
-    };
+    return Role.parse(filter.name()).orElse(Role.UNKNOWN);
   }
 }

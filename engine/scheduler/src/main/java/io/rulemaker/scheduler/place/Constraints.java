@@ -13,8 +13,8 @@ import io.rulemaker.rules.place.PromotionVeto;
 import io.rulemaker.scheduler.constraint.OrderConstraints;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.PlacementRecorder;
+import io.rulemaker.scheduler.model.Tasks;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.List;
 
 /**
@@ -58,22 +58,13 @@ public final class Constraints {
     Conclusions conclusions = cluster.placeConclusions;
     cluster.userConclusions.removeSame(conclusions);
     sorted(conclusions, FencingDemand.class).forEach(constraints.applier::fence);
-    new Health(cluster).applyConclusions(conclusions, constraints.applier);
     constraints.applyConclusions(conclusions);
     constraints.readOrderings();
-    new Health(cluster).applyConclusions(cluster.userConclusions, constraints.applier);
     constraints.applyConclusions(cluster.userConclusions);
     sorted(cluster.userConclusions, OrderDemand.class).forEach(constraints::applyOrder);
   }
 
-  /** Returns the facts that placement rules see in addition to those common to all rules. */
-  public static List<Object> facts(Cluster cluster) {
-    return PlaceFacts.special(cluster);
-  }
-
-  /**
-   * Returns the children of the constraints section, or an empty list if there is no such section.
-   */
+  /** Returns the children of the constraints section; empty if there is none. */
   static List<Element> elements(Cluster cluster) {
     Element section = cluster.document.configuration("constraints");
     return section == null ? List.of() : section.children();
@@ -86,6 +77,7 @@ public final class Constraints {
   }
 
   private void applyConclusions(Conclusions conclusions) {
+    Health.apply(cluster, conclusions, applier);
     sorted(conclusions.of(LocationScore.class)).forEach(applier::addLocation);
     conclusions.of(ColocationPreference.class).stream()
         .sorted(COLOCATIONS)
@@ -108,7 +100,9 @@ public final class Constraints {
    * stop or demote is not symmetrical, because its inverse would create a cycle.
    */
   private void applyOrder(OrderDemand order) {
-    boolean symmetrical = leaves(order.firstAction()) == leaves(order.thenAction());
+    boolean symmetrical =
+        Tasks.deactivates(Task.of(order.firstAction()))
+            == Tasks.deactivates(Task.of(order.thenAction()));
     OrderConstraints.read(
         cluster,
         new Element("rsc_order")
@@ -119,9 +113,5 @@ public final class Constraints {
             .set("then-action", order.thenAction())
             .set("kind", order.kind())
             .set("symmetrical", String.valueOf(symmetrical)));
-  }
-
-  private static boolean leaves(String action) {
-    return EnumSet.of(Task.STOP, Task.DEMOTE).contains(Task.of(action));
   }
 }

@@ -6,11 +6,8 @@ import io.rulemaker.scheduler.model.Primitive;
 
 /** Assigns the members of a group in order (PL-42). */
 final class GroupAssignment {
-  private final AssignmentRun run;
 
-  GroupAssignment(AssignmentRun run) {
-    this.run = run;
-  }
+  private GroupAssignment() {}
 
   /**
    * Assigns a group.
@@ -19,7 +16,7 @@ final class GroupAssignment {
    *     for a group that is not colocated: as a clone instance it does not count toward any node,
    *     so any number of such instances can share a node.
    */
-  Node assign(Group group, Node prefer, boolean last) {
+  static Node assign(AssignmentRun run, Group group, Node prefer, boolean last) {
     if (group.parent != null && !run.assigning.contains(group.parent)) {
       run.assign(group.parent, prefer, last);
     }
@@ -29,18 +26,17 @@ final class GroupAssignment {
     if (!run.assigning.add(group)) {
       return null;
     }
-    Primitive first = group.members.get(0);
-    run.lines.ofTree(ScoreTables.GROUP, group);
+    run.tables.ofTree(ScoreTables.GROUP, group);
     for (Primitive member : group.members) {
       run.assign(member, prefer, last);
     }
-    group.placement.become(first.placement.nextRole());
+    group.placement.setNextRole(group.members.get(0).placement.nextRole());
     run.assigning.remove(group);
     group.placement.decide();
     return nodeOf(group);
   }
 
   private static Node nodeOf(Group group) {
-    return group.colocated ? Places.firstAssigned(group) : null;
+    return group.colocated ? Instances.firstAssigned(group).placement.assigned() : null;
   }
 }

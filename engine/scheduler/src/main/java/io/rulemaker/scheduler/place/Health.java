@@ -22,17 +22,10 @@ import java.util.Set;
 final class Health {
   private static final String PREFIX = "#health";
 
-  private final Cluster cluster;
+  private Health() {}
 
-  Health(Cluster cluster) {
-    this.cluster = cluster;
-  }
-
-  /**
-   * Adds a fact for each node with a non-zero health score, unless the health strategy is {@code
-   * none}.
-   */
-  void addFacts(PlaceFacts facts) {
+  /** Adds a fact for each node with a non-zero health score. */
+  static void addFacts(Cluster cluster, PlaceFacts facts) {
     String strategy = cluster.options().healthStrategy;
     if (strategy.equals("none")) {
       return;
@@ -55,7 +48,7 @@ final class Health {
   }
 
   /** Adds one location preference per resource, containing the health scores of all nodes. */
-  void applyConclusions(Conclusions conclusions, ConclusionApplier applier) {
+  static void apply(Cluster cluster, Conclusions conclusions, ConclusionApplier applier) {
     Set<String> tolerated = new HashSet<>();
     conclusions.of(HealthTolerated.class).forEach(node -> tolerated.add(node.node()));
     Map<Node, Integer> all = new HashMap<>();

@@ -5,15 +5,12 @@ import io.rulemaker.scheduler.model.Bundle;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Group;
 import io.rulemaker.scheduler.model.Node;
-import io.rulemaker.scheduler.model.NodeTable;
+import io.rulemaker.scheduler.model.NodeScores;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import java.util.function.Predicate;
 
-/**
- * The placement part of phase 10: colocations and bans implied by the resource structure (PL-17,
- * PL-26).
- */
+/** Adds the colocations and bans that the resource structure implies (PL-17, PL-26). */
 public final class ImplicitColocations {
   /** The colocation score of a bundle replica's connection with its container. */
   private static final int BUNDLE_CONNECTION = 10_000;
@@ -24,10 +21,7 @@ public final class ImplicitColocations {
     this.cluster = cluster;
   }
 
-  /**
-   * Adds the constraints implied by one resource. The caller is responsible for visiting its
-   * children.
-   */
+  /** Adds the constraints implied by one resource, but not those of its children. */
   public static void add(Cluster cluster, Resource resource) {
     ImplicitColocations implied = new ImplicitColocations(cluster);
     if (resource instanceof Primitive primitive) {
@@ -60,26 +54,23 @@ public final class ImplicitColocations {
     if (!connection && inside != null) {
       ban(primitive, node -> node != inside);
     } else if (!connection) {
-      with(launcher, primitive, Score.INFINITY);
+      colocate(launcher, primitive, Score.INFINITY);
     } else if (primitive.enclosingBundle() != null) {
       // The container of a replica may run on a remote node.
-      with(launcher, primitive, BUNDLE_CONNECTION);
+      colocate(launcher, primitive, BUNDLE_CONNECTION);
     } else {
       // A guest node nested in another guest node could not be fenced.
       ban(launcher, ImplicitColocations::isConnected);
-      with(launcher, primitive, Score.INFINITY);
+      colocate(launcher, primitive, Score.INFINITY);
     }
   }
 
-  private void with(Resource launcher, Primitive launched, int score) {
+  private void colocate(Resource launcher, Primitive launched, int score) {
     ColocationLists.storeImplicit(
         cluster, "#resource-with-container", launched, launcher, score, true);
   }
 
-  /**
-   * Returns whether the node is a remote node with a connection resource. Stale remote node entries
-   * have none.
-   */
+  /** Returns whether a remote node has a connection resource; a stale entry has none. */
   private static boolean isConnected(Node node) {
     return node.remote && node.connection() != null;
   }
@@ -100,11 +91,9 @@ public final class ImplicitColocations {
   }
 
   private void ban(Resource resource, Predicate<Node> where) {
-    NodeTable table = resource.placement.allowed();
-    for (Node node : table.nodes()) {
-      if (table.contains(node) && where.test(node)) {
-        table.put(node, -Score.INFINITY);
-        cluster.placementRecorder.replaced(resource, node, -Score.INFINITY, "structure");
+    for (Node node : resource.placement.allowed()) {
+      if (where.test(node)) {
+        NodeScores.exclude(cluster, resource, node, "structure");
       }
     }
   }
@@ -122,10 +111,7 @@ public final class ImplicitColocations {
     }
   }
 
-  /**
-   * Colocates each replica's IP address with its container, whether or not it is managed (BR-20 row
-   * 6).
-   */
+  /** Colocates each replica's address with its container, even if unmanaged (BR-20 row 6). */
   private void addBundle(Bundle bundle) {
     for (Bundle.Replica replica : bundle.replicas) {
       if (replica.address() != null) {

@@ -2,7 +2,6 @@ package io.rulemaker.scheduler.place;
 
 import io.rulemaker.cib.value.Score;
 import io.rulemaker.scheduler.model.Colocation;
-import io.rulemaker.scheduler.model.CurrentNode;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.NodeTable;
 import io.rulemaker.scheduler.model.Resource;
@@ -28,28 +27,23 @@ final class InstanceOrder implements Comparator<Resource> {
   @Override
   public int compare(Resource a, Resource b) {
     if (a.seen.active() && b.seen.active()) {
-      int byPlaces = Integer.compare(a.seen.activeOn.size(), b.seen.activeOn.size());
-      if (byPlaces != 0) {
-        return byPlaces;
+      int byNodeCount = Integer.compare(a.seen.activeOn.size(), b.seen.activeOn.size());
+      if (byNodeCount != 0) {
+        return byNodeCount;
       }
     }
-    Node nodeOfA = CurrentNode.of(a);
-    Node nodeOfB = CurrentNode.of(b);
-    boolean fineA = nodeOfA == null || isAllowed(a, nodeOfA);
-    boolean fineB = nodeOfB == null || isAllowed(b, nodeOfB);
-    if (fineA != fineB) {
-      return fineA ? -1 : 1;
+    Node nodeOfA = a.currentNode();
+    Node nodeOfB = b.currentNode();
+    boolean allowedA = nodeOfA == null || a.placement.allowed().scoreOrBanned(nodeOfA) >= 0;
+    boolean allowedB = nodeOfB == null || b.placement.allowed().scoreOrBanned(nodeOfB) >= 0;
+    if (allowedA != allowedB) {
+      return allowedA ? -1 : 1;
     }
     int byPriority = Integer.compare(b.placement.priority(), a.placement.priority());
     if (byPriority != 0) {
       return byPriority;
     }
-    return compareNodes(a, fineA ? nodeOfA : null, b, fineB ? nodeOfB : null);
-  }
-
-  private static boolean isAllowed(Resource instance, Node node) {
-    return instance.placement.allowed().contains(node)
-        && instance.placement.allowed().score(node) >= 0;
+    return compareNodes(a, allowedA ? nodeOfA : null, b, allowedB ? nodeOfB : null);
   }
 
   private int compareNodes(Resource a, Node nodeOfA, Resource b, Node nodeOfB) {
@@ -70,24 +64,17 @@ final class InstanceOrder implements Comparator<Resource> {
     if (byCount != 0) {
       return byCount;
     }
-    int byFailure = Boolean.compare(Places.isFailed(a), Places.isFailed(b));
+    int byFailure = Boolean.compare(Instances.isFailed(a), Instances.isFailed(b));
     if (byFailure != 0) {
       return byFailure;
     }
     int byColocation = Integer.compare(colocationValue(b, nodeOfB), colocationValue(a, nodeOfA));
-    return byColocation != 0 ? byColocation : Integer.compare(number(a), number(b));
+    return byColocation != 0 ? byColocation : Integer.compare(a.number(), b.number());
   }
 
-  /**
-   * Returns the score of the instance's current node after applying its colocations (CL-16 step 9).
-   */
+  /** Returns the score of the instance's current node with its colocations (CL-16 step 9). */
   private int colocationValue(Resource instance, Node node) {
-    Integer known = colocationValues.get(instance);
-    if (known == null) {
-      known = computeColocationValue(instance, node);
-      colocationValues.put(instance, known);
-    }
-    return known;
+    return colocationValues.computeIfAbsent(instance, key -> computeColocationValue(key, node));
   }
 
   private int computeColocationValue(Resource instance, Node node) {
@@ -99,30 +86,13 @@ final class InstanceOrder implements Comparator<Resource> {
     NodeTable table = new NodeTable(run.cluster.nodes);
     table.put(node, node.baseScore());
     for (Colocation by : dependentColocations) {
-      table = PreferenceMerge.mergeForComparison(run, instance, table, by, by.primary(), false);
+      table = PreferenceMerge.mergeForComparison(run, instance, table, by, false);
     }
     for (Colocation by : primaryColocations) {
-      if (ColocationInfluence.has(by, instance)) {
-        table = PreferenceMerge.mergeForComparison(run, instance, table, by, by.dependent(), true);
+      if (by.influences(instance)) {
+        table = PreferenceMerge.mergeForComparison(run, instance, table, by, true);
       }
     }
     return Score.clamp(table.score(node));
-  }
-
-  /**
-   * Returns the number at the end of the id, as in {@code X:3}, or {@code X-docker-3} for a
-   * container.
-   */
-  static int number(Resource instance) {
-    String id = instance.id;
-    int start = id.length();
-    while (start > 0 && id.charAt(start - 1) >= '0' && id.charAt(start - 1) <= '9') {
-      start--;
-    }
-    int value = 0;
-    for (int i = start; i < id.length(); i++) {
-      value = Math.min(value * 10 + id.charAt(i) - '0', 100_000_000);
-    }
-    return value;
   }
 }

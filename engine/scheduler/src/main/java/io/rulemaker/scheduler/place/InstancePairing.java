@@ -2,14 +2,13 @@ package io.rulemaker.scheduler.place;
 
 import io.rulemaker.scheduler.model.Bundle;
 import io.rulemaker.scheduler.model.Cluster;
-import io.rulemaker.scheduler.model.CurrentNode;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
-import io.rulemaker.scheduler.model.Role;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** Pairs the instances of interleaved clones and bundles (CL-26, BR-16, BR-18). */
 public final class InstancePairing {
@@ -19,11 +18,8 @@ public final class InstancePairing {
     CURRENT,
     /** The node to which the resource is currently assigned. */
     ASSIGNED,
-    /**
-     * The node to which the resource was assigned before ordering constraints unassigned any
-     * resource (CL-40).
-     */
-    ASSIGNED_AT_FIRST
+    /** The assigned node from before orderings unassigned any resource (CL-40). */
+    INITIALLY_ASSIGNED
   }
 
   private InstancePairing() {}
@@ -34,71 +30,51 @@ public final class InstancePairing {
    * node that has an instance, even if the resource is banned from it. Ties are broken by node
    * name, not by the resource's current node.
    *
-   * @param role the role that the instance must have; UNKNOWN for any
-   * @param by selects which nodes and roles are compared
+   * @param by selects which nodes are compared
    * @return the instance, or null if none is compatible
    */
   public static Resource instance(
-      Cluster cluster, Resource resource, Resource collective, Role role, PairingBasis by) {
+      Cluster cluster, Resource resource, Resource collective, PairingBasis by) {
     Node own = onlyNode(resource, by);
     if (own != null) {
-      Node host = hostOf(own, collective, by);
-      return host == null ? null : instanceOn(host, collective, role, by);
+      return instanceOn(own, collective, by);
     }
     NodeOrder order = new NodeOrder(cluster, resource.placement.allowed(), null);
     Node best = order.best();
-    Node host = best == null ? null : hostOf(best, collective, by);
-    Resource there = host == null ? null : instanceOn(host, collective, role, by);
-    return there != null ? there : firstInOrder(order.sorted(), collective, role, by);
+    Resource there = best == null ? null : instanceOn(best, collective, by);
+    return there != null ? there : firstInOrder(order.sorted(), collective, by);
   }
 
-  private static Resource instanceOn(Node node, Resource collective, Role role, PairingBasis by) {
-    for (Resource instance : instances(collective)) {
-      if (node(instance, by) == node && counts(instance, role, by)) {
+  private static Resource instanceOn(Node node, Resource collective, PairingBasis by) {
+    Node host = hostOf(node, collective, by);
+    for (Resource instance : collective.parts()) {
+      if (host != null && node(instance, by) == host && !Instances.isBlocked(instance)) {
         return instance;
       }
     }
     return null;
   }
 
-  private static boolean counts(Resource instance, Role role, PairingBasis by) {
-    return (role == Role.UNKNOWN || role == role(instance, by)) && !Places.isBlocked(instance);
-  }
-
-  private static Resource firstInOrder(
-      List<Node> nodes, Resource collective, Role role, PairingBasis by) {
+  private static Resource firstInOrder(List<Node> nodes, Resource collective, PairingBasis by) {
     Map<Node, Resource> byNode = new HashMap<>();
-    for (Resource instance : instances(collective)) {
+    for (Resource instance : collective.parts()) {
       Node node = node(instance, by);
-      if (node != null && counts(instance, role, by)) {
+      if (node != null && !Instances.isBlocked(instance)) {
         byNode.putIfAbsent(node, instance);
       }
     }
-    if (byNode.isEmpty()) {
-      return null;
-    }
-    for (Node node : nodes) {
-      Resource instance = byNode.get(hostOf(node, collective, by));
-      if (instance != null) {
-        return instance;
-      }
-    }
-    return null;
-  }
-
-  private static List<? extends Resource> instances(Resource collective) {
-    return collective instanceof Bundle bundle ? bundle.containers : collective.children();
-  }
-
-  private static Role role(Resource instance, PairingBasis by) {
-    return by == PairingBasis.CURRENT ? Places.currentRole(instance) : Places.nextRole(instance);
+    return nodes.stream()
+        .map(node -> byNode.get(hostOf(node, collective, by)))
+        .filter(Objects::nonNull)
+        .findFirst()
+        .orElse(null);
   }
 
   private static Node node(Resource instance, PairingBasis by) {
     return switch (by) {
-      case CURRENT -> CurrentNode.of(instance);
-      case ASSIGNED -> Places.onlyAssigned(instance);
-      case ASSIGNED_AT_FIRST -> Places.onlyInitiallyAssigned(instance);
+      case CURRENT -> instance.currentNode();
+      case ASSIGNED -> Instances.onlyAssigned(instance);
+      case INITIALLY_ASSIGNED -> Instances.onlyInitiallyAssigned(instance);
     };
   }
 
@@ -110,16 +86,10 @@ public final class InstancePairing {
     return active.size() == 1 ? active.get(0) : null;
   }
 
-  /**
-   * Returns the node to use for pairing. When pairing with a bundle, a bundle node maps to the host
-   * of its container.
-   */
+  /** When pairing with a bundle, maps a bundle node to the host of its container. */
   private static Node hostOf(Node node, Resource collective, PairingBasis by) {
-    if (!(collective instanceof Bundle) || !node.isBundleNode()) {
-      return node;
-    }
-    Resource container = node.connection().launcher();
-    return node(container, by);
+    boolean inContainer = collective instanceof Bundle && node.isBundleNode();
+    return inContainer ? node(node.connection().launcher(), by) : node;
   }
 
   /**

@@ -1,14 +1,12 @@
 package io.rulemaker.scheduler.place;
 
-import io.rulemaker.cib.value.Score;
-import io.rulemaker.scheduler.model.CurrentNode;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.NodeScores;
 import io.rulemaker.scheduler.model.NodeTable;
-import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Distributes the instances of a clone, or the containers of a bundle, across nodes (CL-17 to
@@ -23,25 +21,17 @@ final class InstancePlacement {
   private int assigned;
 
   /**
-   * Creates the placement for one clone or bundle.
+   * Creates the placement for one clone or bundle, whose instances are in assignment order.
    *
-   * @param collective the clone or bundle; its table determines the allowed nodes and holds the
-   *     instance counts
-   * @param instances the instances in assignment order
+   * @param collective its table determines the allowed nodes and holds the instance counts
    * @param max the maximum total number of instances
-   * @param maxPerNode the maximum number of instances per node
    */
-  InstancePlacement(
-      AssignmentRun run,
-      Resource collective,
-      List<? extends Resource> instances,
-      int max,
-      int maxPerNode) {
+  InstancePlacement(AssignmentRun run, Resource collective, int max) {
     this.run = run;
     this.collective = collective;
-    this.instances = instances;
+    this.instances = collective.parts();
     this.max = max;
-    this.maxPerNode = maxPerNode;
+    this.maxPerNode = collective.maxInstancesPerNode();
   }
 
   /** Places all instances that are not assigned yet. */
@@ -63,26 +53,16 @@ final class InstancePlacement {
     }
   }
 
-  /**
-   * Returns the number of instances per node if they are spread evenly over all available nodes
-   * (CL-18).
-   */
+  /** Returns the number of instances per node if they are spread evenly (CL-18). */
   private int optimumPerNode() {
-    int available = 0;
-    NodeTable table = collective.placement.allowed();
-    for (Node node : table.nodes()) {
-      if (table.contains(node) && node.available()) {
-        available++;
-      }
-    }
+    int available =
+        (int) collective.placement.allowed().present().stream().filter(Node::available).count();
     return available == 0 ? 1 : Math.max(1, max / available);
   }
 
-  /**
-   * Tries to keep an instance on its current node, and leaves it unassigned if that fails (CL-19).
-   */
+  /** Tries to keep an instance on its current node; leaves it unassigned otherwise (CL-19). */
   private boolean keep(Resource instance, int optimum) {
-    Node current = CurrentNode.of(instance);
+    Node current = instance.currentNode();
     if (current == null || !canKeepCurrentNode(instance, current, optimum)) {
       return false;
     }
@@ -96,13 +76,10 @@ final class InstancePlacement {
   }
 
   private boolean canKeepCurrentNode(Resource instance, Node current, int optimum) {
-    NodeTable table = instance.placement.allowed();
     return !instance.hasFailed()
-        && current.available()
+        && instance.placement.allowed().isUsable(current)
         && current.baseScore() >= 0
-        && collective.placement.allowed().count(current) < optimum
-        && table.contains(current)
-        && table.score(current) >= 0;
+        && collective.placement.allowed().count(current) < optimum;
   }
 
   /**
@@ -112,7 +89,8 @@ final class InstancePlacement {
    * it prefers.
    */
   private boolean tryToKeep(Resource instance, Node current) {
-    SavedTables saved = new SavedTables(instance);
+    Map<Resource, NodeTable> saved = new HashMap<>();
+    instance.subtree().forEach(part -> saved.put(part, part.placement.allowed().copy()));
     NodeTable scratch = collective.placement.allowed().copy();
     int room = max - assigned;
     int reserved = 0;
@@ -122,7 +100,7 @@ final class InstancePlacement {
       if (chosen == current) {
         return true;
       }
-      saved.restore();
+      saved.forEach((part, table) -> part.placement.allow(table.copy()));
       if (chosen == null) {
         // Group members remain assigned to no node and are not retried (CL-21).
         instance.placement.release();
@@ -138,7 +116,7 @@ final class InstancePlacement {
 
   private void placeFinally(Resource instance) {
     if (assigned >= max) {
-      NodeScores.add(run.cluster, instance, null, -Score.INFINITY, "clone:limit_reached");
+      NodeScores.ban(run.cluster, instance, null, "clone:limit_reached");
       return;
     }
     banUnusable(instance, collective.placement.allowed());
@@ -151,12 +129,12 @@ final class InstancePlacement {
 
   /** Bans an instance and its members from the nodes it cannot use (CL-17). */
   private void banUnusable(Resource instance, NodeTable limits) {
-    NodeTable table = instance.placement.allowed();
-    for (Node node : table.nodes()) {
-      if (table.contains(node)) {
-        String reason = findUnusableReason(instance, node, limits);
-        if (reason != null) {
-          ban(instance, node, reason);
+    List<Resource> parts = instance.subtree();
+    for (Node node : instance.placement.allowed()) {
+      String reason = findUnusableReason(instance, node, limits);
+      for (Resource part : parts) {
+        if (reason != null && part.placement.allowed().contains(node)) {
+          NodeScores.exclude(run.cluster, part, node, reason);
         }
       }
     }
@@ -169,45 +147,9 @@ final class InstancePlacement {
     if (!node.available()) {
       return "node not available";
     }
-    if (!limits.contains(node) || limits.score(node) < 0) {
+    if (limits.scoreOrBanned(node) < 0) {
       return "not allowed for " + collective.id;
     }
     return limits.count(node) >= maxPerNode ? "instance limit per node" : null;
-  }
-
-  private void ban(Resource resource, Node node, String reason) {
-    if (resource.placement.allowed().contains(node)) {
-      resource.placement.allowed().put(node, -Score.INFINITY);
-      run.recorder.replaced(resource, node, -Score.INFINITY, reason);
-    }
-    for (Resource member : resource.children()) {
-      ban(member, node, reason);
-    }
-  }
-
-  /**
-   * A snapshot of the tables of an instance and its members, restored after a tentative assignment.
-   */
-  private static final class SavedTables {
-    private final List<Resource> resources = new ArrayList<>();
-    private final List<NodeTable> tables = new ArrayList<>();
-
-    SavedTables(Resource instance) {
-      save(instance);
-      if (!(instance instanceof Primitive)) {
-        instance.children().forEach(this::save);
-      }
-    }
-
-    private void save(Resource resource) {
-      resources.add(resource);
-      tables.add(resource.placement.allowed().copy());
-    }
-
-    void restore() {
-      for (int i = 0; i < resources.size(); i++) {
-        resources.get(i).placement.allow(tables.get(i).copy());
-      }
-    }
   }
 }

@@ -5,6 +5,7 @@ import io.rulemaker.rules.place.RoleFilter;
 import io.rulemaker.scheduler.model.Cluster;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A negative score that a configured location constraint gives to a resource on a node.
@@ -20,16 +21,17 @@ public record LocationBan(
     List<LocationBan> bans = new ArrayList<>();
     for (LocationConstraint location : PlaceFacts.locations(cluster)) {
       boolean promotedOnly = location.role() == RoleFilter.PROMOTED;
-      location
-          .scores()
-          .forEach(
-              (node, score) -> {
-                if (score < 0) {
-                  bans.add(
-                      new LocationBan(
-                          location.constraint(), location.resource(), node, score, promotedOnly));
-                }
-              });
+      for (Map.Entry<String, Integer> score : location.scores().entrySet()) {
+        if (score.getValue() < 0) {
+          bans.add(
+              new LocationBan(
+                  location.constraint(),
+                  location.resource(),
+                  score.getKey(),
+                  score.getValue(),
+                  promotedOnly));
+        }
+      }
     }
     return bans;
   }

@@ -8,7 +8,6 @@ import io.rulemaker.scheduler.config.CibRuleEvaluator;
 import io.rulemaker.scheduler.config.Parameters;
 import io.rulemaker.scheduler.config.RuleInput;
 import io.rulemaker.scheduler.model.Cluster;
-import io.rulemaker.scheduler.model.CurrentNode;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Resource;
 import java.util.LinkedHashMap;
@@ -29,7 +28,6 @@ final class LocationConstraints {
     this.facts = facts;
   }
 
-  /** Reads one constraint. */
   void read(Element constraint) {
     String pattern = constraint.get("rsc-pattern");
     List<Element> sets = constraint.children("resource_set");
@@ -61,7 +59,8 @@ final class LocationConstraints {
     if (pattern == null) {
       cluster.error(
           constraint,
-          "rsc-pattern [" + text + "] is not a valid regular expression; the constraint is ignored",
+          "rsc-pattern '%s' is not a valid regular expression; the constraint is ignored"
+              .formatted(text),
           "correct the expression");
       return;
     }
@@ -73,10 +72,7 @@ final class LocationConstraints {
     }
   }
 
-  /**
-   * Reads a resource set. Returns false if it has an unresolved reference, in which case the
-   * remaining sets are not read.
-   */
+  /** Reads a set. Returns false if a reference is unresolved, so that later sets are skipped. */
   private boolean readSet(Element constraint, Element written) {
     Element set = cluster.document.resolve(written);
     if (set == null) {
@@ -110,36 +106,34 @@ final class LocationConstraints {
     if (node == null) {
       cluster.warn(
           constraint,
-          "unknown node [" + nodeName + "]; the constraint is ignored",
+          "unknown node '" + nodeName + "'; the constraint is ignored",
           "correct or remove the constraint");
       return;
     }
-    add(constraint, resource, Map.of(node.name, score(constraint, score)), role);
-  }
-
-  private int score(Element constraint, String text) {
-    OptionalInt score = cluster.options().score(text);
-    if (score.isEmpty()) {
-      cluster.error(
-          constraint,
-          "invalid score [" + text + "]; using 0",
-          "use a number from -1000000 to 1000000, INFINITY or -INFINITY");
-    }
-    return score.orElse(0);
+    add(constraint, resource, Map.of(node.name, cluster.score(constraint, score)), role);
   }
 
   private void addRule(Element constraint, Resource resource, Element rule, List<String> matches) {
-    RuleScore score = new RuleScore(cluster, resource, rule, matches);
+    String attribute = CibRuleEvaluator.substitute(rule.get("score-attribute"), matches);
+    OptionalInt fixed = OptionalInt.of(cluster.options().score(rule.get("score")).orElse(0));
     Map<String, Integer> scores = new LinkedHashMap<>();
     for (Node node : cluster.nodes) {
       if (CibRuleEvaluator.passes(cluster, rule, input(resource, node, matches))) {
-        score.at(node).ifPresent(value -> scores.put(node.name, value));
+        OptionalInt score = attribute == null ? fixed : attributeScore(resource, node, attribute);
+        score.ifPresent(value -> scores.put(node.name, value));
       }
     }
     // An exclusive constraint excludes all other nodes even if it matches no node (PL-7).
     if (!scores.isEmpty() || probes(constraint) == ProbeMode.EXCLUSIVE) {
       add(constraint, resource, scores, rule.get("role"));
     }
+  }
+
+  /** Returns the score in a node attribute; empty if it is unset or invalid (PL-8). */
+  private OptionalInt attributeScore(Resource resource, Node node, String attribute) {
+    boolean onHost = node.isGuest() && NodeAttributeResolver.hasHostTarget(resource);
+    Node where = onHost ? node.connection().launcher().currentNode() : node;
+    return cluster.options().score(where == null ? null : where.attribute(attribute));
   }
 
   private RuleInput input(Resource resource, Node node, List<String> matches) {
@@ -175,42 +169,10 @@ final class LocationConstraints {
       default -> {
         cluster.error(
             constraint,
-            "invalid resource-discovery [" + text + "]; using always",
+            "invalid resource-discovery '" + text + "'; using always",
             "use always, never or exclusive");
         yield ProbeMode.ALWAYS;
       }
     };
-  }
-
-  /** The score that a rule gives to the nodes it matches (PL-8). */
-  private static final class RuleScore {
-    private final Cluster cluster;
-    private final Resource resource;
-    private final String attribute;
-    private final OptionalInt fixed;
-
-    RuleScore(Cluster cluster, Resource resource, Element rule, List<String> matches) {
-      this.cluster = cluster;
-      this.resource = resource;
-      this.attribute = CibRuleEvaluator.substitute(rule.get("score-attribute"), matches);
-      this.fixed = OptionalInt.of(cluster.options().score(rule.get("score")).orElse(0));
-    }
-
-    /**
-     * Returns the score for a node, or empty to skip the node if its score attribute is unset or
-     * invalid.
-     */
-    OptionalInt at(Node node) {
-      if (attribute == null) {
-        return fixed;
-      }
-      Node where = node;
-      if (node.isGuest() && NodeAttributeResolver.hasHostTarget(resource)) {
-        where = CurrentNode.of(node.connection().launcher());
-      }
-      return where == null
-          ? OptionalInt.empty()
-          : cluster.options().score(where.attribute(attribute));
-    }
   }
 }

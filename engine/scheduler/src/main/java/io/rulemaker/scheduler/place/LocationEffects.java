@@ -27,37 +27,29 @@ final class LocationEffects {
   }
 
   private void apply(Resource resource, LocationPreference location) {
+    applyToTableOf(resource, location);
     if (resource instanceof Group group) {
-      applyToGroup(group, location);
+      applyToMembers(group, location);
+    } else if (resource instanceof Clone clone) {
+      clone.instances.forEach(instance -> apply(instance, location));
     } else if (resource instanceof Bundle bundle) {
-      applyToTableOf(bundle, location);
       for (Bundle.Replica replica : bundle.replicas) {
         apply(replica.container(), location);
         if (replica.address() != null) {
           apply(replica.address(), location);
         }
       }
-    } else {
-      applyToTableOf(resource, location);
-      if (resource instanceof Clone clone) {
-        clone.instances.forEach(instance -> apply(instance, location));
-      }
     }
   }
 
   /**
-   * Applies a location preference to a group. In a colocated group, members after the first get
-   * score 0, which enables the nodes and passes on the probe mode; the actual score reaches them
-   * through their colocations.
+   * In a colocated group, members after the first get score 0, which enables the nodes and passes
+   * on the probe mode; the actual score reaches them through their colocations.
    */
-  private void applyToGroup(Group group, LocationPreference location) {
-    applyToTableOf(group, location);
-    LocationPreference enabling = null;
+  private void applyToMembers(Group group, LocationPreference location) {
+    LocationPreference forOthers = group.colocated ? withoutScores(location) : location;
     for (Resource member : group.members) {
-      apply(member, enabling == null ? location : enabling);
-      if (group.colocated && enabling == null) {
-        enabling = withoutScores(location);
-      }
+      apply(member, member == group.members.get(0) ? location : forOthers);
     }
   }
 
@@ -75,11 +67,9 @@ final class LocationEffects {
     if (location.discovery() == Discovery.EXCLUSIVE && !location.scores().isEmpty()) {
       resource.placement.enableExclusiveDiscovery();
     }
-    if (recorder != PlacementRecorder.NONE) {
-      location
-          .scores()
-          .forEach((node, score) -> recorder.contributed(resource, node, score, location.id()));
-    }
+    location
+        .scores()
+        .forEach((node, score) -> recorder.contributed(resource, node, score, location.id()));
   }
 
   /**

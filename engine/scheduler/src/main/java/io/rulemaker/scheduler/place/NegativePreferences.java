@@ -8,6 +8,7 @@ import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.NodeScores;
 import io.rulemaker.scheduler.model.NodeTable;
 import io.rulemaker.scheduler.model.Resource;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,24 +26,20 @@ final class NegativePreferences {
 
   private NegativePreferences() {}
 
-  /**
-   * Compensates for the finite negative scores in the list, which must already have been applied.
-   */
+  /** Compensates for the finite negative scores in a list that has already been applied. */
   static void compensateScores(Cluster cluster, List<LocationScore> scores) {
-    Map<String, Map<String, Integer>> negativePreferences = new TreeMap<>();
+    Map<String, Map<String, Integer>> penalties = new TreeMap<>();
     for (LocationScore location : scores) {
-      location
-          .scores()
-          .forEach(
-              (node, score) -> {
-                if (score < 0 && score > -Score.INFINITY && location.role() == RoleFilter.ANY) {
-                  negativePreferences
-                      .computeIfAbsent(location.resource(), id -> new HashMap<>())
-                      .merge(node, score, Score::add);
-                }
-              });
+      for (Map.Entry<String, Integer> entry : location.scores().entrySet()) {
+        int score = entry.getValue();
+        if (score < 0 && score > -Score.INFINITY && location.role() == RoleFilter.ANY) {
+          penalties
+              .computeIfAbsent(location.resource(), id -> new HashMap<>())
+              .merge(entry.getKey(), score, Score::add);
+        }
+      }
     }
-    negativePreferences.forEach(
+    penalties.forEach(
         (id, byNode) -> {
           Resource resource = cluster.resource(id);
           if (resource != null) {
@@ -51,14 +48,12 @@ final class NegativePreferences {
         });
   }
 
-  private static void raise(
-      Cluster cluster, Resource resource, Map<String, Integer> negativePreferences) {
-    int largest =
-        -negativePreferences.values().stream().mapToInt(Integer::intValue).min().orElse(0);
+  private static void raise(Cluster cluster, Resource resource, Map<String, Integer> penalties) {
+    int largest = -Collections.min(penalties.values());
     NodeTable table = resource.placement.allowed();
     for (Node node : cluster.nodes) {
       int score = table.scoreOrBanned(node);
-      if (score > -Score.INFINITY && score - negativePreferences.getOrDefault(node.name, 0) >= 0) {
+      if (score > -Score.INFINITY && score - penalties.getOrDefault(node.name, 0) >= 0) {
         NodeScores.add(cluster, resource, node, largest, SOURCE);
       }
     }

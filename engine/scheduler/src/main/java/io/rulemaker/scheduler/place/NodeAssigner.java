@@ -31,7 +31,7 @@ final class NodeAssigner {
     release(resource);
     resource.placement.decide();
     if (last) {
-      resource.placement.become(Role.STOPPED);
+      resource.placement.setNextRole(Role.STOPPED);
       updateActionsForStop(resource);
     }
   }
@@ -42,7 +42,7 @@ final class NodeAssigner {
       Node node = primitive.placement.assigned();
       if (node != null) {
         node.adjustAssignedCount(-1);
-        Capacity.relinquish(node, primitive);
+        Capacity.release(node, primitive);
       }
     } else {
       resource.children().forEach(NodeAssigner::release);

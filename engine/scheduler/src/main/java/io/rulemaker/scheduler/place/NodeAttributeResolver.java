@@ -26,10 +26,7 @@ final class NodeAttributeResolver {
     this.cluster = cluster;
   }
 
-  /**
-   * Returns the attribute value that applies to a colocation of the resource, or null if it is
-   * unset.
-   */
+  /** Returns the value of an attribute for a colocation of the resource; null if it is unset. */
   static String of(Resource resource, Node node, String attribute) {
     if (node.isGuest() && usesHostAttributes(resource)) {
       Node host = node.connection().launcher().placement.assigned();
@@ -53,10 +50,7 @@ final class NodeAttributeResolver {
         && resource.enclosingBundle() != null;
   }
 
-  /**
-   * Returns whether two values match for a colocation. The comparison ignores case, and two unset
-   * values match.
-   */
+  /** Compares two values for a colocation, ignoring case. Two unset values match. */
   static boolean same(String a, String b) {
     return a == null ? b == null : a.equalsIgnoreCase(b);
   }
@@ -65,13 +59,13 @@ final class NodeAttributeResolver {
    * Returns a predicate for the nodes whose attribute value, as seen by the dependent, matches the
    * value on the primary's node, as seen by the primary.
    */
-  Predicate<Node> sameValue(Resource primary, Node place, Resource dependent, String attribute) {
+  Predicate<Node> sameValue(Resource primary, Node host, Resource dependent, String attribute) {
     if (usesHostAttributes(primary) || usesHostAttributes(dependent)) {
-      String value = of(primary, place, attribute);
+      String value = of(primary, host, attribute);
       return node -> same(value, of(dependent, node, attribute));
     }
     NodeEquivalenceClasses classes = classes(attribute);
-    int wanted = classes.of(place);
+    int wanted = classes.of(host);
     return node -> classes.of(node) == wanted;
   }
 
@@ -96,11 +90,7 @@ final class NodeAttributeResolver {
 
     private NodeEquivalenceClasses(Cluster cluster, String attribute) {
       Map<String, Integer> known = new HashMap<>();
-      int slots = 0;
-      for (Node node : cluster.nodes) {
-        slots = Math.max(slots, node.index + 1);
-      }
-      classByIndex = new int[slots];
+      classByIndex = new int[cluster.nodes.size()];
       for (Node node : cluster.nodes) {
         String value = node.attribute(attribute);
         String key = value == null ? null : value.toLowerCase(Locale.ROOT);

@@ -2,7 +2,6 @@ package io.rulemaker.scheduler.place;
 
 import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
-import io.rulemaker.scheduler.model.CurrentNode;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.NodeTable;
 import io.rulemaker.scheduler.model.Options;
@@ -13,26 +12,21 @@ import io.rulemaker.scheduler.model.Primitive;
 final class NodeChoice {
   private final AssignmentRun run;
   private final Cluster cluster;
-  private final CapacityBans capacity;
 
   NodeChoice(AssignmentRun run) {
     this.run = run;
     this.cluster = run.cluster;
-    this.capacity = new CapacityBans(run);
   }
 
-  /**
-   * Chooses a node and assigns the resource to it. If the best node is unusable, no other node is
-   * tried.
-   */
+  /** Assigns the resource to the best node. If that node is unusable, no other is tried. */
   void choose(Primitive resource, Node prefer, boolean last) {
     Node preferred = prefer;
     if (cluster.options().placementStrategy != Options.Placement.DEFAULT) {
-      Node mostFreeCapacity = capacity.ban(resource);
+      Node mostFreeCapacity = CapacityBans.ban(cluster, resource);
       preferred = preferred == null ? mostFreeCapacity : preferred;
     }
     NodeTable table = resource.placement.allowed();
-    Node current = CurrentNode.of(resource);
+    Node current = resource.currentNode();
     NodeOrder order = new NodeOrder(cluster, table, current);
     Node best = order.best();
     Node chosen = best;
@@ -53,9 +47,8 @@ final class NodeChoice {
 
   private static boolean isAsGood(Node preferred, Node best, NodeTable table) {
     return preferred != null
-        && table.contains(preferred)
-        && table.score(preferred) >= Math.max(0, table.score(best))
-        && preferred.available();
+        && table.isUsable(preferred)
+        && table.score(preferred) >= table.score(best);
   }
 
   /**
@@ -101,11 +94,8 @@ final class NodeChoice {
       run.recorder.chosen(resource, chosen, best, why);
     } else {
       Node next = order.bestExcept(chosen);
-      run.recorder.chosen(
-          resource,
-          chosen,
-          next,
-          next == null ? Criterion.ONLY_NODE : order.criterion(chosen, next));
+      Criterion by = next == null ? Criterion.ONLY_NODE : order.criterion(chosen, next);
+      run.recorder.chosen(resource, chosen, next, by);
     }
   }
 }

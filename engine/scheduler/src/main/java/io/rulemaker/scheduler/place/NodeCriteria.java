@@ -4,8 +4,6 @@ import io.rulemaker.cib.value.Score;
 import io.rulemaker.rules.Conclusions;
 import io.rulemaker.rules.place.LocationScore;
 import io.rulemaker.rules.place.NodeBan;
-import io.rulemaker.rules.place.ShutdownLock;
-import io.rulemaker.rules.place.ShutdownLockVoid;
 import io.rulemaker.rules.place.Stickiness;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Discovery;
@@ -34,7 +32,7 @@ public final class NodeCriteria {
   /** Applies all node criteria to the tables. */
   public static void apply(Cluster cluster) {
     applyLocations(cluster);
-    applyLocks(cluster, cluster.placeConclusions);
+    ShutdownLocking.apply(cluster);
     apply(cluster, cluster.placeConclusions);
     apply(cluster, cluster.userConclusions);
     NegativePreferences.compensateScores(cluster, cluster.userConclusions.of(LocationScore.class));
@@ -42,26 +40,15 @@ public final class NodeCriteria {
   }
 
   /** Applies stickiness and bans. */
-  static void apply(Cluster cluster, Conclusions concluded) {
+  static void apply(Cluster cluster, Conclusions conclusions) {
     ConclusionApplier applier = new ConclusionApplier(cluster);
-    sorted(concluded, Stickiness.class, BY_STICKINESS)
+    sorted(conclusions, Stickiness.class, BY_STICKINESS)
         .forEach(stickiness -> applyStickiness(cluster, applier, stickiness));
-    sorted(concluded, NodeBan.class, BY_BAN).forEach(ban -> applyBan(cluster, applier, ban));
+    sorted(conclusions, NodeBan.class, BY_BAN).forEach(ban -> applyBan(cluster, applier, ban));
   }
 
-  private static <T> List<T> sorted(Conclusions concluded, Class<T> type, Comparator<T> order) {
-    return concluded.of(type).stream().sorted(order).toList();
-  }
-
-  private static void applyLocks(Cluster cluster, Conclusions concluded) {
-    ShutdownLocking locking = new ShutdownLocking(cluster, new ConclusionApplier(cluster));
-    sorted(concluded, ShutdownLockVoid.class, Comparator.comparing(ShutdownLockVoid::resource))
-        .forEach(locking::release);
-    sorted(
-            concluded,
-            ShutdownLock.class,
-            Comparator.comparing(ShutdownLock::resource).thenComparing(ShutdownLock::node))
-        .forEach(locking::lock);
+  private static <T> List<T> sorted(Conclusions conclusions, Class<T> type, Comparator<T> order) {
+    return conclusions.of(type).stream().sorted(order).toList();
   }
 
   /**
@@ -97,12 +84,12 @@ public final class NodeCriteria {
       return;
     }
     if (ban.node().isEmpty()) {
-      NodeScores.add(cluster, resource, null, -Score.INFINITY, source);
+      NodeScores.ban(cluster, resource, null, source);
       return;
     }
     Node node = applier.node(source, ban.node());
     if (node != null) {
-      NodeScores.add(cluster, resource, node, -Score.INFINITY, source);
+      NodeScores.ban(cluster, resource, node, source);
     }
   }
 
@@ -112,15 +99,13 @@ public final class NodeCriteria {
    * effect here.
    */
   private static void restrictExclusive(Cluster cluster, Resource resource) {
-    if (!resource.placement.exclusiveDiscovery()
-        && !resource.top().placement.exclusiveDiscovery()) {
+    if (!resource.hasExclusiveDiscovery()) {
       return;
     }
     NodeTable table = resource.placement.allowed();
-    for (Node node : table.nodes()) {
-      if (table.contains(node) && table.discovery(node) != Discovery.EXCLUSIVE) {
-        table.put(node, -Score.INFINITY);
-        cluster.placementRecorder.replaced(resource, node, -Score.INFINITY, "exclusive discovery");
+    for (Node node : table) {
+      if (table.discovery(node) != Discovery.EXCLUSIVE) {
+        NodeScores.exclude(cluster, resource, node, "exclusive discovery");
       }
     }
     resource.children().forEach(child -> restrictExclusive(cluster, child));

@@ -9,7 +9,6 @@ import io.rulemaker.scheduler.model.Options;
 import io.rulemaker.scheduler.model.PlacementRecorder.Criterion;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 
 /** Ranks the candidate nodes for a resource (PL-39). */
@@ -19,11 +18,7 @@ final class NodeOrder {
   private final Node current;
   private final List<Node> hashed;
 
-  /**
-   * Creates the ranking for a resource's current score table.
-   *
-   * @param current the node on which the resource is running; null if it is inactive
-   */
+  /** Ranks the nodes in a resource's table; {@code current} is null if the resource is inactive. */
   NodeOrder(Cluster cluster, NodeTable table, Node current) {
     this.strategy = cluster.options().placementStrategy;
     this.table = table;
@@ -37,34 +32,17 @@ final class NodeOrder {
   }
 
   /** Returns a negative number if {@code a} is the better node. */
-  int compare(Node a, Node b) {
-    int byScore = Integer.compare(score(b), score(a));
-    if (byScore != 0) {
-      return byScore;
-    }
-    if (strategy != Options.Placement.MINIMAL) {
-      int byLoad = compareLoad(a, b);
-      if (byLoad != 0) {
-        return byLoad;
-      }
-    }
-    return a.name.compareTo(b.name);
+  private int compare(Node a, Node b) {
+    return switch (criterion(a, b)) {
+      case SCORE -> Integer.compare(score(b), score(a));
+      case SPARE_CAPACITY -> Capacity.compareRemainingCapacity(a, b);
+      case FEWER_RESOURCES -> Integer.compare(a.assignedCount(), b.assignedCount());
+      case CURRENT_NODE -> Boolean.compare(b == current, a == current);
+      default -> a.name.compareTo(b.name);
+    };
   }
 
-  private int compareLoad(Node a, Node b) {
-    int bySpare =
-        strategy == Options.Placement.BALANCED ? Capacity.compareRemainingCapacity(a, b) : 0;
-    if (bySpare != 0) {
-      return bySpare;
-    }
-    int byCount = Integer.compare(a.assignedCount(), b.assignedCount());
-    if (byCount != 0) {
-      return byCount;
-    }
-    return Boolean.compare(b == current, a == current);
-  }
-
-  /** Returns the criterion that determines the result of {@link #compare}. */
+  /** Returns the first criterion by which two nodes differ. */
   Criterion criterion(Node a, Node b) {
     if (score(a) != score(b)) {
       return Criterion.SCORE;
@@ -96,13 +74,11 @@ final class NodeOrder {
     return bestExcept(null);
   }
 
-  /**
-   * Returns the best node other than {@code except}. Used to find the runner-up for explanations.
-   */
+  /** Returns the best node other than {@code except}, which may be null. */
   Node bestExcept(Node except) {
     Node best = null;
-    for (Node node : table.nodes()) {
-      if (node != except && table.contains(node) && (best == null || compare(node, best) < 0)) {
+    for (Node node : table) {
+      if (node != except && (best == null || compare(node, best) < 0)) {
         best = node;
       }
     }
@@ -117,7 +93,7 @@ final class NodeOrder {
     List<Node> nodes = new ArrayList<>(hashed);
     nodes.removeIf(node -> !table.contains(node));
     Collections.reverse(nodes);
-    StableMergeSort.sort(nodes, (Comparator<Node>) this::compare);
+    StableMergeSort.sort(nodes, this::compare);
     return nodes;
   }
 }

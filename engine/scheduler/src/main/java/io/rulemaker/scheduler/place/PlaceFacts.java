@@ -13,7 +13,6 @@ import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Lock;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
-import io.rulemaker.scheduler.model.Resource;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -23,22 +22,17 @@ import java.util.Set;
 final class PlaceFacts {
   private final Cluster cluster;
   private final List<Object> facts = new ArrayList<>();
-  private final List<Primitive> primitives = new ArrayList<>();
   private int positions;
 
   private PlaceFacts(Cluster cluster) {
     this.cluster = cluster;
-    cluster.resources.forEach(resource -> primitives.addAll(resource.primitives()));
   }
 
-  /**
-   * Returns the facts specific to placement: location, colocation and ticket constraints, node
-   * health, and shutdown locks.
-   */
-  static List<Object> special(Cluster cluster) {
+  /** Returns the facts that only placement uses: constraints, node health and shutdown locks. */
+  static List<Object> constraints(Cluster cluster) {
     PlaceFacts facts = new PlaceFacts(cluster);
     facts.addConstraints();
-    new Health(cluster).addFacts(facts);
+    Health.addFacts(cluster, facts);
     if (cluster.options().shutdownLock) {
       facts.addShutdownLocks();
     }
@@ -50,38 +44,36 @@ final class PlaceFacts {
    * that they need are included.
    */
   static List<Object> all(Cluster cluster) {
-    List<Object> facts = special(cluster);
+    List<Object> facts = constraints(cluster);
     if (cluster.policies.changes(Phase.PLACE)) {
       facts.addAll(UserFacts.withoutConstraints(cluster));
       return facts;
     }
-    Set<String> bound = new HashSet<>();
-    Set<String> watched = new HashSet<>();
+    Set<String> withTicket = new HashSet<>();
+    Set<String> lockable = new HashSet<>();
     for (Object fact : facts) {
       if (fact instanceof TicketConstraint constraint) {
-        bound.add(constraint.resource());
+        withTicket.add(constraint.resource());
       } else if (fact instanceof SingleService single) {
-        watched.add(single.resource());
+        lockable.add(single.resource());
       }
     }
-    if (!bound.isEmpty()) {
+    if (!withTicket.isEmpty()) {
       facts.addAll(UserFacts.tickets(cluster));
     }
-    if (!watched.isEmpty()) {
+    if (!lockable.isEmpty()) {
       cluster.nodes.forEach(node -> facts.add(UserFacts.node(node)));
     }
     ResourceFacts known = new ResourceFacts(cluster);
-    for (Resource resource : cluster.resources) {
-      for (Primitive primitive : resource.primitives()) {
-        List<FailCount> failures = known.failures(primitive);
-        boolean sticks = primitive.config.stickiness() > 0 && primitive.seen.active();
-        if (sticks || !failures.isEmpty()) {
-          facts.add(ResourceFacts.configured(cluster, primitive));
-          facts.addAll(failures);
-        }
-        if (sticks || bound.contains(primitive.id) || watched.contains(primitive.id)) {
-          facts.addAll(ResourceFacts.running(primitive));
-        }
+    for (Primitive primitive : cluster.primitives()) {
+      List<FailCount> failures = known.failures(primitive);
+      boolean sticky = primitive.config.stickiness() > 0 && primitive.seen.active();
+      if (sticky || !failures.isEmpty()) {
+        facts.add(ResourceFacts.configured(cluster, primitive));
+        facts.addAll(failures);
+      }
+      if (sticky || withTicket.contains(primitive.id) || lockable.contains(primitive.id)) {
+        facts.addAll(ResourceFacts.running(primitive));
       }
     }
     return facts;
@@ -129,11 +121,10 @@ final class PlaceFacts {
    * down, their recorded locks, and the nodes that are shutting down.
    */
   private void addShutdownLocks() {
-    for (Primitive primitive : primitives) {
+    for (Primitive primitive : cluster.primitives()) {
       Lock recorded = primitive.seen.lock();
       if (!isSingleService(primitive)
-          || recorded == null
-              && primitive.seen.activeOn.stream().noneMatch(node -> node.shuttingDown())) {
+          || recorded == null && primitive.seen.activeOn.stream().noneMatch(Node::shuttingDown)) {
         continue;
       }
       facts.add(new SingleService(primitive.id));
@@ -155,10 +146,7 @@ final class PlaceFacts {
         && !primitive.config.remoteConnection();
   }
 
-  /**
-   * Returns the time in the node's {@code shutdown} attribute, or the current time if it is missing
-   * or invalid (K-3).
-   */
+  /** Returns the time in the {@code shutdown} attribute, or the current time if invalid (K-3). */
   private long shutdownRequestTime(Node node) {
     long since = Integers.parse(node.attribute("shutdown")).orElse(0);
     return since > 0 ? since : cluster.now;

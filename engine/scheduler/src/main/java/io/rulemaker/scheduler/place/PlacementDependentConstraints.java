@@ -20,6 +20,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Applies user policy constraints that depend on where other resources run, such as "at most two in
@@ -36,7 +37,7 @@ public final class PlacementDependentConstraints implements AutoCloseable {
   private final Cluster cluster;
   private final PolicySession session;
   private final Map<String, List<Running>> running = new HashMap<>();
-  private final Set<Resource> asked = new HashSet<>();
+  private final Set<Resource> applied = new HashSet<>();
 
   private PlacementDependentConstraints(
       AssignmentRun run, PolicySession session, Collection<?> facts) {
@@ -50,18 +51,14 @@ public final class PlacementDependentConstraints implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns whether a user policy conclusion is applied during assignment rather than before it.
-   */
-  public static boolean appliesDuringAssignment(Cluster cluster, Object demand, Derivation rule) {
-    return PLACING.contains(demand.getClass())
+  /** Returns whether a user conclusion is applied during assignment rather than before it. */
+  public static boolean appliesDuringAssignment(
+      Cluster cluster, Object conclusion, Derivation rule) {
+    return PLACING.contains(conclusion.getClass())
         && cluster.policies.user().orElseThrow().placementDependentRules().contains(rule);
   }
 
-  /**
-   * Creates an instance for one assignment pass, or returns null if no policy depends on where
-   * other resources run.
-   */
+  /** Returns null if no policy depends on where other resources run. */
   static PlacementDependentConstraints of(AssignmentRun run) {
     Cluster cluster = run.cluster;
     if (cluster
@@ -92,21 +89,21 @@ public final class PlacementDependentConstraints implements AutoCloseable {
 
   /** Applies the current constraints for a top-level resource that is about to be assigned. */
   void before(Resource resource) {
-    if (!asked.add(resource)) {
+    if (!applied.add(resource)) {
       return;
     }
-    Set<String> ids = new HashSet<>();
-    collect(resource, ids);
+    Set<String> ids = resource.subtree().stream().map(part -> part.id).collect(Collectors.toSet());
     Conclusions all = session.conclusions();
     Conclusions about = new Conclusions();
     about.addIf(
         all,
-        (demand, rule) ->
-            appliesDuringAssignment(cluster, demand, rule) && ids.contains(resourceOf(demand)));
+        (conclusion, rule) ->
+            appliesDuringAssignment(cluster, conclusion, rule)
+                && ids.contains(resourceOf(conclusion)));
     cluster.userConclusions.addAll(about);
-    ConclusionApplier demands = new ConclusionApplier(cluster);
+    ConclusionApplier applier = new ConclusionApplier(cluster);
     int known = cluster.locations.size();
-    Constraints.sorted(about.of(LocationScore.class)).forEach(demands::addLocation);
+    Constraints.sorted(about.of(LocationScore.class)).forEach(applier::addLocation);
     List<LocationPreference> added = cluster.locations.subList(known, cluster.locations.size());
     if (!added.isEmpty()) {
       LocationEffects effects = new LocationEffects(cluster.placementRecorder);
@@ -117,22 +114,16 @@ public final class PlacementDependentConstraints implements AutoCloseable {
     NegativePreferences.compensateScores(cluster, about.of(LocationScore.class));
   }
 
-  private static void collect(Resource resource, Set<String> ids) {
-    ids.add(resource.id);
-    resource.children().forEach(child -> collect(child, ids));
-  }
-
-  private static String resourceOf(Object demand) {
-    if (demand instanceof LocationScore score) {
+  private static String resourceOf(Object conclusion) {
+    if (conclusion instanceof LocationScore score) {
       return score.resource();
     }
-    return demand instanceof NodeBan ban ? ban.resource() : ((Stickiness) demand).resource();
+    return conclusion instanceof NodeBan ban
+        ? ban.resource()
+        : ((Stickiness) conclusion).resource();
   }
 
-  /**
-   * Updates the policy session with the planned location of a top-level resource that has just been
-   * assigned.
-   */
+  /** Updates the facts about where a top-level resource has just been assigned. */
   void after(Resource resource) {
     List<Running> gone = new ArrayList<>();
     List<Running> now = new ArrayList<>();
@@ -154,12 +145,7 @@ public final class PlacementDependentConstraints implements AutoCloseable {
     if (primitive.placement.assigned() == null || primitive.placement.nextRole() == Role.STOPPED) {
       return List.of();
     }
-    ResourceRole role =
-        switch (primitive.placement.nextRole()) {
-          case PROMOTED -> ResourceRole.PROMOTED;
-          case UNPROMOTED -> ResourceRole.UNPROMOTED;
-          default -> ResourceRole.STARTED;
-        };
+    ResourceRole role = ResourceFacts.role(primitive.placement.nextRole());
     return List.of(
         new Running(primitive.id, primitive.placement.assigned().name, role, false, false));
   }

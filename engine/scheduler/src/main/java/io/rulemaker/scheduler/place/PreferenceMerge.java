@@ -9,7 +9,8 @@ import io.rulemaker.scheduler.model.Resource;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
 
 /**
  * Merges the node scores of colocated resources into a table (PL-35 to PL-38), so that each
@@ -28,22 +29,15 @@ final class PreferenceMerge {
   private static final float FULL = Score.INFINITY;
 
   /** The direction in which a merge follows colocations. */
-  enum Direction {
-    /** From a primary to its dependents. */
-    WITH_THIS,
-    /** From a dependent to its primaries. */
-    THIS_WITH
+  private enum Direction {
+    TO_DEPENDENTS,
+    TO_PRIMARIES
   }
 
-  /**
-   * The maximum path length for each successive attempt. The last limit cannot exceed any budget.
-   */
+  /** The maximum path length of each attempt. The last one always stays within the budget. */
   private static final int[] PATH_LIMITS = {Integer.MAX_VALUE, 5, 3, 1};
 
-  /**
-   * The base step budget of a merge. A fixed number of steps is added for each colocation in the
-   * cluster.
-   */
+  /** The step budget of a merge, to which a fixed number is added for each colocation. */
   private static final int MIN_BUDGET = 2_000;
 
   private static final int BUDGET_PER_COLOCATION = 4;
@@ -52,7 +46,7 @@ final class PreferenceMerge {
   private final Resource target;
   private final Direction direction;
   private final boolean positiveOnly;
-  private final int maxPath;
+  private int maxPath;
 
   /** The resources on the current merge path. Re-entering one of them indicates a loop. */
   private final Set<Resource> merging = new HashSet<>();
@@ -61,41 +55,34 @@ final class PreferenceMerge {
   private int budget;
 
   private PreferenceMerge(
-      AssignmentRun run, Resource target, Direction direction, boolean positiveOnly, int maxPath) {
+      AssignmentRun run, Resource target, Direction direction, boolean positiveOnly) {
     this.run = run;
     this.target = target;
     this.direction = direction;
     this.positiveOnly = positiveOnly;
-    this.maxPath = maxPath;
-    this.budget = MIN_BUDGET + BUDGET_PER_COLOCATION * run.cluster.colocations.size();
   }
 
-  private static NodeTable mergeWithinBudget(
-      AssignmentRun run,
-      Resource target,
-      Direction direction,
-      boolean positiveOnly,
-      Function<PreferenceMerge, NodeTable> preferences) {
+  /** Repeats a merge with ever shorter paths until it stays within the budget. */
+  private NodeTable withinBudget(Supplier<NodeTable> attempt) {
     NodeTable result = null;
     for (int limit : PATH_LIMITS) {
-      PreferenceMerge merge = new PreferenceMerge(run, target, direction, positiveOnly, limit);
-      result = preferences.apply(merge);
-      if (merge.budget >= 0) {
+      maxPath = limit;
+      budget = MIN_BUDGET + BUDGET_PER_COLOCATION * run.cluster.colocations.size();
+      result = attempt.get();
+      if (budget >= 0) {
         break;
       }
-      reportBudgetExceeded(run, target);
+      reportBudgetExceeded();
     }
     return result;
   }
 
-  private static void reportBudgetExceeded(AssignmentRun run, Resource target) {
-    if (run.isFirstReport("entangled")) {
+  private void reportBudgetExceeded() {
+    if (run.isFirstReport("merge budget")) {
       run.cluster.warn(
           null,
-          "the colocations of ["
-              + target.id
-              + "] are too complex; only the preferences of its nearest dependents are"
-              + " considered",
+          "the colocations of '%s' are too complex; only its nearest dependents are considered"
+              .formatted(target.id),
           "colocate the resources with one common resource instead of with each other");
     }
   }
@@ -103,42 +90,33 @@ final class PreferenceMerge {
   /** Merges the preferences of one dependent into the table of its primary (PL-35). */
   static void addDependent(
       AssignmentRun run, Resource primary, Colocation by, boolean positiveOnly) {
-    if (ColocationInfluence.has(by)) {
+    if (by.influences(by.primary())) {
       NodeTable before = primary.placement.allowed();
+      PreferenceMerge merge =
+          new PreferenceMerge(run, primary, Direction.TO_DEPENDENTS, positiveOnly);
       primary.placement.allow(
-          mergeWithinBudget(
-              run,
-              primary,
-              Direction.WITH_THIS,
-              positiveOnly,
-              merge -> merge.merge(by.dependent(), before, by, by.score() / FULL, false)));
-      TableChanges.colocated(run, primary, by, before, true);
+          merge.withinBudget(
+              () -> merge.merge(by.dependent(), before, by, by.score() / FULL, false)));
+      run.recordColocation(primary, by, before, true);
     }
   }
 
   /**
-   * Returns a table with another resource's preferences merged in, even if no usable node remains.
-   * Used to compare instances (CL-16 step 9).
+   * Returns a table with the preferences of a colocation's dependent or primary merged in, even if
+   * no usable node remains. Used to compare instances (CL-16 step 9).
    */
   static NodeTable mergeForComparison(
-      AssignmentRun run,
-      Resource instance,
-      NodeTable table,
-      Colocation by,
-      Resource other,
-      boolean positiveOnly) {
-    return mergeWithinBudget(
-        run,
-        instance,
-        Direction.WITH_THIS,
-        positiveOnly,
-        merge -> merge.merge(other, table, by, by.score() / FULL, true));
+      AssignmentRun run, Resource instance, NodeTable table, Colocation by, boolean ofDependent) {
+    Resource other = ofDependent ? by.dependent() : by.primary();
+    PreferenceMerge merge =
+        new PreferenceMerge(run, instance, Direction.TO_DEPENDENTS, ofDependent);
+    return merge.withinBudget(() -> merge.merge(other, table, by, by.score() / FULL, true));
   }
 
   /** Returns the resource's table merged with the tables of all resources it depends on (PL-20). */
   static NodeTable mergeAllPrimaries(AssignmentRun run, Resource resource) {
-    return mergeWithinBudget(
-        run, resource, Direction.THIS_WITH, false, merge -> merge.start(resource));
+    PreferenceMerge merge = new PreferenceMerge(run, resource, Direction.TO_PRIMARIES, false);
+    return merge.withinBudget(() -> merge.start(resource));
   }
 
   private NodeTable start(Resource source) {
@@ -191,15 +169,14 @@ final class PreferenceMerge {
       return table;
     }
     path++;
-    boolean primaryColocations = direction == Direction.WITH_THIS;
+    boolean primaryColocations = direction == Direction.TO_DEPENDENTS;
     List<Colocation> next =
         primaryColocations
             ? ColocationLists.primaryColocations(source)
             : ColocationLists.dependentColocations(source);
     NodeTable work = table;
-    for (int i = 0; i < next.size(); i++) {
-      Colocation by = next.get(i);
-      if (!primaryColocations || ColocationInfluence.has(by)) {
+    for (Colocation by : next) {
+      if (!primaryColocations || by.influences(by.primary())) {
         Resource other = primaryColocations ? by.dependent() : by.primary();
         work = merge(other, work, by, factor * by.score() / FULL, false);
       }
@@ -210,11 +187,9 @@ final class PreferenceMerge {
 
   /** Adds to each node the source's best score among the nodes with the same attribute value. */
   private void add(Resource source, NodeTable work, Colocation by, float factor) {
-    BestMatch match = BestMatch.of(run, target, source, by);
-    for (Node node : work.nodes()) {
-      if (work.contains(node)) {
-        addScoreAt(node, work, match.at(node), by, factor);
-      }
+    ToIntFunction<Node> match = BestMatch.of(run, target, source, by);
+    for (Node node : work) {
+      addScoreAt(node, work, match.applyAsInt(node), by, factor);
     }
   }
 
@@ -245,19 +220,10 @@ final class PreferenceMerge {
    * one usable node left (PL-38.1).
    */
   private static boolean canInvertNegativeScore(Colocation by, int best) {
+    NodeTable table = by.dependent().placement.allowed();
     return by.primary().config.stickiness() < -best
-        && ColocationInfluence.has(by)
-        && usableScores(by.dependent().placement.allowed()) == 1;
-  }
-
-  private static int usableScores(NodeTable table) {
-    int count = 0;
-    for (Node node : table.nodes()) {
-      if (table.contains(node) && table.score(node) >= 0) {
-        count++;
-      }
-    }
-    return count;
+        && by.influences(by.primary())
+        && table.present().stream().filter(node -> table.score(node) >= 0).count() == 1;
   }
 
   /**
@@ -267,20 +233,12 @@ final class PreferenceMerge {
   private static int scaled(float factor, int best) {
     float product = factor * best;
     long rounded = (long) (product < 0 ? product - 0.5 : product + 0.5);
-    if (rounded == 0 && best != 0) {
-      if (factor > 0) {
-        return 1;
-      }
-      if (factor < 0) {
-        return -1;
-      }
-    }
-    return Score.clamp(rounded);
+    return rounded == 0 && best != 0 ? (int) Math.signum(factor) : Score.clamp(rounded);
   }
 
   private static NodeTable withoutUnusableMarkers(NodeTable work) {
-    for (Node node : work.nodes()) {
-      if (work.contains(node) && work.score(node) == UNUSABLE) {
+    for (Node node : work) {
+      if (work.score(node) == UNUSABLE) {
         work.put(node, 1);
       }
     }

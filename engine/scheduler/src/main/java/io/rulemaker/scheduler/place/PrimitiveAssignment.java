@@ -1,9 +1,7 @@
 package io.rulemaker.scheduler.place;
 
-import io.rulemaker.cib.value.Score;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Colocation;
-import io.rulemaker.scheduler.model.CurrentNode;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.NodeScores;
 import io.rulemaker.scheduler.model.NodeTable;
@@ -42,7 +40,7 @@ final class PrimitiveAssignment {
     }
     applyColocations(resource);
     applyRole(resource);
-    run.lines.of(ScoreTables.PRIMITIVE, resource);
+    run.tables.of(ScoreTables.PRIMITIVE, resource);
     choose(resource, prefer, last);
     run.assigning.remove(resource);
     if (resource.connectsTo() != null) {
@@ -51,16 +49,10 @@ final class PrimitiveAssignment {
     return resource.placement.assigned();
   }
 
-  /**
-   * Applies mandatory colocations before optional ones, and within each kind primaries before
-   * dependents.
-   */
+  /** Applies mandatory colocations before optional ones, and primaries before dependents. */
   private void applyColocations(Primitive resource) {
     List<Colocation> dependentColocations = ColocationLists.dependentColocations(resource);
     List<Colocation> primaryColocations = ColocationLists.primaryColocations(resource);
-    if (dependentColocations.isEmpty() && primaryColocations.isEmpty()) {
-      return;
-    }
     applyPrimaries(resource, dependentColocations, true);
     mergeDependents(resource, primaryColocations, true);
     applyPrimaries(resource, dependentColocations, false);
@@ -88,13 +80,12 @@ final class PrimitiveAssignment {
     run.effects.apply(resource, colocation.primary(), colocation);
     if (mayBeUndone && !resource.placement.allowed().hasUsableNode()) {
       resource.placement.allow(before);
-      run.recorder.setAside(resource, colocation);
+      run.recorder.colocationSkipped(resource, colocation);
     }
   }
 
   private void mergeDependents(Primitive resource, List<Colocation> list, boolean mandatory) {
-    for (int i = 0; i < list.size(); i++) {
-      Colocation colocation = list.get(i);
+    for (Colocation colocation : list) {
       if (colocation.mandatory() == mandatory) {
         PreferenceMerge.addDependent(run, resource, colocation, false);
       }
@@ -103,18 +94,18 @@ final class PrimitiveAssignment {
 
   private void applyRole(Primitive resource) {
     if (resource.placement.nextRole() == Role.STOPPED) {
-      NodeScores.add(cluster, resource, null, -Score.INFINITY, "target-role");
+      NodeScores.ban(cluster, resource, null, "target-role");
     } else if (resource.placement.nextRole().above(resource.role())
         && !cluster.quorate
         && cluster.noQuorumPolicy() == Options.QuorumPolicy.FREEZE) {
-      resource.placement.become(resource.role());
+      resource.placement.setNextRole(resource.role());
     }
   }
 
   private void choose(Primitive resource, Node prefer, boolean last) {
     if (cluster.options().fencingEnabled && !cluster.fencingAvailable()) {
       // Without any fence device nothing may be started or stopped (F-11).
-      resource.placement.leaveAlone();
+      resource.placement.markUnmanaged();
     }
     if (!resource.isManaged()) {
       stay(resource, last);
@@ -128,8 +119,8 @@ final class PrimitiveAssignment {
 
   /** Keeps an unmanaged resource on its current node, even if that node is unavailable. */
   private void stay(Primitive resource, boolean last) {
-    resource.placement.become(resource.role());
-    Node current = CurrentNode.of(resource);
+    resource.placement.setNextRole(resource.role());
+    Node current = resource.currentNode();
     if (current == null) {
       NodeAssigner.assignToNoNode(resource, last);
       run.recorder.chosen(resource, null, null, Criterion.NOT_WANTED);
@@ -142,10 +133,7 @@ final class PrimitiveAssignment {
     }
   }
 
-  /**
-   * Updates a remote node's state to match the planned state of its connection, for use by later
-   * assignments (PL-30 step 10).
-   */
+  /** Makes a remote node reflect the plan for its connection (PL-30 step 10). */
   private static void updateConnectedNode(Primitive connection, Node node) {
     if (connection.placement.assigned() != null
         && connection.placement.nextRole() != Role.STOPPED) {

@@ -9,10 +9,7 @@ import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
 
-/**
- * Applies role-specific colocations to an instance that is already assigned, by changing its
- * promotion priority (CL-31, CL-32).
- */
+/** Applies colocations to the promotion priority of an assigned instance (CL-31, CL-32). */
 final class PromotionEffects {
   private final AssignmentRun run;
 
@@ -22,14 +19,14 @@ final class PromotionEffects {
 
   /** Applies a colocation with a primitive primary (CL-31). */
   void applyPrimitive(Primitive dependent, Primitive primary, Colocation by) {
-    Node place = primary.placement.assigned();
-    if (place != null
+    Node host = primary.placement.assigned();
+    if (host != null
         && by.primaryRole() != Role.UNKNOWN
-        && by.primaryRole() != Places.nextRole(primary)) {
+        && by.primaryRole() != Instances.nextRole(primary)) {
       return;
     }
     boolean promoted = by.dependentRole() == Role.PROMOTED;
-    if (place != null && sameValue(dependent, primary, by)) {
+    if (host != null && sameValue(dependent, primary, by)) {
       change(dependent, by, promoted ? by.score() : -by.score());
     } else if (promoted && by.score() >= Score.INFINITY) {
       change(dependent, by, -Score.INFINITY);
@@ -42,24 +39,19 @@ final class PromotionEffects {
    * never promoted because of a clone.
    */
   void applyClone(Primitive dependent, Clone clone, Colocation by) {
-    boolean found = false;
-    for (Resource instance : clone.instances) {
-      if (Places.nextRole(instance) == by.primaryRole()
-          && !Places.isBlocked(instance)
-          && isColocatedNode(dependent.placement.assigned(), Places.onlyAssigned(instance), by)) {
-        found = true;
-        break;
-      }
-    }
-    if (found) {
+    if (clone.instances.stream().anyMatch(instance -> satisfies(dependent, instance, by))) {
       change(dependent, by, by.score());
     } else if (by.score() >= Score.INFINITY) {
       change(dependent, by, -Score.INFINITY);
     }
   }
 
-  private static boolean isColocatedNode(Node own, Node other, Colocation by) {
-    return own != null
+  private static boolean satisfies(Primitive dependent, Resource instance, Colocation by) {
+    Node own = dependent.placement.assigned();
+    Node other = Instances.onlyAssigned(instance);
+    return Instances.nextRole(instance) == by.primaryRole()
+        && !Instances.isBlocked(instance)
+        && own != null
         && other != null
         && NodeAttributeResolver.same(
             own.attribute(by.attribute()), other.attribute(by.attribute()));
@@ -67,7 +59,7 @@ final class PromotionEffects {
 
   private static boolean sameValue(Primitive dependent, Resource primary, Colocation by) {
     Node own = dependent.placement.assigned();
-    Node other = Places.onlyAssigned(primary);
+    Node other = Instances.onlyAssigned(primary);
     return own != null
         && NodeAttributeResolver.same(
             NodeAttributeResolver.of(dependent, own, by.attribute()),
@@ -79,10 +71,10 @@ final class PromotionEffects {
    * the group's priority changes too.
    */
   private void change(Primitive dependent, Colocation by, int score) {
-    dependent.placement.rank(Score.add(dependent.placement.priority(), score));
+    dependent.placement.setPriority(Score.add(dependent.placement.priority(), score));
     run.recorder.promotionChanged(dependent, by, score);
     if (dependent.parent instanceof Group group) {
-      group.placement.rank(Score.add(group.placement.priority(), score));
+      group.placement.setPriority(Score.add(group.placement.priority(), score));
     }
   }
 }

@@ -6,7 +6,6 @@ import io.rulemaker.rules.place.PromotionScoreCounts;
 import io.rulemaker.rules.place.PromotionShape;
 import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
-import io.rulemaker.scheduler.model.CurrentNode;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.NodeTable;
 import io.rulemaker.scheduler.model.Primitive;
@@ -50,14 +49,14 @@ final class PromotionScores {
   void addToInstances() {
     for (Resource instance : clone.instances) {
       NodeTable table = instance.placement.allowed();
-      for (Node node : table.nodes()) {
-        if (table.contains(node) && node.available()) {
+      for (Node node : table) {
+        if (node.available()) {
           int score = of(instance, node).orElse(0);
           if (score > 0) {
             table.add(node, score);
             run.recorder.contributed(instance, node, score, "promotion score");
           }
-          instance.placement.rank(Math.max(instance.placement.priority(), score));
+          instance.placement.setPriority(Math.max(instance.placement.priority(), score));
         }
       }
     }
@@ -107,18 +106,13 @@ final class PromotionScores {
     return text;
   }
 
-  /**
-   * Returns the node whose attributes apply: the host instead of a guest node if the resource is
-   * configured that way.
-   */
+  /** Returns the node whose attributes apply: a guest's host if the resource is so configured. */
   private Node attributesOf(Primitive instance, Node node) {
     if (!node.isGuest() || !NodeAttributeResolver.hasHostTarget(instance)) {
       return node;
     }
     Resource container = node.connection().launcher();
-    return container.placement.decided()
-        ? container.placement.assigned()
-        : CurrentNode.of(container);
+    return container.placement.decided() ? container.placement.assigned() : container.currentNode();
   }
 
   private boolean counts(Primitive instance, Node node) {

@@ -6,34 +6,30 @@ import io.rulemaker.rules.fact.FailCount;
 import io.rulemaker.rules.fact.ResourceKind;
 import io.rulemaker.rules.fact.ResourceRole;
 import io.rulemaker.rules.fact.Running;
-import io.rulemaker.scheduler.model.Action;
+import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Group;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
+import io.rulemaker.scheduler.request.Actions;
 import io.rulemaker.scheduler.status.FailCounts;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Builds the facts about a resource. Built-in rules and user policies see the same facts. */
-public final class ResourceFacts {
+final class ResourceFacts {
   private final Cluster cluster;
   private final List<Node> failedOn;
 
-  /**
-   * Creates the fact builder for an observed cluster.
-   *
-   * @param cluster the cluster whose current failures are read
-   */
-  public ResourceFacts(Cluster cluster) {
+  ResourceFacts(Cluster cluster) {
     this.cluster = cluster;
     this.failedOn = FailCounts.nodes(cluster);
   }
 
   /** Returns the fact that describes a resource's configuration. */
-  public static ConfiguredResource configured(Cluster cluster, Resource resource) {
+  static ConfiguredResource configured(Cluster cluster, Resource resource) {
     return new ConfiguredResource(
         resource.id,
         kind(resource),
@@ -47,21 +43,15 @@ public final class ResourceFacts {
   }
 
   /** Returns a fact for each node on which the primitive is active. */
-  public static List<Running> running(Primitive primitive) {
-    List<Running> places = new ArrayList<>(1);
-    for (Node node : primitive.seen.activeOn) {
-      places.add(
-          new Running(
-              primitive.id, node.name, role(primitive.role()), primitive.hasFailed(), false));
-    }
-    return places;
+  static List<Running> running(Primitive primitive) {
+    ResourceRole role = role(primitive.role());
+    return primitive.seen.activeOn.stream()
+        .map(node -> new Running(primitive.id, node.name, role, primitive.hasFailed(), false))
+        .toList();
   }
 
-  /**
-   * Returns the primitive's fail count on each node where it is positive and not about to be
-   * cleared.
-   */
-  public List<FailCount> failures(Primitive primitive) {
+  /** Returns the primitive's positive fail counts, except those about to be cleared. */
+  List<FailCount> failures(Primitive primitive) {
     List<FailCount> failures = new ArrayList<>(0);
     for (Node node : failedOn) {
       int count = FailCounts.of(cluster, primitive, node, true, true);
@@ -74,16 +64,11 @@ public final class ResourceFacts {
   }
 
   private static boolean isClearing(Primitive primitive, Node node) {
-    for (Action action : primitive.plan.actionsCreatedFor(Task.CLEAR_FAILCOUNT)) {
-      if (action.node() == node) {
-        return true;
-      }
-    }
-    return false;
+    return !Actions.withTask(primitive, Task.CLEAR_FAILCOUNT, node).isEmpty();
   }
 
   /** Converts the role of an active resource to its fact representation. */
-  public static ResourceRole role(Role role) {
+  static ResourceRole role(Role role) {
     return switch (role) {
       case PROMOTED -> ResourceRole.PROMOTED;
       case UNPROMOTED -> ResourceRole.UNPROMOTED;
@@ -98,8 +83,6 @@ public final class ResourceFacts {
     if (resource instanceof Group) {
       return ResourceKind.GROUP;
     }
-    return resource instanceof io.rulemaker.scheduler.model.Clone
-        ? ResourceKind.CLONE
-        : ResourceKind.BUNDLE;
+    return resource instanceof Clone ? ResourceKind.CLONE : ResourceKind.BUNDLE;
   }
 }

@@ -3,7 +3,6 @@ package io.rulemaker.scheduler.place;
 import io.rulemaker.cib.value.Score;
 import io.rulemaker.cib.value.StableMergeSort;
 import io.rulemaker.scheduler.model.Cluster;
-import io.rulemaker.scheduler.model.CurrentNode;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.NodeTable;
 import io.rulemaker.scheduler.model.Resource;
@@ -55,7 +54,7 @@ final class ResourceOrder {
   }
 
   private int scoreAtCurrentNode(Resource resource) {
-    Node current = CurrentNode.of(resource);
+    Node current = resource.currentNode();
     return current == null ? -Score.INFINITY : merged.get(resource).scoreOrBanned(current);
   }
 }

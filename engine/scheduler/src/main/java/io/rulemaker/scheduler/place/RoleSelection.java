@@ -15,7 +15,6 @@ import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 
@@ -37,13 +36,11 @@ final class RoleSelection {
 
   /** Sets the next role of every instance. */
   void choose() {
-    for (Resource instance : clone.instances) {
-      setPriority(instance);
-    }
+    clone.instances.forEach(this::setPriority);
     addPriorities();
     mergeDependents();
     if (clone.placement.promotionVeto() != null) {
-      NodeScores.add(cluster, clone, null, -Score.INFINITY, clone.placement.promotionVeto());
+      NodeScores.ban(cluster, clone, null, clone.placement.promotionVeto());
     }
     for (Resource instance : clone.instances) {
       finalScores.put(instance, finalScore(instance));
@@ -51,26 +48,21 @@ final class RoleSelection {
     InstanceOrder order = new InstanceOrder(run, clone);
     StableMergeSort.sort(clone.instances, (a, b) -> compare(a, b, order));
     clone.placement.allowed().resetCounts();
-    for (Resource instance : clone.instances) {
-      chooseRole(instance);
-    }
+    clone.instances.forEach(this::chooseRole);
   }
 
-  /**
-   * Computes the instance's promotion priority from its promotion score, locations and colocations
-   * (CL-30, CL-31).
-   */
+  /** Computes the promotion priority from the score, locations and colocations (CL-30, CL-31). */
   private void setPriority(Resource instance) {
-    if (Places.currentRole(instance) == Role.STARTED) {
-      countAsUnpromoted(instance);
+    if (Instances.currentRole(instance) == Role.STARTED) {
+      instance.subtree().forEach(part -> part.placement.countAsUnpromoted());
     }
-    Node node = Places.onlyAssigned(instance);
+    Node node = Instances.onlyAssigned(instance);
     if (node == null) {
       return;
     }
-    switch (Places.nextRole(instance)) {
-      case UNKNOWN, STARTED -> instance.placement.rank(published(instance, node));
-      case UNPROMOTED, STOPPED -> instance.placement.rank(-Score.INFINITY);
+    switch (Instances.nextRole(instance)) {
+      case UNKNOWN, STARTED -> instance.placement.setPriority(agentScore(instance, node));
+      case UNPROMOTED, STOPPED -> instance.placement.setPriority(-Score.INFINITY);
       default -> {
         // Unmanaged and promoted: it keeps its priority.
       }
@@ -80,13 +72,7 @@ final class RoleSelection {
     applyColocations(instance);
   }
 
-  /** Treats the started parts of an instance as unpromoted; stopped members remain stopped. */
-  private static void countAsUnpromoted(Resource resource) {
-    resource.placement.countAsUnpromoted();
-    resource.children().forEach(RoleSelection::countAsUnpromoted);
-  }
-
-  private int published(Resource instance, Node node) {
+  private int agentScore(Resource instance, Node node) {
     OptionalInt score = promotion.of(instance, node);
     if (score.isEmpty()) {
       run.recorder.contributed(instance, node, -1, "no promotion score");
@@ -94,33 +80,29 @@ final class RoleSelection {
     return score.orElse(-1);
   }
 
-  private void addLocations(Resource instance, Resource named, Node node) {
-    for (LocationPreference location : named.placement.locations) {
+  private void addLocations(Resource instance, Resource owner, Node node) {
+    for (LocationPreference location : owner.placement.locations) {
       Integer score = location.scores().get(node);
       if (score != null) {
-        instance.placement.rank(Score.add(instance.placement.priority(), score));
+        instance.placement.setPriority(Score.add(instance.placement.priority(), score));
         run.recorder.contributed(instance, node, score, location.id());
       }
     }
   }
 
   private void applyColocations(Resource instance) {
-    Primitive speaker =
+    Primitive representative =
         instance instanceof Group group ? group.members.get(0) : (Primitive) instance;
-    List<Colocation> list = ColocationLists.dependentColocations(speaker);
-    for (int i = 0; i < list.size(); i++) {
-      Colocation by = list.get(i);
-      run.effects.apply(speaker, by.primary(), by);
+    for (Colocation by : ColocationLists.dependentColocations(representative)) {
+      run.effects.apply(representative, by.primary(), by);
     }
   }
 
-  /**
-   * Adds each instance's non-negative priority to the clone's score for its node (CL-33 step 1).
-   */
+  /** Adds each non-negative priority to the clone's score for that node (CL-33 step 1). */
   private void addPriorities() {
     NodeTable table = clone.placement.allowed();
     for (Resource instance : clone.instances) {
-      Node node = Places.onlyAssigned(instance);
+      Node node = Instances.onlyAssigned(instance);
       int priority = priority(instance);
       if (priority >= 0 && node != null && table.contains(node)) {
         table.add(node, priority);
@@ -129,19 +111,14 @@ final class RoleSelection {
   }
 
   private static int priority(Resource instance) {
-    return Places.nextRole(instance) == Role.PROMOTED
+    return Instances.nextRole(instance) == Role.PROMOTED
         ? Score.INFINITY
         : instance.placement.priority();
   }
 
-  /**
-   * Merges the preferences of resources colocated with the promoted role, so that they influence
-   * which instance is promoted (CL-33 step 2).
-   */
+  /** Merges the preferences of the resources colocated with the promoted role (CL-33 step 2). */
   private void mergeDependents() {
-    List<Colocation> list = ColocationLists.primaryColocations(clone);
-    for (int i = 0; i < list.size(); i++) {
-      Colocation by = list.get(i);
+    for (Colocation by : ColocationLists.primaryColocations(clone)) {
       if (by.primaryRole() == Role.PROMOTED) {
         PreferenceMerge.addDependent(run, clone, by, true);
       }
@@ -150,10 +127,10 @@ final class RoleSelection {
 
   /** Returns the instance's final promotion score (CL-33 step 4). */
   private int finalScore(Resource instance) {
-    if (!instance.isManaged() && Places.nextRole(instance) == Role.PROMOTED) {
+    if (!instance.isManaged() && Instances.nextRole(instance) == Role.PROMOTED) {
       return Score.INFINITY;
     }
-    Node node = Places.onlyAssigned(instance);
+    Node node = Instances.onlyAssigned(instance);
     if (node == null) {
       return -Score.INFINITY;
     }
@@ -166,16 +143,16 @@ final class RoleSelection {
     if (byScore != 0) {
       return byScore;
     }
-    int byRole = Places.currentRole(b).compareTo(Places.currentRole(a));
+    int byRole = Instances.currentRole(b).compareTo(Instances.currentRole(a));
     return byRole != 0 ? byRole : order.compare(a, b);
   }
 
   /** Promotes the instance if it is eligible, and otherwise leaves it unpromoted (CL-35). */
   private void chooseRole(Resource instance) {
     int score = finalScores.get(instance);
-    Node node = Places.onlyAssigned(instance);
+    Node node = Instances.onlyAssigned(instance);
     run.scores.promotion(instance, node, score);
-    String veto = whyNot(instance, node, score);
+    String veto = findVeto(instance, node, score);
     run.recorder.promotion(instance, veto == null, score, veto);
     if (veto == null) {
       clone.placement.allowed().addCount(node, 1);
@@ -187,7 +164,7 @@ final class RoleSelection {
   }
 
   /** Returns the reason why an instance cannot be promoted, or null if it can. */
-  private String whyNot(Resource instance, Node node, int score) {
+  private String findVeto(Resource instance, Node node, int score) {
     if (score < 0) {
       return "score below 0";
     }
@@ -196,7 +173,7 @@ final class RoleSelection {
     }
     if (instance instanceof Group group) {
       for (Primitive member : group.members) {
-        String veto = findPromotionBlocker(member, Places.onlyAssigned(member));
+        String veto = findPromotionBlocker(member, Instances.onlyAssigned(member));
         if (veto != null) {
           return veto;
         }
@@ -209,7 +186,7 @@ final class RoleSelection {
     boolean frozen =
         !cluster.quorate
             && cluster.noQuorumPolicy() == Options.QuorumPolicy.FREEZE
-            && Places.currentRole(instance).below(Role.PROMOTED);
+            && Instances.currentRole(instance).below(Role.PROMOTED);
     return frozen ? "quorum freeze" : null;
   }
 
@@ -218,7 +195,7 @@ final class RoleSelection {
       return "not on one node";
     }
     if (!part.isManaged()) {
-      if (Places.currentRole(part) != Role.PROMOTED) {
+      if (Instances.currentRole(part) != Role.PROMOTED) {
         return "unmanaged";
       }
     } else if (part.placement.priority() < 0) {
@@ -231,10 +208,7 @@ final class RoleSelection {
     return clone.placement.allowed().contains(node) ? null : "node not allowed";
   }
 
-  /**
-   * Returns whether the node is available. A guest node also requires that its container is
-   * assigned.
-   */
+  /** A guest node is available only if its container is also assigned. */
   private static boolean isAvailable(Node node) {
     return node.available()
         && (!node.isGuest() || node.connection().launcher().placement.assigned() != null);
@@ -242,14 +216,16 @@ final class RoleSelection {
 
   private static void promote(Resource resource) {
     if (resource.placement.nextRole() == Role.UNKNOWN) {
-      resource.placement.become(Role.PROMOTED);
+      resource.placement.setNextRole(Role.PROMOTED);
     }
     resource.children().forEach(RoleSelection::promote);
   }
 
   private static void leaveUnpromoted(Resource resource) {
     resource.children().forEach(RoleSelection::leaveUnpromoted);
-    resource.placement.become(
-        Places.firstAssigned(resource) == null ? Role.STOPPED : Role.UNPROMOTED);
+    resource.placement.setNextRole(
+        Instances.firstAssigned(resource).placement.assigned() == null
+            ? Role.STOPPED
+            : Role.UNPROMOTED);
   }
 }

@@ -11,9 +11,7 @@ public interface ScoreListener {
   /** Reports {@code PHASE: RSC allocation score on NODE: SCORE}. */
   default void allocation(String phase, Resource resource, Node node, int score) {}
 
-  /**
-   * Reports {@code RSC promotion score on NODE: SCORE}. The node is null for an inactive instance.
-   */
+  /** Reports {@code RSC promotion score on NODE: SCORE}; the node is null if it has none. */
   default void promotion(Resource instance, Node node, int score) {}
 
   /** Reports {@code Original|Remaining: NODE capacity: …}. */

@@ -23,10 +23,8 @@ final class ScoreTables {
       return;
     }
     NodeTable table = resource.placement.allowed();
-    for (Node node : table.nodes()) {
-      if (table.contains(node)) {
-        listener.allocation(phase, resource, node, table.score(node));
-      }
+    for (Node node : table) {
+      listener.allocation(phase, resource, node, table.score(node));
     }
   }
 
@@ -36,8 +34,6 @@ final class ScoreTables {
       return;
     }
     of(phase, resource);
-    for (Resource child : resource.children()) {
-      ofTree(phase, child);
-    }
+    resource.children().forEach(child -> ofTree(phase, child));
   }
 }

@@ -1,7 +1,6 @@
 package io.rulemaker.scheduler.place;
 
 import io.rulemaker.cib.value.Durations;
-import io.rulemaker.cib.value.Score;
 import io.rulemaker.rules.place.ShutdownLock;
 import io.rulemaker.rules.place.ShutdownLockVoid;
 import io.rulemaker.scheduler.model.Cluster;
@@ -11,22 +10,30 @@ import io.rulemaker.scheduler.model.NodeScores;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.status.ShutdownLocks;
+import java.util.Comparator;
 
-/**
- * Locks resources to the node they were running on when it shut down, and releases these locks (K-2
- * to K-4).
- */
+/** Applies and releases the locks that tie resources to a node that shut down (K-2 to K-4). */
 final class ShutdownLocking {
   private final Cluster cluster;
   private final ConclusionApplier applier;
 
-  ShutdownLocking(Cluster cluster, ConclusionApplier applier) {
+  private ShutdownLocking(Cluster cluster) {
     this.cluster = cluster;
-    this.applier = applier;
+    this.applier = new ConclusionApplier(cluster);
+  }
+
+  static void apply(Cluster cluster) {
+    ShutdownLocking locking = new ShutdownLocking(cluster);
+    cluster.placeConclusions.of(ShutdownLockVoid.class).stream()
+        .sorted(Comparator.comparing(ShutdownLockVoid::resource))
+        .forEach(locking::release);
+    cluster.placeConclusions.of(ShutdownLock.class).stream()
+        .sorted(Comparator.comparing(ShutdownLock::resource).thenComparing(ShutdownLock::node))
+        .forEach(locking::lock);
   }
 
   /** Releases a recorded lock and clears it from the CIB. */
-  void release(ShutdownLockVoid released) {
+  private void release(ShutdownLockVoid released) {
     Primitive resource = primitive(released.resource());
     Node node = applier.node(ShutdownLock.SOURCE, released.node());
     if (resource != null && node != null) {
@@ -35,7 +42,7 @@ final class ShutdownLocking {
   }
 
   /** Bans a resource from every node except the one it is locked to. */
-  void lock(ShutdownLock lock) {
+  private void lock(ShutdownLock lock) {
     Primitive resource = primitive(lock.resource());
     Node home = applier.node(ShutdownLock.SOURCE, lock.node());
     if (resource == null || home == null) {
@@ -52,7 +59,7 @@ final class ShutdownLocking {
     }
     for (Node node : cluster.nodes) {
       if (node != home) {
-        NodeScores.add(cluster, resource, node, -Score.INFINITY, ShutdownLock.SOURCE);
+        NodeScores.ban(cluster, resource, node, ShutdownLock.SOURCE);
       }
     }
   }

@@ -31,6 +31,7 @@ import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** Converts the state of a cluster to the facts that user policies match. */
 public final class UserFacts {
@@ -47,13 +48,11 @@ public final class UserFacts {
 
   private final UserPolicies policies;
 
-  /**
-   * Whether to collect all facts, because built-in rules consume them in addition to user policies.
-   */
+  /** Whether to collect all facts, because built-in rules consume them too. */
   private final boolean all;
 
   private final boolean observed;
-  private final LastKnownLocations places;
+  private final LastKnownLocations lastKnown;
   private final ResourceFacts failures;
 
   private UserFacts(Cluster cluster, PolicySet policies, boolean all, boolean observed) {
@@ -61,7 +60,7 @@ public final class UserFacts {
     this.all = all || this.policies == null || this.policies.matchConclusions();
     this.cluster = cluster;
     this.observed = observed;
-    this.places = new LastKnownLocations(cluster);
+    this.lastKnown = new LastKnownLocations(cluster);
     this.failures = observed ? new ResourceFacts(cluster) : null;
   }
 
@@ -86,10 +85,7 @@ public final class UserFacts {
     return new UserFacts(cluster, cluster.policies, false, true).collect();
   }
 
-  /**
-   * Returns the configuration and status facts without constraints, for placement rules, which
-   * receive the constraints separately.
-   */
+  /** Returns the facts for placement rules, which receive the constraints separately. */
   public static List<Object> withoutConstraints(Cluster cluster) {
     return new UserFacts(cluster, cluster.policies, true, true).collectCommon();
   }
@@ -97,7 +93,7 @@ public final class UserFacts {
   private List<Object> collect() {
     collectCommon();
     if (observed && (all || CONSTRAINTS.stream().anyMatch(this::matched))) {
-      facts.addAll(Constraints.facts(cluster));
+      facts.addAll(PlaceFacts.constraints(cluster));
     }
     return facts;
   }
@@ -105,7 +101,7 @@ public final class UserFacts {
   private List<Object> collectCommon() {
     addClusterFacts();
     cluster.nodes.forEach(this::addNode);
-    cluster.resources.forEach(this::addResource);
+    cluster.resources.forEach(top -> top.subtree().forEach(this::addResource));
     return facts;
   }
 
@@ -164,15 +160,12 @@ public final class UserFacts {
   private void addResource(Resource resource) {
     facts.add(ResourceFacts.configured(cluster, resource));
     if (matched(ResourceMeta.class)) {
-      resource
-          .config
-          .meta()
-          .forEach((name, value) -> facts.add(new ResourceMeta(resource.id, name, value)));
+      Map<String, String> meta = resource.config.meta();
+      meta.forEach((name, value) -> facts.add(new ResourceMeta(resource.id, name, value)));
     }
     if (resource instanceof Primitive primitive) {
       addPrimitive(primitive);
     }
-    resource.children().forEach(this::addResource);
   }
 
   private void addPrimitive(Primitive primitive) {
@@ -188,11 +181,12 @@ public final class UserFacts {
   }
 
   private void addHistoryFacts(Primitive primitive) {
-    Node lost = primitive.seen.active() ? null : places.findLostHost(primitive);
+    Node lost = primitive.seen.active() ? null : lastKnown.findLostHost(primitive);
     if (lost != null) {
       facts.add(new Running(primitive.id, lost.name, ResourceRole.STARTED, false, true));
     }
-    LastKnownLocations.Place start = matched(LastStart.class) ? places.lastStart(primitive) : null;
+    LastKnownLocations.StateChange start =
+        matched(LastStart.class) ? lastKnown.lastStart(primitive) : null;
     if (start != null) {
       long ago = Math.max(0, cluster.now - start.since());
       facts.add(new LastStart(primitive.id, start.node().name, ago));

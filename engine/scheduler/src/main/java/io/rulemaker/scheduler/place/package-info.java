@@ -4,10 +4,10 @@
  * <pre>
  * Constraints ── facts ─► policies ─► ConclusionApplier ─► locations, colocations     (phase 8)
  * NodeCriteria ─ facts ─► policies ─► tables: locks, stickiness, bans       (phase 9)
- * ImplicitColocations ── shapes ─► policies                                 (phase 10)
+ * ImplicitColocations: colocations and bans implied by the structure        (phase 10)
  * Assignment ─► AssignmentRun ─► Primitive-, Group-, Clone-, BundleAssignment   (phase 12)
  *                 ├ ColocationLists, PreferenceMerge: preferences of dependents
- *                 ├ ColocationEffects, …AsPrimary: effects of the primary's placement
+ *                 ├ ColocationEffects, InstanceColocation: effects of the primary's placement
  *                 ├ NodeChoice, NodeOrder, CapacityBans: node selection
  *                 └ InstancePlacement, InstanceOrder, RoleSelection: instances and roles
  * </pre>

@@ -21,10 +21,7 @@ public final class ConfiguredPolicies {
   private static final String SHADOW = "shadow";
   private static final String TEXT = "text";
 
-  /**
-   * The attribute that names a shadow policy. Using {@code id} would collide with the active policy
-   * of the same name.
-   */
+  /** Names a shadow policy; an {@code id} would collide with that of the active policy. */
   private static final String SHADOW_NAME = "name";
 
   /** The pattern of valid policy names. Each member uses the name as a file name. */
@@ -32,20 +29,12 @@ public final class ConfiguredPolicies {
 
   private ConfiguredPolicies() {}
 
-  /**
-   * Returns the active policies of a CIB in their configured order.
-   *
-   * @param cib the whole CIB, or null
-   */
+  /** Returns the active policies of a CIB, which may be null, in their configured order. */
   public static List<PolicySource> of(Element cib) {
     return cib == null ? List.of() : in(cib.child("configuration"));
   }
 
-  /**
-   * Returns the active policies of a configuration in their configured order.
-   *
-   * @param configuration the configuration element, or null
-   */
+  /** Returns the active policies of a {@code <configuration>}, which may be null. */
   public static List<PolicySource> in(Element configuration) {
     Element section = configuration == null ? null : configuration.child(SECTION);
     return all(section, POLICY);
@@ -57,10 +46,7 @@ public final class ConfiguredPolicies {
     return all(configuration == null ? null : configuration.child(SECTION), SHADOW);
   }
 
-  /**
-   * Returns the shadow policies plus the active policies that no shadow policy of the same name
-   * replaces.
-   */
+  /** Returns the shadow policies, plus the active policies that none of them replaces. */
   public static List<PolicySource> promoted(List<PolicySource> active, List<PolicySource> shadows) {
     List<PolicySource> all = new ArrayList<>(shadows);
     active.stream()

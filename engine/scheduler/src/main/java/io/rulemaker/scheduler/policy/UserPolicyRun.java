@@ -71,9 +71,7 @@ public final class UserPolicyRun {
   }
 
   private <T> void each(Class<T> type, Consumer<T> apply) {
-    List<T> sorted =
-        conclusions.of(type).stream().sorted(Comparator.comparing(Object::toString)).toList();
-    sorted.forEach(apply);
+    conclusions.of(type).stream().sorted(Comparator.comparing(Object::toString)).forEach(apply);
   }
 
   private void applyQuorum(QuorumDemand demand) {
@@ -118,14 +116,14 @@ public final class UserPolicyRun {
   }
 
   /**
-   * Requests the fencing that policies demand, unless it would remove a majority or half of the
-   * online nodes; one node is always allowed. Without this limit, a rule with a missing condition
-   * could reset the whole cluster.
+   * Requests the fencing that policies demand, unless it would remove at least half of the online
+   * nodes; one node is always allowed. Without this limit, a rule with a missing condition could
+   * reset the whole cluster.
    */
   private void applyFencing() {
     Set<String> up =
         cluster.nodes.stream()
-            .filter(node -> !node.remote && node.online() && !node.unclean())
+            .filter(node -> !node.remote && node.isOnlineAndClean())
             .map(node -> node.name)
             .collect(Collectors.toCollection(TreeSet::new));
     Set<String> requested = new TreeSet<>(up);
@@ -139,14 +137,9 @@ public final class UserPolicyRun {
     Object first = conclusions.of(FencingDemand.class).get(0);
     cluster.error(
         null,
-        conclusions.derivationOf(first)
-            + " requests fencing of "
-            + requested
-            + ", but policies may fence at most "
-            + limit
-            + " of "
-            + up.size()
-            + " nodes at once; the request is ignored",
+        ("%s requests fencing of %s, but policies may fence at most %s of %s nodes at once;"
+                + " the request is ignored")
+            .formatted(conclusions.derivationOf(first), requested, limit, up.size()),
         "restrict the rule to specific nodes, or fence the nodes manually");
   }
 
@@ -168,15 +161,7 @@ public final class UserPolicyRun {
     }
   }
 
-  private void unknown(Object conclusion, String what, String name) {
-    cluster.error(
-        null,
-        conclusions.derivationOf(conclusion)
-            + " refers to "
-            + what
-            + " ["
-            + name
-            + "], which does not exist; the conclusion is ignored",
-        "correct the policy so that it refers to an existing " + what);
+  private void unknown(Object conclusion, String kind, String name) {
+    cluster.reportUnknownName(String.valueOf(conclusions.derivationOf(conclusion)), kind, name);
   }
 }

@@ -13,7 +13,6 @@ public final class UserRules {
   private IncrementalEvaluator afterConfiguration;
   private IncrementalEvaluator afterStatus;
 
-  /** Creates an instance whose rules have not run yet. */
   public UserRules(PolicySet policies) {
     this.policies = policies;
   }

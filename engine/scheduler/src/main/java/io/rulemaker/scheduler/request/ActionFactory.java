@@ -22,13 +22,22 @@ import org.slf4j.LoggerFactory;
 public final class ActionFactory {
   private static final Logger LOG = LoggerFactory.getLogger(ActionFactory.class);
 
-  private ActionFactory() {}
+  private final Cluster cluster;
+  private final Resource resource;
+  private final KeyedActions keyed;
+  private final String operation;
+
+  private ActionFactory(Cluster cluster, Resource resource, KeyedActions keyed, String operation) {
+    this.cluster = cluster;
+    this.resource = resource;
+    this.keyed = keyed;
+    this.operation = operation;
+  }
 
   /**
    * Requests an action (AC-2): reuses the oldest match or creates it, then applies AC-4, the
    * requested state, AC-13 and AC-5.
    *
-   * @param resource null for node-level and counting actions
    * @param operation the name of its task
    * @param node null if the action has no node
    */
@@ -39,18 +48,24 @@ public final class ActionFactory {
       String operation,
       Node node,
       boolean optional) {
-    if (resource == null) {
-      return requestWithoutResource(cluster, key, operation, node, optional);
-    }
     KeyedActions keyed = resource.plan.getOrCreateKeyed(key, Task.of(operation));
-    return request(cluster, resource, keyed, operation, node, optional);
+    return new ActionFactory(cluster, resource, keyed, operation).request(node, optional);
   }
 
   /** Requests an interval-0 action of a resource. */
   public static Action request(
       Cluster cluster, Resource resource, Task task, Node node, boolean optional) {
-    KeyedActions keyed = oneTime(resource, task);
-    return request(cluster, resource, keyed, task.toString(), node, optional);
+    // The key is built only once, because a resource is probed on every node.
+    KeyedActions keyed = resource.plan.oneTime(task);
+    return keyed == null
+        ? request(
+            cluster,
+            resource,
+            ActionKey.text(resource.id, task, 0),
+            task.toString(),
+            node,
+            optional)
+        : new ActionFactory(cluster, resource, keyed, task.toString()).request(node, optional);
   }
 
   /** Requests a pseudo-action of a resource, which is always runnable. */
@@ -58,23 +73,34 @@ public final class ActionFactory {
     return pseudo(cluster, resource, ActionKey.text(resource.id, task, 0), task.toString());
   }
 
-  /**
-   * Requests a pseudo-action, which only marks an event and is always runnable.
-   *
-   * @param resource the resource, or null if the action belongs to none
-   * @param event the name of its task
-   */
+  /** Requests a pseudo-action of a resource by its key and the name of its task. */
   public static Action pseudo(Cluster cluster, Resource resource, String key, String event) {
-    Action action;
-    if (resource == null) {
-      action = requestWithoutResource(cluster, key, event, null, true);
-    } else {
-      KeyedActions keyed = resource.plan.getOrCreateKeyed(key, Task.of(event));
-      action = findOrCreate(cluster, resource, keyed, event, null, true);
-    }
-    action.makePseudo();
-    action.allow();
+    KeyedActions keyed = resource.plan.getOrCreateKeyed(key, Task.of(event));
+    Action action = new ActionFactory(cluster, resource, keyed, event).findOrCreate(null, true);
+    action.makeRunnablePseudo();
     return action;
+  }
+
+  /** Requests a pseudo-action that belongs to no resource. */
+  public static Action pseudo(Cluster cluster, String name) {
+    Action known = cluster.actionWithoutResource(name);
+    Action action = known == null ? cluster.newAction(name, name, null) : known;
+    action.makeRunnablePseudo();
+    return action;
+  }
+
+  /**
+   * Requests the cancellation of a recurring operation on a node (AC-34). The cancellation reuses
+   * the operation's placeholder action, including all its meta-attributes.
+   */
+  public static Action cancel(
+      Cluster cluster, Primitive resource, String operation, long intervalMs, Node node) {
+    String key = ActionKey.text(resource.id, operation, intervalMs);
+    Action cancel = request(cluster, resource, key, Task.CANCEL.toString(), node, false);
+    cancel.cancel();
+    cancel.meta.put("operation", operation);
+    cancel.meta.put("interval", Long.toString(intervalMs));
+    return cancel;
   }
 
   /**
@@ -99,59 +125,19 @@ public final class ActionFactory {
     return clear;
   }
 
-  /**
-   * Returns the actions for a non-recurring task, creating the entry if necessary. The key is built
-   * only for a new entry.
-   */
-  private static KeyedActions oneTime(Resource resource, Task task) {
-    KeyedActions known = resource.plan.oneTime(task);
-    return known != null
-        ? known
-        : resource.plan.getOrCreateKeyed(ActionKey.text(resource.id, task, 0), task);
-  }
-
-  private static Action requestWithoutResource(
-      Cluster cluster, String key, String operation, Node node, boolean optional) {
-    Action action = null;
-    for (Action known : cluster.actionsWithoutResource(key)) {
-      if (node == null || known.node() == null || known.node() == node) {
-        action = known;
-        break;
-      }
-    }
-    if (action == null) {
-      action = cluster.newAction(key, null, operation, node);
-    }
-    action.adopt(node);
-    action.requireIf(!optional);
-    return action;
-  }
-
-  private static Action request(
-      Cluster cluster,
-      Resource resource,
-      KeyedActions keyed,
-      String operation,
-      Node node,
-      boolean optional) {
-    Action action = findOrCreate(cluster, resource, keyed, operation, node, optional);
+  private Action request(Node node, boolean optional) {
+    Action action = findOrCreate(node, optional);
     if (isUnmanaged(action)) {
       action.makeOptional();
     } else {
       action.requireIf(!optional);
     }
-    evaluateParameters(cluster, action, keyed, operation);
+    evaluateParameters(action);
     Runnability.update(cluster, action);
     return action;
   }
 
-  private static Action findOrCreate(
-      Cluster cluster,
-      Resource resource,
-      KeyedActions keyed,
-      String operation,
-      Node node,
-      boolean optional) {
+  private Action findOrCreate(Node node, boolean optional) {
     Action known = node == null ? keyed.oldest() : keyed.adoptOldest(node);
     if (known != null) {
       return known;
@@ -161,43 +147,28 @@ public final class ActionFactory {
     // A cancellation shares its key with the cancelled operation, so it must not use or populate
     // that key's cached settings.
     action.meta.share(
-        action.is(Task.CANCEL)
-            ? meta(cluster, resource, null, keyed, operation)
-            : settings(cluster, resource, keyed, operation).meta());
+        action.is(Task.CANCEL) ? meta(null, operation) : keyed.settings(this::readSettings).meta());
     return action;
   }
 
-  private static Settings settings(
-      Cluster cluster, Resource resource, KeyedActions keyed, String operation) {
-    return keyed.settings(() -> readSettings(cluster, resource, keyed, operation));
-  }
-
-  private static Settings readSettings(
-      Cluster cluster, Resource resource, KeyedActions keyed, String written) {
-    String operation = keyed.key.contains("_notify_") ? Task.NOTIFY.toString() : written;
+  private Settings readSettings() {
+    String name = keyed.key.contains("_notify_") ? Task.NOTIFY.toString() : operation;
     Primitive primitive = resource instanceof Primitive known ? known : null;
     OperationDefinition definition =
-        primitive == null
-            ? null
-            : OperationSettings.find(primitive, operation, keyed.intervalMs, false);
-    Map<String, String> meta = meta(cluster, resource, definition, keyed, operation);
+        primitive == null ? null : OperationSettings.find(primitive, name, keyed.intervalMs, false);
+    Map<String, String> meta = meta(definition, name);
     if (keyed.intervalMs > 0
         && primitive != null
-        && OperationSettings.policyOnFail(cluster, primitive, operation).isPresent()) {
+        && OperationSettings.policyOnFail(cluster, primitive, name).isPresent()) {
       // A policy that handles failures may count them, including those that it ignores.
       meta.put(GraphAction.REPORT_ALL_FAILURES, "true");
     }
     return new Settings(definition, meta);
   }
 
-  private static Map<String, String> meta(
-      Cluster cluster,
-      Resource resource,
-      OperationDefinition definition,
-      KeyedActions keyed,
-      String operation) {
+  private Map<String, String> meta(OperationDefinition definition, String name) {
     return new TreeMap<>(
-        OperationSettings.meta(cluster, resource, definition, operation, keyed.intervalMs));
+        OperationSettings.meta(cluster, resource, definition, name, keyed.intervalMs));
   }
 
   /**
@@ -211,15 +182,13 @@ public final class ActionFactory {
         && !action.meta.containsKey("interval");
   }
 
-  private static void evaluateParameters(
-      Cluster cluster, Action action, KeyedActions keyed, String operation) {
+  private void evaluateParameters(Action action) {
     if (action.node() == null
         || action.is(Task.CANCEL)
-        || !(action.resource instanceof Primitive primitive)) {
+        || !(resource instanceof Primitive primitive)) {
       return;
     }
-    OperationDefinition definition =
-        settings(cluster, action.resource, keyed, operation).definition();
+    OperationDefinition definition = keyed.settings(this::readSettings).definition();
     if (definition != null && !definition.xml().children().isEmpty()) {
       action.evaluate(
           () -> OperationSettings.parameters(cluster, primitive, definition, action.node()));

@@ -24,29 +24,15 @@ public final class Actions {
     return node == null ? keyed.list() : keyed.matching(node);
   }
 
-  /**
-   * Returns the newest action with the given task on a node (any node if null), or null if there is
-   * none.
-   */
+  /** Returns the newest action with a task on a node (any node if null), or null. */
   public static Action newest(Resource resource, Task task, Node node) {
     List<Action> found = withTask(resource, task, node);
     return found.isEmpty() ? null : found.get(found.size() - 1);
   }
 
-  /**
-   * Returns the oldest action with the given task on a node (any node if null), or null if there is
-   * none.
-   */
+  /** Returns the oldest action with a task on a node (any node if null), or null. */
   public static Action oldest(Resource resource, Task task, Node node) {
     List<Action> found = withTask(resource, task, node);
     return found.isEmpty() ? null : found.get(0);
-  }
-
-  /** Returns whether the task brings a resource up, for the purposes of ordering. */
-  public static boolean isUp(Task task) {
-    return switch (task) {
-      case START, PROMOTE, MIGRATE_FROM -> true;
-      default -> false;
-    };
   }
 }

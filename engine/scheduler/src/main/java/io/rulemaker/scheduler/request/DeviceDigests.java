@@ -2,12 +2,10 @@ package io.rulemaker.scheduler.request;
 
 import io.rulemaker.cib.value.DigestText;
 import io.rulemaker.scheduler.config.DigestedParameters;
-import io.rulemaker.scheduler.config.FeatureSet;
 import io.rulemaker.scheduler.model.Action;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
-import io.rulemaker.scheduler.model.Resource;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
@@ -18,13 +16,12 @@ import java.util.SortedMap;
  * (F-30).
  */
 final class DeviceDigests {
-  private static final String PRIVATE_WITH_OPERATION = "3.16.0";
   private static final Set<String> PRIVATE = Set.of("passwd", "password", "user");
 
   private final Cluster cluster;
   private final Node target;
   private final StringBuilder all = new StringBuilder();
-  private final StringBuilder open = new StringBuilder();
+  private final StringBuilder secure = new StringBuilder();
   private boolean changed;
 
   private DeviceDigests(Cluster cluster, Node target) {
@@ -41,21 +38,15 @@ final class DeviceDigests {
       return false;
     }
     DeviceDigests devices = new DeviceDigests(cluster, fencing.node());
-    devices.addAll(cluster.resources);
-    fencing.meta.put("digests_all", devices.all.toString());
-    fencing.meta.put("digests_secure", devices.open.toString());
-    return devices.changed;
-  }
-
-  private void addAll(List<? extends Resource> resources) {
-    for (int i = resources.size() - 1; i >= 0; i--) {
-      Resource resource = resources.get(i);
-      if (!(resource instanceof Primitive device)) {
-        addAll(resource.children());
-      } else if (unfences(device)) {
-        add(device);
+    List<Primitive> primitives = cluster.primitives();
+    for (int i = primitives.size() - 1; i >= 0; i--) {
+      if (unfences(primitives.get(i))) {
+        devices.add(primitives.get(i));
       }
     }
+    fencing.meta.put("digests_all", devices.all.toString());
+    fencing.meta.put("digests_secure", devices.secure.toString());
+    return devices.changed;
   }
 
   private static boolean unfences(Primitive resource) {
@@ -69,7 +60,7 @@ final class DeviceDigests {
     String complete = prefix + digest(device, false);
     String withoutPrivate = prefix + digest(device, true);
     all.append(complete).append(',');
-    open.append(withoutPrivate).append(',');
+    secure.append(withoutPrivate).append(',');
     if (target.attribute("#digests-all") != null
         && !contains("#digests-all", complete)
         && !contains("#digests-secure", withoutPrivate)) {
@@ -77,15 +68,11 @@ final class DeviceDigests {
     }
   }
 
-  /**
-   * Returns the digest of a device's parameters for the target. If {@code open} is true, private
-   * parameters are excluded.
-   */
-  private String digest(Primitive device, boolean open) {
+  private String digest(Primitive device, boolean withoutPrivate) {
     SortedMap<String, String> content = DigestedParameters.of(cluster, device, target);
-    if (open) {
+    if (withoutPrivate) {
       content.keySet().removeAll(PRIVATE);
-      if (FeatureSet.below(cluster.cib.get("crm_feature_set"), PRIVATE_WITH_OPERATION)) {
+      if (DigestedParameters.usesOldSecureDigest(cluster.cib.get("crm_feature_set"))) {
         DigestedParameters.removeFencerParameters(content);
       }
     }

@@ -1,12 +1,17 @@
 package io.rulemaker.scheduler.request;
 
 import io.rulemaker.cib.value.Task;
+import io.rulemaker.rules.Phase;
+import io.rulemaker.rules.fence.CanBeFenced;
+import io.rulemaker.rules.fence.FenceTarget;
 import io.rulemaker.scheduler.model.Action;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Options.QuorumPolicy;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
-import java.util.List;
+import java.util.HashSet;
+import java.util.Set;
 
 /** Marks nodes for fencing and creates fencing operations (ST-10, ST-11, F-8 to F-14). */
 public final class FenceRequests {
@@ -24,37 +29,27 @@ public final class FenceRequests {
     if (node.isGuest()) {
       resetGuest(node, connection.launcher());
     } else if (connection != null && connection.isRemovedLaunched()) {
-      fail(connection);
-    } else if (node.remote) {
-      if (connection == null || connection.isManaged()) {
+      connection.plan.resetNode();
+    } else if (node.remote || !node.unclean()) {
+      if (node.remote && (connection == null || connection.isManaged())) {
         node.resetNeeded(true);
       }
       node.unclean(true);
       operation(cluster, node, null, true, reason, priorityDelay);
-    } else if (!node.unclean()) {
-      node.unclean(true);
-      operation(cluster, node, null, true, reason, priorityDelay);
     }
   }
 
-  /**
-   * Fences a guest node by restarting its launcher, unless the launcher has already failed or is
-   * unmanaged.
-   */
+  /** Fences a guest node by restarting its launcher, unless that has failed or is unmanaged. */
   private static void resetGuest(Node guest, Resource launcher) {
     if (!launcher.hasFailed() && launcher.isManaged()) {
       guest.resetNeeded(true);
-      fail(launcher);
+      launcher.plan.resetNode();
     }
-  }
-
-  private static void fail(Resource resource) {
-    resource.plan.resetNode();
   }
 
   /** Returns whether a node can be fenced (ST-11, F-10). */
   public static boolean canFence(Cluster cluster, Node node) {
-    return FencingEligibility.of(cluster, node);
+    return canFence(cluster, node, new HashSet<>());
   }
 
   /**
@@ -73,15 +68,12 @@ public final class FenceRequests {
       boolean priorityDelay) {
     String task = operation == null ? cluster.options().fencingAction : operation;
     String key = "stonith-" + node.name + "-" + task;
-    List<Action> known = cluster.actionsWithoutResource(key);
-    Action fencing;
+    Action fencing = cluster.actionWithoutResource(key);
     boolean devicesChanged = false;
-    if (known.isEmpty()) {
-      fencing = cluster.newAction(key, null, Task.STONITH.toString(), node);
+    if (fencing == null) {
+      fencing = cluster.newAction(key, Task.STONITH.toString(), node);
       fencing.meta.put("stonith_action", task);
       devicesChanged = DeviceDigests.compare(cluster, fencing);
-    } else {
-      fencing = known.get(0);
     }
     PriorityDelay.update(cluster, fencing, priorityDelay);
     if ((!optional || devicesChanged) && canFence(cluster, node)) {
@@ -89,5 +81,48 @@ public final class FenceRequests {
     }
     fencing.setReasonIfAbsent(reason);
     return fencing;
+  }
+
+  /**
+   * Returns whether a node can be fenced.
+   *
+   * @param visited the guest nodes already visited; prevents infinite recursion if a corrupt
+   *     history shows guests running on each other
+   */
+  private static boolean canFence(Cluster cluster, Node node, Set<Node> visited) {
+    if (cluster.fencingHeld.contains(node)) {
+      return false;
+    }
+    boolean quorumSuffices = cluster.quorate || cluster.noQuorumPolicy() == QuorumPolicy.IGNORE;
+    FenceTarget target =
+        new FenceTarget(
+            node.isGuest(),
+            node.isGuest() && isOnLostHost(cluster, node, visited),
+            node.isRemoteNode(),
+            node.online(),
+            cluster.options().fencingEnabled,
+            cluster.fencingAvailable(),
+            quorumSuffices,
+            cluster.options().fenceRemoteWithoutQuorum,
+            !quorumSuffices && node.isRemoteNode() && hasOfflineHost(node));
+    return !cluster.policies.ask(Phase.FENCE, target, CanBeFenced.class).isEmpty();
+  }
+
+  /** Returns whether the guest's launcher is active on an offline node that cannot be fenced. */
+  private static boolean isOnLostHost(Cluster cluster, Node guest, Set<Node> visited) {
+    visited.add(guest);
+    for (Node host : guest.connection().launcher().seen.activeOn) {
+      if (!host.online() && !visited.contains(host) && !canFence(cluster, host, visited)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Returns whether an offline node could run the connection, and so might still hold it. */
+  private static boolean hasOfflineHost(Node remote) {
+    return remote.connection() != null
+        && remote.connection().placement.allowed().present().stream()
+            .anyMatch(host -> !host.online());
   }
 }

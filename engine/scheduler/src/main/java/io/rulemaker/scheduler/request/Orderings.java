@@ -44,27 +44,18 @@ public final class Orderings {
   private static void store(Cluster cluster, Ordering ordering) {
     cluster.order(ordering);
     if (mayInvolveMigration(ordering.firstResource(), ordering.thenResource())) {
-      storeMigrationEquivalents(
-          cluster,
-          ordering.firstResource(),
-          ordering.firstTask(),
-          ordering.thenResource(),
-          ordering.thenTask());
+      storeMigrationEquivalents(cluster, ordering);
     }
   }
 
-  /**
-   * Links two actions immediately (OG-3).
-   *
-   * @return whether a new link was created
-   */
+  /** Links two actions immediately (OG-3), and returns whether a new link was created. */
   public static boolean link(Action first, Action then, int kinds) {
     if (kinds == Kind.NONE || first == null || then == null) {
       return false;
     }
     if (first == then) {
       throw new IllegalStateException(
-          "Internal error: action [" + first + "] was ordered before itself");
+          "Internal error: action '" + first + "' was ordered before itself");
     }
     if ((first.outputKinds(then) & kinds) != 0) {
       return false;
@@ -93,8 +84,11 @@ public final class Orderings {
    * stopped nor started, so its migration steps must wait for whatever its stop and start would
    * wait for. An interrupted migration has only its last step left.
    */
-  private static void storeMigrationEquivalents(
-      Cluster cluster, Resource first, Task firstTask, Resource then, Task thenTask) {
+  private static void storeMigrationEquivalents(Cluster cluster, Ordering ordering) {
+    Resource first = ordering.firstResource();
+    Resource then = ordering.thenResource();
+    Task firstTask = ordering.firstTask();
+    Task thenTask = ordering.thenTask();
     boolean sameTask = firstTask == thenTask;
     boolean start = thenTask == Task.START && (sameTask || firstTask == Task.PROMOTE);
     boolean stop = thenTask == Task.STOP && (sameTask || firstTask == Task.DEMOTE);

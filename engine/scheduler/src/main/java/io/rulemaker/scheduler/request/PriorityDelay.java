@@ -27,15 +27,12 @@ final class PriorityDelay {
     if (delayMs <= 0 || !(eligible || fencing.meta.containsKey(META))) {
       return;
     }
-    boolean delayed =
-        !cluster
-            .policies
-            .ask(Phase.FENCE, lost(cluster, fencing.node()), DelayFencing.class)
-            .isEmpty();
+    PriorityDelayTarget target = describe(cluster, fencing.node());
+    boolean delayed = !cluster.policies.ask(Phase.FENCE, target, DelayFencing.class).isEmpty();
     fencing.meta.put(META, Long.toString(delayed ? delayMs / 1000 : 0));
   }
 
-  private static PriorityDelayTarget lost(Cluster cluster, Node target) {
+  private static PriorityDelayTarget describe(Cluster cluster, Node target) {
     int members = 0;
     int online = 0;
     int highest = Integer.MIN_VALUE;

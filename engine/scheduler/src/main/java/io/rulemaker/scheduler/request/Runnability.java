@@ -8,7 +8,6 @@ import io.rulemaker.scheduler.model.Action;
 import io.rulemaker.scheduler.model.ActionPrerequisite;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
-import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
 import java.util.Locale;
@@ -46,10 +45,7 @@ final class Runnability {
     }
   }
 
-  /**
-   * Applies the quorum policy to starts and promotions of resources that require quorum or fencing
-   * (AC-5 item 5, Q-3).
-   */
+  /** Applies the quorum policy to a start or promotion that has a prerequisite (AC-5, Q-3). */
   private static void applyQuorumPolicy(Cluster cluster, Action action) {
     Resource resource = action.resource;
     Role role = resource.role();
@@ -59,7 +55,7 @@ final class Runnability {
             new QuorumNeed(
                 cluster.quorate,
                 cluster.noQuorumPolicy().name().toLowerCase(Locale.ROOT),
-                fullyActive(resource),
+                resource.primitives().stream().allMatch(primitive -> primitive.seen.active()),
                 resource.nextRole().above(role),
                 role.above(Role.STARTED)),
             QuorumVerdict.class);
@@ -74,17 +70,5 @@ final class Runnability {
     if (verdict.atMostUnpromoted()) {
       resource.plan.denyPromotion();
     }
-  }
-
-  private static boolean fullyActive(Resource resource) {
-    if (resource instanceof Primitive) {
-      return resource.seen.active();
-    }
-    for (Resource child : resource.children()) {
-      if (!fullyActive(child)) {
-        return false;
-      }
-    }
-    return true;
   }
 }

@@ -16,7 +16,7 @@ public final class Unfencing {
     if (!resource.config.needsUnfencing() || resource.config.fenceDevice()) {
       return;
     }
-    for (Node node : resource.placement.allowed().present()) {
+    for (Node node : resource.placement.allowed()) {
       Action on = operation(cluster, node, true, null);
       Orderings.store(cluster, resource, Task.STOP, on, Kind.ORDER | Kind.SAME_NODE);
       Orderings.store(cluster, on, resource, Task.START, Kind.FORCE_SAME_NODE | Kind.SAME_NODE);
@@ -49,20 +49,20 @@ public final class Unfencing {
   }
 
   /**
-   * Requires unfencing because a fence device changed. If the node with the device's history cannot
-   * be unfenced now, every node on which the device may run is unfenced instead, which excludes
-   * guest and remote nodes (F-28, F-29).
+   * Requires unfencing if a changed resource is a fence device. If the node with the device's
+   * history cannot be unfenced now, every node on which the device may run is unfenced instead,
+   * which excludes guest and remote nodes (F-28, F-29).
    *
    * @param node the node on which the device's history differs from its configuration
    */
   public static void trigger(Cluster cluster, Primitive device, Node node, String reason) {
-    if (!cluster.unfencingInUse()) {
+    if (!cluster.unfencingInUse() || !device.config.fenceDevice()) {
       return;
     }
     if (isReady(node)) {
       require(cluster, node, reason);
-    } else if (device.config.fenceDevice()) {
-      for (Node reachable : device.placement.allowed().present()) {
+    } else {
+      for (Node reachable : device.placement.allowed()) {
         if (device.placement.allowed().score(reachable) >= 0) {
           require(cluster, reachable, reason);
         }
@@ -70,10 +70,7 @@ public final class Unfencing {
     }
   }
 
-  /**
-   * Requires unfencing of a node. A node that is not ready is skipped, even if a device is about to
-   * run there.
-   */
+  /** Requires unfencing. A node that is not ready is skipped, even if a device will run there. */
   private static void require(Cluster cluster, Node node, String reason) {
     if (isReady(node)) {
       operation(cluster, node, false, reason);
@@ -82,16 +79,12 @@ public final class Unfencing {
 
   /** Returns whether the node can be unfenced: it is online, clean and not shutting down. */
   private static boolean isReady(Node node) {
-    return node.online() && !node.unclean() && !node.shuttingDown();
+    return node.isOnlineAndClean() && !node.shuttingDown();
   }
 
-  /**
-   * Returns whether the node has been unfenced. A node without the attribute counts as not unfenced
-   * (F-27).
-   */
+  /** Returns whether the node's attribute records that it has been unfenced (F-27). */
   private static boolean isUnfenced(Node node) {
-    String value = node.attribute("#node-unfenced");
-    return value != null && !value.equals("0");
+    return !node.attributes.getOrDefault("#node-unfenced", "0").equals("0");
   }
 
   private static Action operation(Cluster cluster, Node node, boolean optional, String reason) {

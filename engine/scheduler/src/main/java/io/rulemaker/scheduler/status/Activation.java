@@ -13,35 +13,30 @@ import io.rulemaker.scheduler.model.Role;
 
 /** Marks resources as active on nodes (ST-53). */
 final class Activation {
-  private final Cluster cluster;
 
-  Activation(Cluster cluster) {
-    this.cluster = cluster;
-  }
+  private Activation() {}
 
   /**
    * Marks a resource and its ancestors as active on a node.
    *
    * @param failed whether the resource failed there
    */
-  void activate(Resource resource, Node node, boolean failed) {
-    boolean failedHere = failed;
+  static void activate(Cluster cluster, Resource resource, Node node, boolean failed) {
     for (Resource ancestor = resource; ancestor != null; ancestor = ancestor.parent) {
       if (ancestor.seen.activeOn.contains(node)) {
         return;
       }
       ancestor.seen.addActive(node);
       if (ancestor instanceof Primitive primitive) {
-        markPrimitiveActive(primitive, node, failedHere);
+        markPrimitiveActive(primitive, node, failed);
       }
       if (!ancestor.isManaged()) {
-        pinUnmanaged(ancestor, node);
+        pinUnmanaged(cluster, ancestor, node);
         return;
       }
-      if (ancestor instanceof Primitive && countActiveNodes(ancestor) > 1) {
-        resolveMultipleActive(ancestor);
+      if (ancestor instanceof Primitive && ancestor.isMultipleActive()) {
+        resolveMultipleActive(cluster, ancestor);
       }
-      failedHere = false;
     }
   }
 
@@ -49,14 +44,11 @@ final class Activation {
     node.active.add(primitive);
     addNodePriority(primitive, node, failed);
     if (node.maintenance()) {
-      primitive.seen.maintain();
+      primitive.seen.enterMaintenance();
     }
   }
 
-  /**
-   * Adds the resource's priority to its node's total, which gives the node an advantage in a
-   * fencing race (F-24).
-   */
+  /** Adds to the node's priority, which gives it an advantage in a fencing race (F-24). */
   private static void addNodePriority(Primitive primitive, Node node, boolean failed) {
     int priority = primitive.config.priority();
     if (priority == 0 || failed) {
@@ -72,27 +64,14 @@ final class Activation {
   }
 
   /** Pins an unmanaged resource to its node and marks its ancestors as active there. */
-  private void pinUnmanaged(Resource resource, Node node) {
+  private static void pinUnmanaged(Cluster cluster, Resource resource, Node node) {
     NodeScores.add(cluster, resource, node, Score.INFINITY, "not_managed_default");
     for (Resource ancestor = resource.parent; ancestor != null; ancestor = ancestor.parent) {
       ancestor.seen.addActive(node);
     }
   }
 
-  private static int countActiveNodes(Resource resource) {
-    if (resource.config.needsFencing()) {
-      return resource.seen.activeOn.size();
-    }
-    int count = 0;
-    for (Node node : resource.seen.activeOn) {
-      if (node.online() && !node.unclean()) {
-        count++;
-      }
-    }
-    return count;
-  }
-
-  private void resolveMultipleActive(Resource resource) {
+  private static void resolveMultipleActive(Cluster cluster, Resource resource) {
     if (resource.config.multipleActive() == MultipleActive.STOP_ONLY) {
       NodeScores.banEverywhere(cluster, resource, "multiple-active");
     } else if (resource.config.multipleActive() == MultipleActive.BLOCK) {

@@ -1,6 +1,7 @@
 package io.rulemaker.scheduler.status;
 
 import io.rulemaker.cib.value.ExecutionStatus;
+import io.rulemaker.cib.value.ExitCode;
 import java.util.List;
 
 /**
@@ -26,7 +27,8 @@ record ActiveWindow(int start, int stop) {
         case START, MIGRATE_FROM -> start = i;
         case PROMOTE, DEMOTE -> roleChange = i;
         case MONITOR -> {
-          if (activeMonitor <= stop && (entry.exitCode() == 0 || entry.exitCode() == 8)) {
+          if (activeMonitor <= stop
+              && (entry.exitCode() == ExitCode.OK || entry.exitCode() == ExitCode.PROMOTED)) {
             activeMonitor = i;
           }
         }

@@ -1,15 +1,12 @@
 package io.rulemaker.scheduler.status;
 
-import io.rulemaker.cib.Element;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.OperationDefinition;
 import io.rulemaker.scheduler.model.Primitive;
+import java.util.List;
 
-/**
- * Finds failures of operations with {@code on-fail="block"}, which must not expire automatically
- * (ST-41).
- */
+/** Finds failures of operations with {@code on-fail="block"}, which never expire (ST-41). */
 final class BlockedFailures {
   private BlockedFailures() {}
 
@@ -20,46 +17,18 @@ final class BlockedFailures {
    */
   static boolean hasBlockedFailure(
       Cluster cluster, Primitive resource, Node node, OperationEntry only) {
-    if (!hasBlockingOperation(resource)) {
+    if (resource.operations.stream().noneMatch(BlockedFailures::blocks)) {
       return false;
     }
-    if (only != null) {
-      return isBlocked(resource, only);
-    }
-    for (Element state : StatusSection.of(cluster).children("node_state")) {
-      if (node.name.equals(state.get("uname"))
-          && recordedIn(RecordedHistories.of(cluster).of(state), resource)) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  private static boolean hasBlockingOperation(Primitive resource) {
-    for (OperationDefinition definition : resource.operations) {
-      if (blocks(definition)) {
-        return true;
-      }
-    }
-    return false;
+    List<OperationEntry> entries =
+        only != null
+            ? List.of(only)
+            : HistoryIndex.of(cluster).operations(resource.historyId(), node.name);
+    return entries.stream().anyMatch(entry -> isBlocked(resource, entry));
   }
 
   private static boolean blocks(OperationDefinition definition) {
     return "block".equals(definition.xml().get("on-fail"));
-  }
-
-  private static boolean recordedIn(HistoryTable table, Primitive resource) {
-    for (int i = 0; i < table.size(); i++) {
-      RecordedHistory history = table.history(i);
-      if (history.id.equals(resource.historyId())) {
-        for (OperationEntry operation : history.operations()) {
-          if (isBlocked(resource, operation)) {
-            return true;
-          }
-        }
-      }
-    }
-    return false;
   }
 
   private static boolean isBlocked(Primitive resource, OperationEntry entry) {

@@ -1,5 +1,6 @@
 package io.rulemaker.scheduler.status;
 
+import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.scheduler.model.AgentName;
 import io.rulemaker.scheduler.model.Clone;
@@ -11,12 +12,13 @@ import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.request.ActionFactory;
 import io.rulemaker.scheduler.request.Orderings;
 import io.rulemaker.scheduler.request.Unfencing;
+import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
-/**
- * Phase P5 of chapter 06: compares the operation history with the configuration (AC-24 to AC-27,
- * F-29).
- */
+/** Compares the operation history with the configuration (AC-24 to AC-27, F-29). */
 public final class ConfigurationChanges {
   /**
    * The attribute that marks a role change of a resource that was started with a different agent or
@@ -24,6 +26,9 @@ public final class ConfigurationChanges {
    * Rulemaker.
    */
   public static final String STARTED_WITH_OLD_DEFINITION = "started-otherwise";
+
+  private static final Set<Task> PARAMETER_DEPENDENT =
+      EnumSet.of(Task.MONITOR, Task.START, Task.PROMOTE, Task.MIGRATE_FROM);
 
   private final Cluster cluster;
   private final DefinitionCheck definitions;
@@ -37,24 +42,19 @@ public final class ConfigurationChanges {
     this.names = new RecordedNames(cluster, recorded);
   }
 
-  /**
-   * Requests the restarts, reloads, cancellations, cleanups and fail count resets that
-   * configuration changes require.
-   */
+  /** Requests the restarts, reloads, cancellations and cleanups that changes require. */
   public static void check(Cluster cluster) {
     ConfigurationChanges changes = new ConfigurationChanges(cluster);
-    NodeHistories histories = new NodeHistories(cluster);
+    Map<String, Element> states = new HashMap<>();
+    cluster.nodeStates().forEach(state -> states.putIfAbsent(state.get("uname"), state));
     for (Node node : cluster.nodes) {
-      if (node.maintenance() || node.available()) {
-        changes.checkNode(node, histories.of(node));
+      if (states.containsKey(node.name) && (node.maintenance() || node.available())) {
+        changes.checkNode(node, changes.recorded.of(states.get(node.name)));
       }
     }
   }
 
-  /**
-   * Runs the deferred parameter checks of bundle connections whose address is {@code #uname}
-   * (BR-10.6).
-   */
+  /** Checks the bundle connections whose address depends on the assignment (BR-10.6). */
   public static void checkDeferred(Cluster cluster) {
     DefinitionCheck definitions = new DefinitionCheck(cluster);
     for (DeferredCheck check : List.copyOf(cluster.deferredChecks)) {
@@ -72,8 +72,8 @@ public final class ConfigurationChanges {
   private void checkNode(Node node, HistoryTable table) {
     names.enter(node);
     for (int i = 0; i < table.size(); i++) {
-      if (!names.settled(table.name(i), table.agent(i)) && table.history(i).hasOperations()) {
-        for (Primitive resource : names.concerned(table.name(i), table.agent(i))) {
+      if (!names.canSkip(table.name(i), table.agent(i)) && table.history(i).hasOperations()) {
+        for (Primitive resource : names.affected(table.name(i), table.agent(i))) {
           check(resource, node, table.history(i), recorded.agent(table.agent(i)));
         }
       }
@@ -101,10 +101,8 @@ public final class ConfigurationChanges {
 
   private void replaceAgent(Primitive resource, Node node) {
     ActionFactory.request(cluster, resource, Task.STOP, node, false);
-    resource.seen.expectStart();
-    if (resource.config.fenceDevice()) {
-      Unfencing.trigger(cluster, resource, node, "Device definition changed");
-    }
+    resource.seen.markStartPending();
+    Unfencing.trigger(cluster, resource, node, "Device definition changed");
   }
 
   /** Requests that the resource be deleted from the node's executor (AC-46). */
@@ -131,16 +129,9 @@ public final class ConfigurationChanges {
     if (entry.recurring() && (resource.seen.maintenance() || node.maintenance())) {
       definitions.cancel(resource, node, entry);
     } else if (entry.recurring()
-        || dependsOnParameters(entry.task())
+        || PARAMETER_DEPENDENT.contains(entry.task())
         || entry.xml().has(STARTED_WITH_OLD_DEFINITION)) {
       definitions.check(resource, node, entry);
     }
-  }
-
-  private static boolean dependsOnParameters(Task task) {
-    return switch (task) {
-      case MONITOR, START, PROMOTE, MIGRATE_FROM -> true;
-      default -> false;
-    };
   }
 }

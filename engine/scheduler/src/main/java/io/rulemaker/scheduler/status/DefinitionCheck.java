@@ -11,7 +11,6 @@ import io.rulemaker.scheduler.model.Kind;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.request.ActionFactory;
-import io.rulemaker.scheduler.request.Cancellation;
 import io.rulemaker.scheduler.request.Orderings;
 import io.rulemaker.scheduler.request.Unfencing;
 
@@ -25,10 +24,7 @@ final class DefinitionCheck {
     this.cluster = cluster;
   }
 
-  /**
-   * Checks an operation now, or defers the check until after assignment if its parameters depend on
-   * the assignment.
-   */
+  /** Checks an operation now, or after assignment if its parameters depend on that. */
   void check(Primitive resource, Node node, OperationEntry entry) {
     if (BundleAddress.isDeferred(cluster, resource)) {
       cluster.deferredChecks.add(new DeferredCheck(resource, node, entry.xml(), false));
@@ -37,9 +33,7 @@ final class DefinitionCheck {
     }
   }
 
-  /**
-   * Checks an operation and, if its definition changed, clears the resource's fail count (AC-44).
-   */
+  /** Checks an operation, and clears the fail count if its definition changed (AC-44). */
   void checkNow(Primitive resource, Node node, OperationEntry entry) {
     if (respond(resource, node, entry)
         && FailCounts.of(cluster, resource, node, true, false) != 0) {
@@ -81,9 +75,8 @@ final class DefinitionCheck {
 
   /** Cancels a recurring operation (AC-34). */
   void cancel(Primitive resource, Node node, OperationEntry entry) {
-    String key = ActionKey.text(resource.id, entry.operation(), entry.intervalMs());
     Action cancel =
-        Cancellation.request(cluster, resource, key, entry.operation(), entry.intervalMs(), node);
+        ActionFactory.cancel(cluster, resource, entry.operation(), entry.intervalMs(), node);
     String callId = entry.xml().get("call-id");
     if (callId != null) {
       cancel.meta.put("call-id", callId);
@@ -106,7 +99,7 @@ final class DefinitionCheck {
     String key = ActionKey.text(resource.id, task, entry.intervalMs());
     Action again = ActionFactory.request(cluster, resource, key, task, null, false);
     again.explain(REASON);
-    triggerUnfencing(resource, node, "Device parameters changed");
+    Unfencing.trigger(cluster, resource, node, "Device parameters changed");
   }
 
   private void reload(Primitive resource, Node node) {
@@ -117,7 +110,7 @@ final class DefinitionCheck {
       ActionFactory.request(cluster, resource, Task.STOP, node, false);
       return;
     }
-    triggerUnfencing(resource, node, "Device parameters changed (reload)");
+    Unfencing.trigger(cluster, resource, node, "Device parameters changed (reload)");
     Action reload = ActionFactory.request(cluster, resource, Task.RELOAD_AGENT, node, false);
     reload.setReasonIfAbsent(REASON);
     // Cancel the reload if a stop or demote is required anyway.
@@ -127,15 +120,9 @@ final class DefinitionCheck {
   }
 
   private void reschedule(Primitive resource, Node node, OperationEntry entry) {
-    triggerUnfencing(resource, node, "Device parameters changed (reschedule)");
+    Unfencing.trigger(cluster, resource, node, "Device parameters changed (reschedule)");
     String key = ActionKey.text(resource.id, entry.operation(), entry.intervalMs());
     Action again = ActionFactory.request(cluster, resource, key, entry.operation(), node, true);
     again.reissue();
-  }
-
-  private void triggerUnfencing(Primitive resource, Node node, String reason) {
-    if (resource.config.fenceDevice()) {
-      Unfencing.trigger(cluster, resource, node, reason);
-    }
   }
 }

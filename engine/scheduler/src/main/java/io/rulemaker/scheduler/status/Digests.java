@@ -2,7 +2,6 @@ package io.rulemaker.scheduler.status;
 
 import io.rulemaker.cib.value.DigestText;
 import io.rulemaker.scheduler.config.DigestedParameters;
-import io.rulemaker.scheduler.config.FeatureSet;
 import io.rulemaker.scheduler.config.OperationSettings;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
@@ -23,8 +22,6 @@ import java.util.TreeMap;
  */
 public final class Digests {
   private static final String MATCHES_NOTHING = "";
-  private static final String TIMEOUT = "CRM_meta_timeout";
-  private static final String PRIVATE_WITH_OPERATION = "3.16.0";
 
   private record Key(Primitive resource, Node node, String task, long intervalMs) {}
 
@@ -34,10 +31,10 @@ public final class Digests {
    * @param all the digest of all parameters
    * @param restart the digest of the parameters that require a restart; null if the entry records
    *     none
-   * @param open the digest without private parameters; null if the entry records none
+   * @param secure the digest without private parameters; null if the entry records none
    * @param ownParameters whether the operation has parameters of its own
    */
-  private record Current(String all, String restart, String open, boolean ownParameters) {}
+  private record Current(String all, String restart, String secure, boolean ownParameters) {}
 
   /**
    * The result of comparing a recorded operation with its current definition.
@@ -73,7 +70,6 @@ public final class Digests {
     return comparison.restartDiffers || (comparison.recorded && comparison.differs);
   }
 
-  /** Compares a recorded operation with its current definition. */
   Comparison compare(Primitive resource, Node node, OperationEntry entry) {
     Current current =
         known.computeIfAbsent(
@@ -81,11 +77,11 @@ public final class Digests {
             key -> compute(resource, node, entry));
     String all = entry.xml().get("op-digest");
     String restart = recordedRestartDigest(resource, entry);
-    String open = entry.xml().get("op-secure-digest");
+    String secure = entry.xml().get("op-secure-digest");
     boolean restartDiffers =
         restart != null && current.restart != null && !restart.equals(current.restart);
     return new Comparison(
-        open != null && open.equals(current.open),
+        secure != null && secure.equals(current.secure),
         restartDiffers,
         all != null,
         !current.all.equals(all),
@@ -109,9 +105,14 @@ public final class Digests {
     SortedMap<String, String> resourceOnly = new TreeMap<>(content);
     OperationDefinition definition =
         OperationSettings.find(resource, entry.operation(), entry.intervalMs(), false);
-    boolean ownParameters = addOwnParameters(resource, node, definition, content);
+    Map<String, String> own = OperationSettings.parameters(cluster, resource, definition, node);
+    own.forEach(content::putIfAbsent);
+    content.keySet().removeIf(DigestedParameters::isExcludedFromDigest);
     if (entry.recurring()) {
-      content.put(TIMEOUT, timeout(resource, entry, definition));
+      Map<String, String> meta =
+          OperationSettings.meta(
+              cluster, resource, definition, entry.operation(), entry.intervalMs());
+      content.put("CRM_meta_timeout", meta.get("timeout"));
     }
     return new Current(
         DigestText.digest(content),
@@ -119,31 +120,7 @@ public final class Digests {
         entry.xml().has("op-secure-digest")
             ? nonSecretDigest(resource, entry, content, resourceOnly)
             : null,
-        ownParameters);
-  }
-
-  private boolean addOwnParameters(
-      Primitive resource,
-      Node node,
-      OperationDefinition definition,
-      SortedMap<String, String> content) {
-    if (definition == null) {
-      return false;
-    }
-    Map<String, String> own = OperationSettings.parameters(cluster, resource, definition, node);
-    own.forEach(
-        (name, value) -> {
-          if (!DigestedParameters.isExcludedFromDigest(name)) {
-            content.putIfAbsent(name, value);
-          }
-        });
-    return !own.isEmpty();
-  }
-
-  private String timeout(Primitive resource, OperationEntry entry, OperationDefinition definition) {
-    return OperationSettings.meta(
-            cluster, resource, definition, entry.operation(), entry.intervalMs())
-        .get("timeout");
+        !own.isEmpty());
   }
 
   private static String restartDigest(OperationEntry entry, SortedMap<String, String> content) {
@@ -161,13 +138,13 @@ public final class Digests {
       SortedMap<String, String> content,
       SortedMap<String, String> resourceOnly) {
     String version = entry.xml().get("crm_feature_set", cluster.cib.get("crm_feature_set"));
-    boolean old = FeatureSet.below(version, PRIVATE_WITH_OPERATION);
-    SortedMap<String, String> open = new TreeMap<>(old ? resourceOnly : content);
-    open.keySet().removeAll(names(entry.xml().get("op-secure-params", "")));
+    boolean old = DigestedParameters.usesOldSecureDigest(version);
+    SortedMap<String, String> secure = new TreeMap<>(old ? resourceOnly : content);
+    secure.keySet().removeAll(names(entry.xml().get("op-secure-params", "")));
     if (old && resource.config.fenceDevice()) {
-      DigestedParameters.removeFencerParameters(open);
+      DigestedParameters.removeFencerParameters(secure);
     }
-    return DigestText.digest(open);
+    return DigestText.digest(secure);
   }
 
   private static Set<String> names(String list) {

@@ -1,12 +1,11 @@
 package io.rulemaker.scheduler.status;
 
 import io.rulemaker.cib.value.ExecutionStatus;
-import io.rulemaker.cib.value.Score;
+import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.scheduler.config.OperationSettings;
 import io.rulemaker.scheduler.config.OperationSettings.FailureResponse;
 import io.rulemaker.scheduler.model.Cluster;
-import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.NodeScores;
 import io.rulemaker.scheduler.model.OnFail;
 import io.rulemaker.scheduler.model.Primitive;
@@ -15,26 +14,18 @@ import io.rulemaker.scheduler.model.Role;
 
 /** Applies the effects of a failed operation to its resource (ST-30, ST-31). */
 final class FailedOperationHandler {
-  private static final int NOT_INSTALLED = 5;
-  private static final int NOT_RUNNING = 7;
 
   private final Cluster cluster;
-  private final FailedOperations failed;
   private final SuccessfulOperationHandler successes;
   private final MigrationHistory migrations;
 
   FailedOperationHandler(
-      Cluster cluster,
-      FailedOperations failed,
-      SuccessfulOperationHandler successes,
-      MigrationHistory migrations) {
+      Cluster cluster, SuccessfulOperationHandler successes, MigrationHistory migrations) {
     this.cluster = cluster;
-    this.failed = failed;
     this.successes = successes;
     this.migrations = migrations;
   }
 
-  /** Applies an operation that counts as failed. */
   void apply(ResourceHistory history, OperationOutcome outcome) {
     OperationEntry entry = outcome.entry();
     FailureResponse response =
@@ -42,11 +33,14 @@ final class FailedOperationHandler {
             cluster, history.resource, entry.operation(), entry.intervalMs());
     OnFail onFail = response.onFail();
     if (outcome.status() == ExecutionStatus.NOT_INSTALLED) {
-      ban(history, "hard-error");
+      banFromNode(history);
       onFail = onFail == OnFail.IGNORE ? OnFail.BAN : onFail;
     } else {
-      if (outcome.status() == ExecutionStatus.NOT_CONNECTED) {
-        failConnection(history.node);
+      Primitive connection = history.node.connection();
+      if (outcome.status() == ExecutionStatus.NOT_CONNECTED
+          && connection != null
+          && connection.isManaged()) {
+        connection.seen.fail(true);
       }
       if (isTreatedAsSuccess(onFail, entry)) {
         treatAsSuccess(history, outcome, onFail);
@@ -54,20 +48,13 @@ final class FailedOperationHandler {
       }
     }
     history.lastFailure = entry;
-    if (cluster.options().symmetric || outcome.exitCode() != NOT_INSTALLED) {
-      failed.list(entry, history.node);
+    if (cluster.options().symmetric || outcome.exitCode() != ExitCode.NOT_INSTALLED) {
+      cluster.addFailedOperation(entry.key(), history.node, entry.xml());
     }
-    history.demand(onFail);
+    history.escalate(onFail);
     applyTaskFailure(history, outcome, onFail);
     applyRoleAfterFailure(history, outcome, response.roleAfterFailure());
     applySeverity(history, outcome.status());
-  }
-
-  private static void failConnection(Node node) {
-    Primitive connection = node.connection();
-    if (connection != null && connection.isManaged()) {
-      connection.seen.fail(true);
-    }
   }
 
   /**
@@ -79,9 +66,9 @@ final class FailedOperationHandler {
   }
 
   private void treatAsSuccess(ResourceHistory history, OperationOutcome outcome, OnFail onFail) {
-    successes.apply(history, outcome.isExpectedResult());
+    successes.apply(history, outcome.asSuccess());
     history.resource.seen.ignoreFailure();
-    failed.list(outcome.entry(), history.node);
+    cluster.addFailedOperation(outcome.entry().key(), history.node, outcome.entry().xml());
     if (onFail == OnFail.RESTART_CONTAINER && history.reaction.compareTo(OnFail.RESTART) <= 0) {
       history.reaction = OnFail.RESTART_CONTAINER;
     }
@@ -90,8 +77,7 @@ final class FailedOperationHandler {
   private void applyTaskFailure(ResourceHistory history, OperationOutcome outcome, OnFail onFail) {
     OperationEntry entry = outcome.entry();
     switch (entry.task()) {
-      case STOP ->
-          NodeScores.add(cluster, history.resource, history.node, -Score.INFINITY, "__stop_fail__");
+      case STOP -> NodeScores.ban(cluster, history.resource, history.node, "__stop_fail__");
       case MIGRATE_TO -> migrations.applyFailedMigrateTo(history, entry);
       case MIGRATE_FROM -> migrations.applyFailedMigrateFrom(history, entry);
       case PROMOTE -> history.setRole(Role.PROMOTED);
@@ -104,8 +90,8 @@ final class FailedOperationHandler {
       ResourceHistory history, OperationOutcome outcome, OnFail onFail) {
     if (onFail == OnFail.BLOCK) {
       history.setRole(Role.PROMOTED);
-      history.resource.placement.become(Role.STOPPED);
-    } else if (outcome.exitCode() == NOT_RUNNING) {
+      history.resource.placement.setNextRole(Role.STOPPED);
+    } else if (outcome.exitCode() == ExitCode.NOT_RUNNING) {
       history.setRole(Role.STOPPED);
     } else {
       history.setRole(Role.UNPROMOTED);
@@ -114,14 +100,14 @@ final class FailedOperationHandler {
 
   private void applyRoleAfterFailure(
       ResourceHistory history, OperationOutcome outcome, Role afterwards) {
-    if (outcome.entry().probe() && outcome.exitCode() == NOT_INSTALLED) {
+    if (outcome.entry().probe() && outcome.exitCode() == ExitCode.NOT_INSTALLED) {
       history.setRole(Role.STOPPED);
     } else {
       history.raiseToActive();
     }
     Resource resource = history.resource;
     if (afterwards != Role.STARTED && resource.placement.nextRole().below(afterwards)) {
-      resource.placement.become(afterwards);
+      resource.placement.setNextRole(afterwards);
     }
     if (afterwards == Role.STOPPED) {
       NodeScores.banEverywhere(cluster, history.banTarget(), "fail-stop");
@@ -130,13 +116,13 @@ final class FailedOperationHandler {
 
   private void applySeverity(ResourceHistory history, ExecutionStatus status) {
     if (status == ExecutionStatus.HARD_ERROR) {
-      ban(history, "hard-error");
+      banFromNode(history);
     } else if (status == ExecutionStatus.FATAL_ERROR) {
-      NodeScores.add(cluster, history.banTarget(), null, -Score.INFINITY, "fatal-error");
+      NodeScores.ban(cluster, history.banTarget(), null, "fatal-error");
     }
   }
 
-  private void ban(ResourceHistory history, String why) {
-    NodeScores.add(cluster, history.banTarget(), history.node, -Score.INFINITY, why);
+  private void banFromNode(ResourceHistory history) {
+    NodeScores.ban(cluster, history.banTarget(), history.node, "hard-error");
   }
 }

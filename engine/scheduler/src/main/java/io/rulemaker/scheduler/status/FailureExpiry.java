@@ -23,20 +23,16 @@ final class FailureExpiry {
     this.cluster = cluster;
   }
 
-  /**
-   * Returns whether the operation has expired, and requests that the fail count be cleared if it is
-   * obsolete.
-   */
+  /** Returns whether the operation has expired, and clears an obsolete fail count. */
   boolean check(ResourceHistory history, OperationEntry entry) {
     Primitive resource = history.resource;
     Node node = history.node;
     boolean expired = hasTimeoutElapsed(resource, node, entry);
-    boolean failedToComeUp =
-        entry.lastFailure() && (entry.is(Task.START) || entry.is(Task.MONITOR));
-    if (!expired && !failedToComeUp) {
+    boolean failedToStart = entry.lastFailure() && (entry.is(Task.START) || entry.is(Task.MONITOR));
+    if (!expired && !failedToStart) {
       return false;
     }
-    RecordedFailure failure = describe(resource, node, entry, expired, failedToComeUp);
+    RecordedFailure failure = describe(resource, node, entry, expired, failedToStart);
     FailCountObsolete obsolete =
         cluster.policies.askOne(Phase.OBSERVE, failure, FailCountObsolete.class);
     if (obsolete != null) {
@@ -47,11 +43,7 @@ final class FailureExpiry {
   }
 
   private RecordedFailure describe(
-      Primitive resource,
-      Node node,
-      OperationEntry entry,
-      boolean expired,
-      boolean failedToComeUp) {
+      Primitive resource, Node node, OperationEntry entry, boolean expired, boolean failedToStart) {
     boolean counted = expired && FailCounts.count(cluster, resource, node, false, entry) != 0;
     boolean stillCounted = counted && FailCounts.count(cluster, resource, node, true, entry) != 0;
     return new RecordedFailure(
@@ -60,7 +52,7 @@ final class FailureExpiry {
         stillCounted,
         entry.lastFailure(),
         resource.config.reconnectIntervalMs() > 0,
-        failedToComeUp && (!expired || stillCounted) && parametersChanged(resource, node, entry));
+        failedToStart && (!expired || stillCounted) && parametersChanged(resource, node, entry));
   }
 
   /** Returns whether the failure timeout has elapsed since the operation (ST-43). */
@@ -82,10 +74,7 @@ final class FailureExpiry {
     return passed;
   }
 
-  /**
-   * Returns whether a failed remote connection must wait for its node to be fenced before it is
-   * retried.
-   */
+  /** Returns whether a failed remote connection is retried only after its node is fenced. */
   private boolean awaitsFencing(Primitive resource, OperationEntry entry) {
     return resource.config.reconnectIntervalMs() > 0
         && cluster.options().fencingEnabled

@@ -1,9 +1,7 @@
 package io.rulemaker.scheduler.status;
 
-import io.rulemaker.cib.value.Score;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.scheduler.model.Cluster;
-import io.rulemaker.scheduler.model.CurrentNode;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.NodeScores;
 import io.rulemaker.scheduler.model.OnFail;
@@ -31,10 +29,10 @@ final class FailureReactions {
       markFailed(resource, reaction, history.active());
       applyReaction(reaction, resource, history.node, history.active());
     }
-    Node far = resource.connectsTo();
-    if (far != null && resource.hasFailed() && far.unclean()) {
+    Node remote = resource.connectsTo();
+    if (remote != null && resource.hasFailed() && remote.unclean()) {
       // The connection will not recover by itself, so the fencing must not be revoked.
-      far.unseen(false);
+      remote.unseen(false);
     }
   }
 
@@ -56,16 +54,16 @@ final class FailureReactions {
       case DEMOTE -> ActionFactory.request(cluster, resource, Task.DEMOTE, node, false);
       case RESTART -> stopIf(active, resource, node);
       case RESET_REMOTE -> {
-        Node far = resource.connectsTo();
+        Node remote = resource.connectsTo();
         if (cluster.options().fencingEnabled
-            && far != null
-            && far.isRemoteNode()
-            && !far.wasFenced()) {
-          FenceRequests.request(cluster, far, "remote connection is unrecoverable", false);
+            && remote != null
+            && remote.isRemoteNode()
+            && !remote.wasFenced()) {
+          FenceRequests.request(cluster, remote, "remote connection is unrecoverable", false);
         }
         stopIf(active, resource, node);
         if (resource.config.reconnectIntervalMs() > 0) {
-          resource.placement.become(Role.STOPPED);
+          resource.placement.setNextRole(Role.STOPPED);
         }
       }
       case RESTART_CONTAINER -> {
@@ -77,12 +75,9 @@ final class FailureReactions {
           stopIf(true, resource.launcher(), node);
         }
       }
-      case BAN ->
-          NodeScores.add(cluster, resource, node, -Score.INFINITY, "__action_migration_auto__");
-      case BLOCK -> {
-        resource.seen.block();
-      }
-      case STOP -> resource.placement.become(Role.STOPPED);
+      case BAN -> NodeScores.ban(cluster, resource, node, "__action_migration_auto__");
+      case BLOCK -> resource.seen.block();
+      case STOP -> resource.placement.setNextRole(Role.STOPPED);
       case STANDBY -> node.standBy(true);
       case FENCE -> FenceRequests.request(cluster, node, resource.id + " failed there", false);
     }
@@ -101,7 +96,7 @@ final class FailureReactions {
   void stopContainers() {
     for (int i = containersToStop.size() - 1; i >= 0; i--) {
       Resource container = containersToStop.get(i);
-      Node node = CurrentNode.of(container);
+      Node node = container.currentNode();
       if (node != null) {
         ActionFactory.request(cluster, container, Task.STOP, node, false);
       }

@@ -16,8 +16,12 @@ final class HistoryIndex {
   private final Cluster cluster;
   private final Map<String, Map<String, List<OperationEntry>>> byNode = new HashMap<>();
 
-  HistoryIndex(Cluster cluster) {
+  private HistoryIndex(Cluster cluster) {
     this.cluster = cluster;
+  }
+
+  static HistoryIndex of(Cluster cluster) {
+    return cluster.part(HistoryIndex.class, HistoryIndex::new);
   }
 
   /** Returns all operations recorded for a resource on a node; empty if there are none. */
@@ -27,38 +31,23 @@ final class HistoryIndex {
 
   /** Returns the single matching operation, or null if there is none or more than one. */
   OperationEntry only(String resourceId, String node, Predicate<OperationEntry> wanted) {
-    OperationEntry found = null;
-    for (OperationEntry entry : operations(resourceId, node)) {
-      if (wanted.test(entry)) {
-        if (found != null) {
-          return null;
-        }
-        found = entry;
-      }
-    }
-    return found;
+    List<OperationEntry> found = operations(resourceId, node).stream().filter(wanted).toList();
+    return found.size() == 1 ? found.get(0) : null;
   }
 
   private Map<String, List<OperationEntry>> readNode(String node) {
     Map<String, List<OperationEntry>> byResource = new HashMap<>();
-    for (Element state : StatusSection.of(cluster).children("node_state")) {
+    for (Element state : cluster.nodeStates()) {
       if (node.equals(state.get("uname"))) {
         HistoryTable table = RecordedHistories.of(cluster).of(state);
         for (int i = 0; i < table.size(); i++) {
-          readHistory(table.history(i), byResource);
+          RecordedHistory history = table.history(i);
+          byResource
+              .computeIfAbsent(history.id, id -> new ArrayList<>())
+              .addAll(history.operations());
         }
       }
     }
     return byResource;
-  }
-
-  private static void readHistory(
-      RecordedHistory history, Map<String, List<OperationEntry>> byResource) {
-    List<OperationEntry> entries = byResource.computeIfAbsent(history.id, id -> new ArrayList<>(2));
-    for (Element operation : history.xml.children()) {
-      if (operation.is("lrm_rsc_op")) {
-        entries.add(OperationEntry.parse(operation));
-      }
-    }
   }
 }

@@ -1,11 +1,13 @@
 package io.rulemaker.scheduler.status;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.scheduler.model.ActionKey;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
+import io.rulemaker.scheduler.request.ActionFactory;
 import java.util.List;
 
 /**
@@ -20,25 +22,21 @@ final class HistoryReader {
   private final RemoteNodeStates remoteNodes;
   private final ResourceMapping mapping;
   private final OperationReplay replay;
+  private final FailureReactions reactions;
   private final ResourceState state;
   private final RecordedHistories recorded;
   private final IdleProbes idleProbes;
 
   HistoryReader(Cluster cluster) {
     this.cluster = cluster;
-    Activation activation = new Activation(cluster);
     this.remoteNodes = new RemoteNodeStates(cluster);
     this.mapping = new ResourceMapping(cluster);
-    this.replay = new OperationReplay(cluster, activation);
-    this.state = new ResourceState(cluster, activation);
+    this.replay = new OperationReplay(cluster);
+    this.reactions = new FailureReactions(cluster);
+    this.state = new ResourceState(cluster, reactions);
     this.recorded = RecordedHistories.of(cluster);
     this.idleProbes =
-        new IdleProbes(
-            cluster,
-            recorded,
-            !cluster.options().shutdownLock,
-            (resource, node) ->
-                replayOperations(new ResourceHistory(node, resource), ONLY_IDLE_PROBE));
+        new IdleProbes(cluster, (resource, node) -> replay(resource, node, ONLY_IDLE_PROBE));
   }
 
   /** Reads all histories (S2 to S5). */
@@ -50,7 +48,7 @@ final class HistoryReader {
       readPass(nodeStates, true);
     }
     idleProbes.applyAll();
-    state.stopContainers();
+    reactions.stopContainers();
     finalizeRemoteNodes();
   }
 
@@ -65,7 +63,7 @@ final class HistoryReader {
           || !(unconditionally || ready(node))) {
         continue;
       }
-      node.readHistory();
+      node.markHistoryRead();
       any = true;
       if (node.remote) {
         remoteNodes.read(node, nodeState);
@@ -90,7 +88,7 @@ final class HistoryReader {
   private void readNode(Node node, HistoryTable table) {
     boolean removedLaunched = false;
     for (int i = 0; i < table.size(); i++) {
-      if (!table.idle(i) || !idleProbes.take(table.name(i), node)) {
+      if (!table.idle(i) || !idleProbes.add(table.name(i), node)) {
         idleProbes.apply(table.name(i));
         Primitive resource = readHistory(node, table.history(i));
         removedLaunched |= resource != null && resource.isRemovedLaunched();
@@ -119,38 +117,49 @@ final class HistoryReader {
       return null;
     }
     Primitive resource = mapping.find(history.id, node);
-    if (resource == null) {
-      if (operations.isEmpty()) {
-        return null;
-      }
+    if (resource == null && !operations.isEmpty()) {
       resource = mapping.createRemoved(history.xml);
-      if (resource == null) {
-        return null;
-      }
+    }
+    if (resource == null) {
+      return null;
     }
     ShutdownLocks.read(cluster, resource, node, history.xml);
-    replayOperations(new ResourceHistory(node, resource), operations);
+    replay(resource, node, operations);
     mapping.located(resource);
     return resource;
   }
 
-  private void replayOperations(ResourceHistory history, List<OperationEntry> operations) {
-    Primitive resource = history.resource;
+  private void replay(Primitive resource, Node node, List<OperationEntry> operations) {
+    ResourceHistory history = new ResourceHistory(node, resource);
     Role before = history.role();
     history.setRole(Role.UNKNOWN);
     for (OperationEntry operation : operations) {
       replay.apply(history, operation);
     }
-    RecurringPlaceholders.create(cluster, resource, history.node, operations);
+    if (node.online()) {
+      addRecurringPlaceholders(resource, node, operations);
+    }
     state.conclude(history);
     Role requested = resource.config.requestedRole();
     if (requested != null
         && (resource.placement.nextRole() == Role.UNKNOWN
             || requested.below(resource.placement.nextRole()))) {
-      resource.placement.become(requested);
+      resource.placement.setNextRole(requested);
     }
     if (before.above(history.role())) {
       history.setRole(before);
+    }
+  }
+
+  /** Creates optional actions for the recurring operations that are running (ST-54, AC-30). */
+  private void addRecurringPlaceholders(
+      Primitive resource, Node node, List<OperationEntry> operations) {
+    for (int i = ActiveWindow.of(operations).begin(); i < operations.size(); i++) {
+      OperationEntry entry = operations.get(i);
+      if (entry.recurring() && !entry.pending()) {
+        String key = ActionKey.text(resource.id, entry.operation(), entry.intervalMs());
+        ActionFactory.request(cluster, resource, key, entry.operation(), node, true);
+      }
     }
   }
 
@@ -160,10 +169,10 @@ final class HistoryReader {
         continue;
       }
       if (node.shuttingDown() && node.connection() != null) {
-        node.connection().placement.become(Role.STOPPED);
+        node.connection().placement.setNextRole(Role.STOPPED);
       }
       if (!node.historyRead()) {
-        remoteNodes.judge(node);
+        remoteNodes.deriveState(node);
       }
     }
   }

@@ -13,7 +13,6 @@ import java.util.Map;
  * stopped, and need no other data.
  */
 final class HistoryTable {
-  private static final String NOT_RUNNING = "7";
 
   private final Element list;
   private final int revision;
@@ -55,9 +54,11 @@ final class HistoryTable {
       revisions[count] = child.revision();
       Integer before = known.get(child);
       if (before != null && former.revisions[before] == child.revision()) {
-        take(count, former, before);
+        copy(count, former, before);
       } else {
-        read(count, child, names, agents);
+        this.names[count] = names.of(child.id());
+        this.agents[count] = agents.of(AgentName.of(child));
+        idle[count] = isIdleProbe(child);
       }
       count++;
     }
@@ -72,61 +73,26 @@ final class HistoryTable {
     return positions;
   }
 
-  private void take(int to, HistoryTable other, int from) {
+  private void copy(int to, HistoryTable other, int from) {
     names[to] = other.names[from];
     agents[to] = other.agents[from];
     idle[to] = other.idle[from];
     histories[to] = other.histories[from];
   }
 
-  private void read(
-      int at, Element entry, ValueInterner<String> numbers, ValueInterner<AgentName> agentNumbers) {
-    String id = null;
-    String agentClass = null;
-    String provider = null;
-    String type = null;
-    for (int i = 0, n = entry.attributeCount(); i < n; i++) {
-      String value = entry.attributeValue(i);
-      switch (entry.attributeName(i)) {
-        case "id" -> id = value;
-        case "class" -> agentClass = value;
-        case "provider" -> provider = value;
-        case "type" -> type = value;
-        default -> {}
-      }
-    }
-    names[at] = numbers.of(id);
-    agents[at] = agentNumbers.of(new AgentName(agentClass, provider, type));
-    idle[at] = isIdleProbe(entry);
-  }
-
-  /**
-   * Returns whether the history contains only a probe that found the resource stopped, as expected.
-   */
+  /** Returns whether a history has only a probe that found the resource stopped, as expected. */
   private static boolean isIdleProbe(Element entry) {
-    Element only = null;
-    for (Element child : entry.children()) {
-      if (child.is("lrm_rsc_op")) {
-        if (only != null) {
-          return false;
-        }
-        only = child;
-      }
-    }
-    if (only == null || !NOT_RUNNING.equals(only.get("rc-code"))) {
-      return false;
-    }
-    return OperationEntry.parse(only).isIdleProbe();
+    List<Element> operations = entry.children("lrm_rsc_op");
+    return operations.size() == 1
+        && "7".equals(operations.get(0).get("rc-code"))
+        && OperationEntry.parse(operations.get(0)).isIdleProbe();
   }
 
-  /**
-   * Returns whether this table was built from the given element and the element is unchanged since.
-   */
-  boolean holds(Element current) {
+  /** Returns whether this table was built from the current revision of an element. */
+  boolean isCurrent(Element current) {
     return current == list && list.revision() == revision;
   }
 
-  /** Returns the number of histories. */
   int size() {
     return size;
   }

@@ -6,8 +6,10 @@ import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.BitSet;
+import java.util.List;
+import java.util.function.BiConsumer;
 
 /**
  * Batches histories that consist of a single probe that found the resource stopped. In a large
@@ -17,67 +19,42 @@ import java.util.BitSet;
  * state depends on the order.
  */
 final class IdleProbes {
-  /** Replays one idle probe history in full. */
-  interface Replay {
-    void idle(Primitive resource, Node node);
-  }
+  /** A resource, or null if it cannot be batched, and the nodes whose histories are deferred. */
+  private record Batch(Primitive resource, List<Node> nodes) {}
 
   private final Cluster cluster;
-  private final RecordedHistories recorded;
-  private final Replay replay;
-  private final boolean allowed;
-  private Primitive[] resources = {};
-  private boolean[] known = {};
-  private BitSet[] waiting = {};
-  private Node[] nodes = {};
+  private final BiConsumer<Primitive, Node> replay;
 
-  /**
-   * Creates an empty batch.
-   *
-   * @param allowed whether batching is safe, that is, such a history carries no information beyond
-   *     its result
-   */
-  IdleProbes(Cluster cluster, RecordedHistories recorded, boolean allowed, Replay replay) {
+  /** Indexed by interned resource id. */
+  private Batch[] batches = {};
+
+  /** Creates empty batches. {@code replay} replays one history in full. */
+  IdleProbes(Cluster cluster, BiConsumer<Primitive, Node> replay) {
     this.cluster = cluster;
-    this.recorded = recorded;
-    this.allowed = allowed;
     this.replay = replay;
   }
 
   /**
-   * Adds a history to the batch.
+   * Adds a history to its batch.
    *
    * @param name the interned number of its resource id
    * @return false if the history cannot be batched and must be read normally
    */
-  boolean take(int name, Node node) {
-    if (!allowed) {
+  boolean add(int name, Node node) {
+    if (cluster.options().shutdownLock) {
+      return false; // the history may also record a lock
+    }
+    if (name >= batches.length) {
+      batches = Arrays.copyOf(batches, 2 * name + 1);
+    }
+    if (batches[name] == null) {
+      batches[name] = new Batch(find(RecordedHistories.of(cluster).name(name)), new ArrayList<>());
+    }
+    if (batches[name].resource == null) {
       return false;
     }
-    if (name >= known.length) {
-      grow(name);
-    }
-    if (!known[name]) {
-      known[name] = true;
-      resources[name] = find(recorded.name(name));
-      waiting[name] = new BitSet();
-    }
-    if (resources[name] == null) {
-      return false;
-    }
-    if (node.index >= nodes.length) {
-      nodes = Arrays.copyOf(nodes, Math.max(node.index + 1, 2 * nodes.length));
-    }
-    nodes[node.index] = node;
-    waiting[name].set(node.index);
+    batches[name].nodes.add(node);
     return true;
-  }
-
-  private void grow(int name) {
-    int length = Math.max(name + 1, 2 * known.length);
-    resources = Arrays.copyOf(resources, length);
-    known = Arrays.copyOf(known, length);
-    waiting = Arrays.copyOf(waiting, length);
   }
 
   /**
@@ -101,30 +78,28 @@ final class IdleProbes {
 
   /** Applies the batched histories of one resource. */
   void apply(int name) {
-    if (name < known.length && known[name] && !waiting[name].isEmpty()) {
-      apply(resources[name], waiting[name]);
-      waiting[name].clear();
+    Batch batch = name < batches.length ? batches[name] : null;
+    if (batch == null || batch.nodes.isEmpty()) {
+      return;
     }
+    // With a migration or a planned stop, it matters on which nodes the resource is stopped.
+    Primitive resource = batch.resource;
+    boolean replayEach =
+        resource.migrationTarget() != null || resource.plan.oneTime(Task.STOP) != null;
+    for (Node node : batch.nodes) {
+      if (replayEach || node == batch.nodes.get(0)) {
+        replay.accept(resource, node);
+      } else {
+        ResourceState.markKnown(resource, node);
+      }
+    }
+    batch.nodes.clear();
   }
 
   /** Applies all batched histories. */
   void applyAll() {
-    for (int name = 0; name < known.length; name++) {
+    for (int name = 0; name < batches.length; name++) {
       apply(name);
-    }
-  }
-
-  private void apply(Primitive resource, BitSet places) {
-    // With a migration or a planned stop, it matters on which nodes the resource is stopped, so
-    // replay each history.
-    boolean each = resource.migrationTarget() != null || resource.plan.oneTime(Task.STOP) != null;
-    int first = places.nextSetBit(0);
-    for (int i = first; i >= 0; i = places.nextSetBit(i + 1)) {
-      if (i == first || each) {
-        replay.idle(resource, nodes[i]);
-      } else {
-        ResourceState.markKnown(resource, nodes[i]);
-      }
     }
   }
 }

@@ -8,6 +8,7 @@ import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,25 +21,23 @@ import java.util.Map;
  */
 final class InstanceChooser {
   private final Cluster cluster;
-  private final Map<Clone, Places> places = new HashMap<>();
+  private final Map<Clone, Locations> locations = new HashMap<>();
 
   /** The known locations of one clone's instances. */
-  private static final class Places {
+  private static final class Locations {
     final Map<Node, List<Resource>> byNode = new HashMap<>();
 
     /** All instances before this index have a location. */
-    int firstWithoutPlace;
+    int firstUnlocated;
   }
 
   InstanceChooser(Cluster cluster) {
     this.cluster = cluster;
   }
 
-  /**
-   * Returns the primitive with the given name in the instance that represents the clone on a node.
-   */
+  /** Returns the named primitive of the instance that represents the clone on a node. */
   Primitive choose(Clone clone, String name, Node node) {
-    Places known = places.computeIfAbsent(clone, c -> new Places());
+    Locations known = locations.computeIfAbsent(clone, c -> new Locations());
     Primitive chosen = null;
     boolean duplicate = false;
     for (Resource instance : known.byNode.getOrDefault(node, List.of())) {
@@ -72,19 +71,19 @@ final class InstanceChooser {
   private boolean mayUse(Primitive chosen, Clone clone, Node node) {
     return chosen.config.needsFencing()
         || node.isGuest()
-        || (node.online() && !node.unclean())
+        || node.isOnlineAndClean()
         || clone.settings.max() == cluster.nodes.size();
   }
 
-  private static Primitive firstUnlocated(Clone clone, Places known, String name) {
+  private static Primitive firstUnlocated(Clone clone, Locations known, String name) {
     List<Resource> instances = clone.instances;
-    while (known.firstWithoutPlace < instances.size()
-        && hasLocation(instances.get(known.firstWithoutPlace))) {
-      known.firstWithoutPlace++;
+    while (known.firstUnlocated < instances.size()
+        && firstLocation(instances.get(known.firstUnlocated)) != null) {
+      known.firstUnlocated++;
     }
-    for (int i = known.firstWithoutPlace; i < instances.size(); i++) {
+    for (int i = known.firstUnlocated; i < instances.size(); i++) {
       Resource instance = instances.get(i);
-      if (!instance.isBlocked() && !hasLocation(instance)) {
+      if (!instance.isBlocked() && firstLocation(instance) == null) {
         return memberNamed(instance, name);
       }
     }
@@ -95,17 +94,10 @@ final class InstanceChooser {
     if (instance instanceof Primitive primitive) {
       return primitive;
     }
-    for (Resource child : instance.children()) {
-      if (child instanceof Primitive primitive
-          && InstanceIds.stripInstanceNumber(primitive.id).equals(name)) {
-        return primitive;
-      }
-    }
-    return null;
-  }
-
-  private static boolean hasLocation(Resource instance) {
-    return firstLocation(instance) != null;
+    return instance.primitives().stream()
+        .filter(member -> InstanceIds.stripInstanceNumber(member.id).equals(name))
+        .findFirst()
+        .orElse(null);
   }
 
   /**
@@ -113,14 +105,10 @@ final class InstanceChooser {
    * there is none. After a migration an instance has several nodes.
    */
   private static Node firstLocation(Resource instance) {
-    if (instance instanceof Primitive primitive) {
-      List<Node> active = primitive.seen.activeOn;
-      return active.isEmpty() ? primitive.seen.pendingNode() : active.get(0);
-    }
-    for (Resource child : instance.children()) {
-      Node place = firstLocation(child);
-      if (place != null) {
-        return place;
+    for (Primitive member : instance.primitives()) {
+      Node node = member.seen.active() ? member.seen.activeOn.get(0) : member.seen.pendingNode();
+      if (node != null) {
+        return node;
       }
     }
     return null;
@@ -128,34 +116,25 @@ final class InstanceChooser {
 
   /** Records the nodes on which a primitive was found. */
   void located(Primitive primitive) {
-    if (primitive.parent == null || !(primitive.top() instanceof Clone clone)) {
+    if (!(primitive.top() instanceof Clone clone) || !locations.containsKey(clone)) {
       return;
     }
-    Resource instance = primitive;
-    while (instance.parent != clone) {
-      instance = instance.parent;
-    }
-    Places known = places.get(clone);
-    if (known == null) {
-      return;
-    }
-    for (Node place : primitive.seen.activeOn) {
-      note(known, clone, instance, place);
+    Resource instance = primitive.parent == clone ? primitive : primitive.parent;
+    Locations known = locations.get(clone);
+    for (Node node : primitive.seen.activeOn) {
+      index(known, clone, instance, node);
     }
     if (primitive.seen.pendingNode() != null) {
-      note(known, clone, instance, primitive.seen.pendingNode());
+      index(known, clone, instance, primitive.seen.pendingNode());
     }
   }
 
   /** Adds an instance to a node's list, keeping the list in the clone's instance order. */
-  private static void note(Places known, Clone clone, Resource instance, Node place) {
-    List<Resource> here = known.byNode.computeIfAbsent(place, n -> new ArrayList<>(1));
-    if (here.contains(instance)) {
-      return;
-    }
-    here.add(instance);
-    if (here.size() > 1) {
-      here.sort((a, b) -> Integer.compare(clone.instances.indexOf(a), clone.instances.indexOf(b)));
+  private static void index(Locations known, Clone clone, Resource instance, Node node) {
+    List<Resource> here = known.byNode.computeIfAbsent(node, n -> new ArrayList<>(1));
+    if (!here.contains(instance)) {
+      here.add(instance);
+      here.sort(Comparator.comparingInt(clone.instances::indexOf));
     }
   }
 }

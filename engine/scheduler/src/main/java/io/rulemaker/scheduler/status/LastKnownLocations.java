@@ -19,15 +19,15 @@ public final class LastKnownLocations {
    * @param since the time of the change in epoch seconds
    * @param active whether the resource was running there afterwards
    */
-  public record Place(Node node, long since, boolean active) {
-    private static Place later(Place known, Place next) {
+  public record StateChange(Node node, long since, boolean active) {
+    private static StateChange later(StateChange known, StateChange next) {
       return next.since >= known.since ? next : known;
     }
   }
 
   private final Cluster cluster;
-  private Map<String, Place> places;
-  private Map<String, Place> starts;
+  private Map<String, StateChange> changes;
+  private Map<String, StateChange> starts;
 
   public LastKnownLocations(Cluster cluster) {
     this.cluster = cluster;
@@ -38,11 +38,11 @@ public final class LastKnownLocations {
    * resource has since been stopped or never ran.
    */
   public Node findLostHost(Primitive resource) {
-    if (places == null && cluster.nodes.stream().noneMatch(LastKnownLocations::lost)) {
+    if (changes == null && cluster.nodes.stream().noneMatch(LastKnownLocations::lost)) {
       return null;
     }
     read();
-    Place last = places.get(resource.historyId());
+    StateChange last = changes.get(resource.historyId());
     return last != null && last.active() && lost(last.node()) ? last.node() : null;
   }
 
@@ -51,19 +51,19 @@ public final class LastKnownLocations {
   }
 
   /** Returns the last start of a resource, or null if there was none. */
-  public Place lastStart(Primitive resource) {
+  public StateChange lastStart(Primitive resource) {
     read();
     return starts.get(resource.historyId());
   }
 
   private void read() {
-    if (places != null) {
+    if (changes != null) {
       return;
     }
-    places = new HashMap<>();
+    changes = new HashMap<>();
     starts = new HashMap<>();
     RecordedHistories recorded = RecordedHistories.of(cluster);
-    for (Element state : StatusSection.of(cluster).children("node_state")) {
+    for (Element state : cluster.nodeStates()) {
       Node node = NodeStateReader.nodeOf(cluster, state);
       HistoryTable table = recorded.of(state);
       for (int i = 0; node != null && i < table.size(); i++) {
@@ -80,10 +80,10 @@ public final class LastKnownLocations {
         continue;
       }
       boolean active = !operation.is(Task.STOP) && !operation.is(Task.MIGRATE_TO);
-      Place place = new Place(node, operation.changedAt(), active);
-      places.merge(history.id, place, Place::later);
+      StateChange change = new StateChange(node, operation.changedAt(), active);
+      changes.merge(history.id, change, StateChange::later);
       if (operation.is(Task.START) || operation.is(Task.MIGRATE_FROM)) {
-        starts.merge(history.id, place, Place::later);
+        starts.merge(history.id, change, StateChange::later);
       }
     }
   }

@@ -1,36 +1,33 @@
 package io.rulemaker.scheduler.status;
 
+import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
-import io.rulemaker.scheduler.model.Observation;
 import io.rulemaker.scheduler.model.Role;
+import java.util.EnumSet;
+import java.util.Set;
 
 /**
  * Interprets live migrations, whose two halves are recorded on different nodes: {@code migrate_to}
- * in the source's history and {@code migrate_from} in the target's. Either history may also contain
- * later operations (02 §8.2).
+ * on the source and {@code migrate_from} on the target. Either may be followed by later operations
+ * (chapter 02 §8.2).
  */
 final class MigrationHistory {
-  private static final int UNKNOWN_RESULT = 193;
-  private static final int NOT_RUNNING = 7;
-  private static final int OK = 0;
+  private static final Set<Task> STATE_CHANGES =
+      EnumSet.of(Task.START, Task.STOP, Task.MIGRATE_TO, Task.MIGRATE_FROM);
 
   private final Cluster cluster;
-  private final Activation activation;
   private final HistoryIndex index;
 
-  MigrationHistory(Cluster cluster, Activation activation) {
+  MigrationHistory(Cluster cluster) {
     this.cluster = cluster;
-    this.activation = activation;
-    this.index = new HistoryIndex(cluster);
+    this.index = HistoryIndex.of(cluster);
   }
 
-  /**
-   * The source and target node names of a migration. {@code of} returns null if the entry does not
-   * belong to the given node.
-   */
+  /** The names of the source and target nodes of a migration. */
   private record Route(String source, String target) {
+    /** Returns null if the entry does not belong to the node. */
     static Route of(OperationEntry entry, Node node, boolean departure) {
       String source = entry.xml().get("migrate_source");
       String target = entry.xml().get("migrate_target");
@@ -39,6 +36,14 @@ final class MigrationHistory {
       }
       String here = departure ? source : target;
       return here.equalsIgnoreCase(node.name) ? new Route(source, target) : null;
+    }
+
+    boolean isArrival(OperationEntry entry) {
+      return entry.is(Task.MIGRATE_FROM) && source.equals(entry.xml().get("migrate_source"));
+    }
+
+    boolean isDeparture(OperationEntry entry) {
+      return entry.is(Task.MIGRATE_TO) && target.equals(entry.xml().get("migrate_target"));
     }
   }
 
@@ -49,17 +54,13 @@ final class MigrationHistory {
       return;
     }
     String id = history.resource.id;
-    OperationEntry arrival =
-        index.only(
-            id,
-            route.target,
-            e -> isMigration(e, Task.MIGRATE_FROM, "migrate_source", route.source));
+    OperationEntry arrival = index.only(id, route.target, route::isArrival);
     boolean movedOn = hasStateChangedSince(id, route.source, departure);
-    boolean targetChanged = hasNewerState(id, route.target, departure, arrival, false);
+    boolean targetChanged = hasNewerState(id, route.target, arrival == null ? departure : arrival);
     if (movedOn && (arrival != null || targetChanged)) {
       return;
     }
-    if (arrival != null && arrival.ended(OK)) {
+    if (arrival != null && arrival.ended(ExitCode.OK)) {
       // The migration completed; only the stop on the source is still outstanding.
       history.setRole(Role.STOPPED);
       history.resource.seen.addDanglingSource(history.node);
@@ -70,26 +71,23 @@ final class MigrationHistory {
     boolean activeThere = !targetChanged && target != null && target.online();
     if (arrival != null && !arrival.pending()) {
       if (activeThere) {
-        activation.activate(history.resource, target, true);
+        Activation.activate(cluster, history.resource, target, true);
       } else {
         disallowMigration(history);
       }
       return;
     }
-    if (target != null && target.online() && unknown(id, route.target)) {
+    if (target != null && target.online() && isUnknown(id, route.target)) {
       return;
     }
     if (activeThere) {
-      activation.activate(history.resource, target, false);
-      recordPartialMigration(history.resource.seen, cluster.nodes.named(route.source), target);
+      Activation.activate(cluster, history.resource, target, false);
+      Node source = cluster.nodes.named(route.source);
+      if (source != null && source.online()) {
+        history.resource.seen.migrate(source, target);
+      }
     } else if (!movedOn) {
       disallowMigration(history);
-    }
-  }
-
-  private static void recordPartialMigration(Observation seen, Node source, Node target) {
-    if (source != null && source.online()) {
-      seen.migrate(source, target);
     }
   }
 
@@ -107,14 +105,12 @@ final class MigrationHistory {
     history.setRole(Role.STARTED);
     String id = history.resource.id;
     OperationEntry arrival =
-        index.only(
-            id,
-            route.target,
-            e -> isMigration(e, Task.MIGRATE_FROM, "migrate_source", route.source) && e.ended(OK));
-    if (!unknown(id, route.target) && !hasNewerState(id, route.target, departure, arrival, false)) {
+        index.only(id, route.target, e -> route.isArrival(e) && e.ended(ExitCode.OK));
+    if (!isUnknown(id, route.target)
+        && !hasNewerState(id, route.target, arrival == null ? departure : arrival)) {
       Node target = cluster.nodes.named(route.target);
       if (target != null && target.online()) {
-        activation.activate(history.resource, target, false);
+        Activation.activate(cluster, history.resource, target, false);
       }
     } else if (!hasStateChangedSince(id, route.source, departure)) {
       history.resource.seen.addDanglingSource(history.node);
@@ -130,71 +126,34 @@ final class MigrationHistory {
     history.setRole(Role.STARTED);
     String id = history.resource.id;
     OperationEntry departure =
-        index.only(
-            id,
-            route.source,
-            e -> isMigration(e, Task.MIGRATE_TO, "migrate_target", route.target) && e.ended(OK));
-    if (!unknown(id, route.source) && !hasNewerState(id, route.source, departure, arrival, true)) {
+        index.only(id, route.source, e -> route.isDeparture(e) && e.ended(ExitCode.OK));
+    if (!isUnknown(id, route.source)
+        && !hasNewerState(id, route.source, departure == null ? arrival : departure)) {
       Node source = cluster.nodes.named(route.source);
       if (source != null && source.online()) {
-        activation.activate(history.resource, source, true);
+        Activation.activate(cluster, history.resource, source, true);
       }
     }
   }
 
-  private static boolean isMigration(
-      OperationEntry entry, Task task, String attribute, String peer) {
-    return entry.is(task) && peer.equals(entry.xml().get(attribute));
-  }
-
-  /**
-   * Returns whether the resource was started, stopped or migrated on a node after the given
-   * operation.
-   */
+  /** Returns whether the resource was started, stopped or migrated after an operation. */
   private boolean hasStateChangedSince(String id, String node, OperationEntry since) {
-    for (OperationEntry entry : index.operations(id, node)) {
-      boolean moves =
-          switch (entry.task()) {
-            case START, STOP, MIGRATE_TO, MIGRATE_FROM -> true;
-            default -> false;
-          };
-      if (moves && entry.xml() != since.xml() && OperationOrder.newer(entry, since)) {
-        return true;
-      }
-    }
-    return false;
+    return index.operations(id, node).stream()
+        .filter(entry -> STATE_CHANGES.contains(entry.task()) && entry.xml() != since.xml())
+        .anyMatch(entry -> OperationOrder.newer(entry, since));
   }
 
-  /**
-   * Returns whether the node's only monitor entry found the resource stopped after the given
-   * operation.
-   */
-  private boolean wasFoundStoppedAfter(String id, String node, OperationEntry since) {
+  /** Returns whether the resource changed state or was found stopped after an operation. */
+  private boolean hasNewerState(String id, String node, OperationEntry since) {
     OperationEntry monitor = index.only(id, node, entry -> entry.is(Task.MONITOR));
-    return monitor != null && monitor.ended(NOT_RUNNING) && OperationOrder.newer(monitor, since);
-  }
-
-  /**
-   * Returns whether a node's history has a state that is newer than the migration.
-   *
-   * @param atSource whether the node is the source of the migration
-   */
-  private boolean hasNewerState(
-      String id, String node, OperationEntry departure, OperationEntry arrival, boolean atSource) {
-    OperationEntry since = arrival;
-    if (departure != null && (arrival == null || atSource)) {
-      since = departure;
-    }
-    return hasStateChangedSince(id, node, since) || wasFoundStoppedAfter(id, node, since);
+    return hasStateChangedSince(id, node, since)
+        || (monitor != null
+            && monitor.ended(ExitCode.NOT_RUNNING)
+            && OperationOrder.newer(monitor, since));
   }
 
   /** Returns whether the resource has no definite result recorded on a node. */
-  private boolean unknown(String id, String node) {
-    for (OperationEntry entry : index.operations(id, node)) {
-      if (entry.exitCode() != UNKNOWN_RESULT) {
-        return false;
-      }
-    }
-    return true;
+  private boolean isUnknown(String id, String node) {
+    return index.operations(id, node).stream().allMatch(e -> e.exitCode() == ExitCode.UNKNOWN);
   }
 }

@@ -20,10 +20,7 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 
-/**
- * Reads {@code <node_state>} elements into the attributes and state of cluster nodes (ST-1 to
- * ST-9).
- */
+/** Reads the attributes and state of cluster nodes from {@code <node_state>} (ST-1 to ST-9). */
 final class NodeStateReader {
   private final Cluster cluster;
 
@@ -40,10 +37,7 @@ final class NodeStateReader {
     return node != null ? node : cluster.nodes.named(state.get("uname"));
   }
 
-  /**
-   * Reads the state of a cluster node. For a remote-type node, reads only whether it was fenced
-   * (ST-12).
-   */
+  /** Reads a cluster node's state. Of other nodes, reads only whether they were fenced (ST-12). */
   void read(Element state) {
     Node node = nodeOf(cluster, state);
     if (node == null) {
@@ -58,8 +52,8 @@ final class NodeStateReader {
     readTransientAttributes(cluster, node, state);
     applyNodeAttributes(node);
     MembershipTimes times = new MembershipTimes(state, cluster.now);
-    node.member(times.memberSince(), "member".equalsIgnoreCase(state.get("expected")));
-    judge(node, times, state);
+    node.setMembership(times.memberSince(), "member".equalsIgnoreCase(state.get("expected")));
+    deriveState(node, times, state);
     if (!node.online() || node.shuttingDown()) {
       node.baseScore(-Score.INFINITY);
     }
@@ -84,15 +78,14 @@ final class NodeStateReader {
       node.standBy(false);
     }
     if (Booleans.isTrue(node.attribute("maintenance"))) {
-      node.maintain();
+      node.enterMaintenance();
     }
-    String shutdown = node.attribute("shutdown");
-    if (shutdown != null && !shutdown.equals("0")) {
+    if (node.isShutdownRequested()) {
       node.shutDown();
     }
   }
 
-  private void judge(Node node, MembershipTimes times, Element state) {
+  private void deriveState(Node node, MembershipTimes times, Element state) {
     if (cluster.options().fencingEnabled) {
       node.online(node.shuttingDown() ? times.controllerUp() : times.member());
     } else {
@@ -104,17 +97,17 @@ final class NodeStateReader {
     }
     Record situation =
         cluster.options().fencingEnabled
-            ? fenced(node, times, state)
+            ? describe(node, times, state)
             : new UnfencedNodeState(times.member(), times.controllerUp(), node.expectedUp());
     if (!cluster.policies.ask(Phase.OBSERVE, situation, NodeJoining.class).isEmpty()) {
       node.standBy(false);
       node.pending(true);
-      requestPendingRecheck(times);
+      cluster.requestRecheckAt(pendingDeadline(times));
     }
     fenceFor(node, situation);
   }
 
-  private ClusterNodeState fenced(Node node, MembershipTimes times, Element state) {
+  private ClusterNodeState describe(Node node, MembershipTimes times, Element state) {
     String expected = state.get("expected");
     return new ClusterNodeState(
         times.known(),
@@ -123,7 +116,7 @@ final class NodeStateReader {
         state.get("join"),
         expected != null && !expected.equals("down"),
         terminationRequested(node),
-        pendingTooLong(times));
+        cluster.now >= pendingDeadline(times));
   }
 
   private void fenceFor(Node node, Record situation) {
@@ -138,22 +131,10 @@ final class NodeStateReader {
     return Booleans.isTrue(terminate) || Integers.parse(terminate, 0) > 0;
   }
 
-  /**
-   * Returns whether the node has been joining for longer than the configured pending timeout
-   * (ST-7).
-   */
-  private boolean pendingTooLong(MembershipTimes times) {
+  /** Returns when a joining node exceeds the pending timeout, in epoch seconds (ST-7). */
+  private long pendingDeadline(MembershipTimes times) {
     long timeoutSeconds = Durations.toSeconds(cluster.options().nodePendingTimeoutMs);
-    return timeoutSeconds > 0
-        && times.member()
-        && !times.controllerUp()
-        && cluster.now - times.memberSince() >= timeoutSeconds;
-  }
-
-  private void requestPendingRecheck(MembershipTimes times) {
-    long timeoutSeconds = Durations.toSeconds(cluster.options().nodePendingTimeoutMs);
-    if (timeoutSeconds > 0 && times.member() && !times.controllerUp()) {
-      cluster.requestRecheckAt(times.memberSince() + timeoutSeconds);
-    }
+    boolean joining = times.member() && !times.controllerUp();
+    return timeoutSeconds > 0 && joining ? times.memberSince() + timeoutSeconds : Long.MAX_VALUE;
   }
 }

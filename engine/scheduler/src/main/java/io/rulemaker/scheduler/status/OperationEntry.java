@@ -57,9 +57,7 @@ record OperationEntry(
           Task.MIGRATE_TO,
           Task.MIGRATE_FROM);
 
-  /**
-   * Parses an entry in a single pass over its attributes, because there may be a million entries.
-   */
+  /** Parses an entry in one pass over its attributes, because there may be a million entries. */
   static OperationEntry parse(Element xml) {
     String id = null;
     Task task = Task.OTHER;
@@ -74,9 +72,9 @@ record OperationEntry(
         case "id" -> id = value;
         case "operation" -> task = Task.of(value);
         case "interval" -> intervalMs = Math.max(0, Integers.parse(value).orElse(0));
-        case "call-id" -> callId = number(value, -1);
-        case "op-status" -> status = number(value, ABSENT);
-        case "rc-code" -> exitCode = number(value, -1);
+        case "call-id" -> callId = Integers.parse(value, -1);
+        case "op-status" -> status = Integers.parse(value, ABSENT);
+        case "rc-code" -> exitCode = Integers.parse(value, -1);
         case "transition-key" -> expected = TransitionKey.targetRc(value);
         default -> {}
       }
@@ -90,17 +88,6 @@ record OperationEntry(
         ExecutionStatus.ofCode(status),
         exitCode > MAX_EXIT_CODE ? -1 : exitCode,
         expected);
-  }
-
-  /** Parses an integer, with a fast path for one or two digits. */
-  private static int number(String text, int otherwise) {
-    int length = text.length();
-    int first = length == 1 || length == 2 ? text.charAt(0) - '0' : -1;
-    int last = first < 0 ? -1 : text.charAt(length - 1) - '0';
-    if (first < 0 || first > 9 || last < 0 || last > 9) {
-      return Integers.parse(text, otherwise);
-    }
-    return length == 1 ? first : 10 * first + last;
   }
 
   /** Returns whether this entry provides information about a resource's state. */
@@ -117,9 +104,7 @@ record OperationEntry(
     return task == Task.OTHER ? xml.get("operation", "") : task.toString();
   }
 
-  /**
-   * Returns the operation key. For a last-failure entry, this is the key of the failed operation.
-   */
+  /** Returns the operation key; for a last-failure entry, that of the failed operation. */
   String key() {
     return xml.get("operation_key", id);
   }
@@ -142,10 +127,7 @@ record OperationEntry(
     return intervalMs == 0 && is(Task.MONITOR);
   }
 
-  /**
-   * Returns whether this entry is equivalent to {@link #IDLE_PROBE} with respect to the resource's
-   * state.
-   */
+  /** Returns whether this entry has the same effect as {@link #IDLE_PROBE}. */
   boolean isIdleProbe() {
     return isStateRevealing()
         && probe()
@@ -154,7 +136,6 @@ record OperationEntry(
         && !lastFailure();
   }
 
-  /** Returns whether this is the entry that records the last failure. */
   boolean lastFailure() {
     return id.endsWith("_last_failure_0");
   }

@@ -4,7 +4,6 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.StableMergeSort;
 import io.rulemaker.cib.value.TransitionKey;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -12,15 +11,11 @@ import java.util.List;
  * transition numbers. This is not a total order, so it needs a sort that tolerates inconsistent
  * comparisons.
  */
-final class OperationOrder implements Comparator<OperationEntry> {
-  static final OperationOrder INSTANCE = new OperationOrder();
+final class OperationOrder {
 
   private OperationOrder() {}
 
-  /**
-   * Returns the operations of a resource history, oldest first. Equal entries are in reverse CIB
-   * order (ST-24).
-   */
+  /** Returns a history's operations, oldest first; equal ones in reverse CIB order (ST-24). */
   static List<OperationEntry> sorted(Element lrmResource) {
     List<Element> children = lrmResource.children();
     List<OperationEntry> entries = new ArrayList<>(children.size());
@@ -29,20 +24,16 @@ final class OperationOrder implements Comparator<OperationEntry> {
         entries.add(OperationEntry.parse(children.get(i)));
       }
     }
-    StableMergeSort.sort(entries, INSTANCE);
+    StableMergeSort.sort(entries, OperationOrder::compare);
     return entries;
   }
 
-  /** Returns whether the first entry is newer than the second. */
   static boolean newer(OperationEntry first, OperationEntry second) {
-    return INSTANCE.compare(first, second) > 0;
+    return compare(first, second) > 0;
   }
 
-  /**
-   * Returns a negative number if the first entry is older, and a positive number if it is newer.
-   */
-  @Override
-  public int compare(OperationEntry a, OperationEntry b) {
+  /** Returns a negative number if the first entry is older, and a positive one if it is newer. */
+  static int compare(OperationEntry a, OperationEntry b) {
     boolean sameNode = sameNode(a, b);
     if (sameNode && a.id() != null && a.id().equals(b.id())) {
       return 0;
@@ -52,16 +43,13 @@ final class OperationOrder implements Comparator<OperationEntry> {
     if (x == -1 && y == -1) {
       return 0;
     }
-    if (sameNode && x >= 0 && x < y) {
-      return -1;
+    if (x < 0 || y < 0) {
+      return comparePending(a, b);
     }
-    if (sameNode && y >= 0 && x > y) {
-      return 1;
+    if (sameNode && x != y) {
+      return Integer.compare(x, y);
     }
-    if (x >= 0 && y >= 0) {
-      return compareTimes(a.changedAt(), b.changedAt());
-    }
-    return comparePending(a, b);
+    return a.changedAt() < 0 || b.changedAt() < 0 ? 0 : Long.compare(a.changedAt(), b.changedAt());
   }
 
   private static boolean sameNode(OperationEntry a, OperationEntry b) {
@@ -70,17 +58,7 @@ final class OperationOrder implements Comparator<OperationEntry> {
     return nodeA == null ? nodeB == null : nodeA.equalsIgnoreCase(nodeB);
   }
 
-  private static int compareTimes(long x, long y) {
-    if (x >= 0 && x < y) {
-      return -1;
-    }
-    return y >= 0 && x > y ? 1 : 0;
-  }
-
-  /**
-   * Compares two entries by the transitions that requested them, because one is pending and has no
-   * call id yet.
-   */
+  /** Compares by the requesting transitions, because a pending entry has no call id yet. */
   private static int comparePending(OperationEntry a, OperationEntry b) {
     TransitionKey keyA = TransitionKey.fromTransitionMagic(a.xml().get("transition-magic"));
     TransitionKey keyB = TransitionKey.fromTransitionMagic(b.xml().get("transition-magic"));

@@ -14,7 +14,7 @@ import io.rulemaker.cib.value.ExecutionStatus;
 record OperationOutcome(
     OperationEntry entry, ExecutionStatus status, int exitCode, boolean masked) {
   /** Returns a copy that treats the operation as successful. */
-  OperationOutcome isExpectedResult() {
+  OperationOutcome asSuccess() {
     return new OperationOutcome(entry, ExecutionStatus.DONE, entry.expected(), masked);
   }
 }

@@ -1,6 +1,5 @@
 package io.rulemaker.scheduler.status;
 
-import io.rulemaker.cib.value.Score;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.NodeScores;
 import io.rulemaker.scheduler.model.Role;
@@ -8,30 +7,27 @@ import io.rulemaker.scheduler.model.Role;
 /** Replays the operations of a history in order (ST-26). */
 final class OperationReplay {
   private final Cluster cluster;
-  private final FailedOperations failed;
   private final FailureExpiry expiry;
   private final ResultClassifier classifier;
   private final SuccessfulOperationHandler successes;
   private final FailedOperationHandler failures;
 
-  OperationReplay(Cluster cluster, Activation activation) {
+  OperationReplay(Cluster cluster) {
     this.cluster = cluster;
-    MigrationHistory migrations = new MigrationHistory(cluster, activation);
-    this.failed = new FailedOperations(cluster);
+    MigrationHistory migrations = new MigrationHistory(cluster);
     this.expiry = new FailureExpiry(cluster);
-    this.classifier = new ResultClassifier(cluster, failed);
+    this.classifier = new ResultClassifier(cluster);
     this.successes = new SuccessfulOperationHandler(cluster, migrations);
-    this.failures = new FailedOperationHandler(cluster, failed, successes, migrations);
+    this.failures = new FailedOperationHandler(cluster, successes, migrations);
   }
 
-  /** Applies one operation. */
   void apply(ResourceHistory history, OperationEntry entry) {
     if (!entry.isStateRevealing()) {
       return;
     }
     boolean expired = expiry.check(history, entry) && !isConclusiveProbe(entry);
     OperationOutcome outcome = classifier.classify(history, entry, expired);
-    if (expired && ends(history, outcome)) {
+    if (expired && handleExpired(history, outcome)) {
       return;
     }
     if (outcome.masked()) {
@@ -57,7 +53,7 @@ final class OperationReplay {
   }
 
   /** Handles an expired result and returns whether it needs no further processing (ST-47). */
-  private boolean ends(ResourceHistory history, OperationOutcome outcome) {
+  private boolean handleExpired(ResourceHistory history, OperationOutcome outcome) {
     OperationEntry entry = outcome.entry();
     if (outcome.masked() && entry.exitCode() != entry.expected()) {
       if (!history.active()) {
@@ -71,20 +67,17 @@ final class OperationReplay {
     if (!entry.recurring()) {
       return true;
     }
-    if (history.node.online() && !history.node.unclean()) {
+    if (history.node.isOnlineAndClean()) {
       history.resource.seen.addExpiredResult(entry.xml());
       return true;
     }
     return false;
   }
 
-  /**
-   * Handles a failed probe that only indicates that the resource cannot run on the node (ST-28).
-   */
+  /** Handles a failed probe that only shows that the resource cannot run on the node (ST-28). */
   private void handleMaskedProbe(ResourceHistory history, OperationEntry entry) {
     history.setRole(Role.STOPPED);
-    failed.list(entry, history.node);
-    NodeScores.add(
-        cluster, history.banTarget(), history.node, -Score.INFINITY, "masked-probe-failure");
+    cluster.addFailedOperation(entry.key(), history.node, entry.xml());
+    NodeScores.ban(cluster, history.banTarget(), history.node, "masked-probe-failure");
   }
 }

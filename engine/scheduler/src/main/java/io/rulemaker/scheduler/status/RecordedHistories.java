@@ -29,10 +29,7 @@ public final class RecordedHistories {
   private Map<Element, HistoryTable> current = new IdentityHashMap<>();
   private Map<Element, HistoryTable> former = Map.of();
 
-  /**
-   * Returns the histories for a scheduler run: the session's cache if there is one, otherwise a new
-   * instance.
-   */
+  /** Returns the session's cache if there is one, and otherwise a new one for this run. */
   static RecordedHistories of(Cluster cluster) {
     return cluster.part(RecordedHistories.class, c -> new RecordedHistories());
   }
@@ -60,7 +57,7 @@ public final class RecordedHistories {
     if (known == null) {
       HistoryTable before = former.get(list);
       known =
-          before != null && before.holds(list)
+          before != null && before.isCurrent(list)
               ? before
               : new HistoryTable(list, before, names, agents);
       current.put(list, known);

@@ -3,9 +3,9 @@ package io.rulemaker.scheduler.status;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
-import io.rulemaker.scheduler.model.Resource;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,29 +17,23 @@ import java.util.Map;
  * and have an unchanged agent.
  */
 final class RecordedNames {
+  private static final int UNKNOWN = -1;
+  private static final int AMBIGUOUS = -2;
+
   private final RecordedHistories recorded;
   private final Map<String, List<Primitive>> byName = new HashMap<>();
   private final Map<String, List<Primitive>> removedByName = new HashMap<>();
   private final Map<String, List<Primitive>> activeByName = new HashMap<>();
 
-  /**
-   * Indexed by interned name: the resource with that name, if it is the only one and is not
-   * removed.
-   */
-  private Primitive[] only = {};
+  /** By interned name: the interned agent of the only such resource, AMBIGUOUS or UNKNOWN. */
+  private int[] agentOfOnlyMatch = {};
 
-  private int[] uniqueMatchAgents = {};
-  private boolean[] known = {};
-
-  /** Indexed by interned name: whether a resource with that name is active on the current node. */
-  private boolean[] activeHere = {};
+  /** The interned names of the resources that are active on the current node. */
+  private final BitSet activeHere = new BitSet();
 
   RecordedNames(Cluster cluster, RecordedHistories recorded) {
     this.recorded = recorded;
-    List<Primitive> all = new ArrayList<>();
-    for (Resource resource : cluster.resources) {
-      all.addAll(resource.primitives());
-    }
+    List<Primitive> all = cluster.primitives();
     for (int i = all.size() - 1; i >= 0; i--) {
       register(byName, all.get(i));
       if (all.get(i).seen.removed()) {
@@ -59,17 +53,11 @@ final class RecordedNames {
   /** Sets the node whose entries are processed next. */
   void enter(Node node) {
     activeByName.clear();
-    Arrays.fill(activeHere, false);
+    activeHere.clear();
     for (Primitive primitive : node.active) {
       register(activeByName, primitive);
     }
-    for (String name : activeByName.keySet()) {
-      int number = recorded.internName(name);
-      if (number >= activeHere.length) {
-        activeHere = Arrays.copyOf(activeHere, Math.max(number + 1, 2 * activeHere.length));
-      }
-      activeHere[number] = true;
-    }
+    activeByName.keySet().forEach(name -> activeHere.set(recorded.internName(name)));
   }
 
   /**
@@ -79,37 +67,22 @@ final class RecordedNames {
    * @param name the interned number of the history id
    * @param agent the interned number of the recorded agent
    */
-  boolean settled(int name, int agent) {
-    if (name >= known.length || !known[name]) {
-      findUniqueMatch(name);
+  boolean canSkip(int name, int agent) {
+    int length = agentOfOnlyMatch.length;
+    if (name >= length) {
+      agentOfOnlyMatch = Arrays.copyOf(agentOfOnlyMatch, 2 * name + 1);
+      Arrays.fill(agentOfOnlyMatch, length, agentOfOnlyMatch.length, UNKNOWN);
     }
-    return only[name] != null
-        && uniqueMatchAgents[name] == agent
-        && !(name < activeHere.length && activeHere[name]);
+    if (agentOfOnlyMatch[name] == UNKNOWN) {
+      List<Primitive> all = byName.getOrDefault(recorded.name(name), List.of());
+      boolean single = all.size() == 1 && !all.get(0).seen.removed();
+      agentOfOnlyMatch[name] = single ? recorded.number(all.get(0).config.agent()) : AMBIGUOUS;
+    }
+    return agentOfOnlyMatch[name] == agent && !activeHere.get(name);
   }
 
-  private void findUniqueMatch(int name) {
-    if (name >= known.length) {
-      int length = Math.max(name + 1, 2 * known.length);
-      only = Arrays.copyOf(only, length);
-      uniqueMatchAgents = Arrays.copyOf(uniqueMatchAgents, length);
-      known = Arrays.copyOf(known, length);
-    }
-    known[name] = true;
-    List<Primitive> all = byName.getOrDefault(recorded.name(name), List.of());
-    if (all.size() == 1 && !all.get(0).seen.removed()) {
-      only[name] = all.get(0);
-      uniqueMatchAgents[name] = recorded.number(all.get(0).config.agent());
-    }
-  }
-
-  /**
-   * Returns the resources that an entry on the current node may affect.
-   *
-   * @param name the interned number of the history id
-   * @param agent the interned number of the recorded agent
-   */
-  List<Primitive> concerned(int name, int agent) {
+  /** Returns the resources that an entry may affect; the parameters are as for {@link #canSkip}. */
+  List<Primitive> affected(int name, int agent) {
     String id = recorded.name(name);
     List<Primitive> all = byName.getOrDefault(id, List.of());
     if (all.size() < 2) {

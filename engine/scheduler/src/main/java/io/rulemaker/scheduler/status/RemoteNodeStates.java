@@ -19,11 +19,8 @@ final class RemoteNodeStates {
     this.cluster = cluster;
   }
 
-  /**
-   * Derives the node's state from the state of its connection and that connection's launcher
-   * (ST-13, BR-31, F-9).
-   */
-  void judge(Node node) {
+  /** Derives a node's state from its connection and launcher (ST-13, BR-31, F-9). */
+  void deriveState(Node node) {
     Primitive connection = node.connection();
     node.online(connection != null && connection.role() == Role.STARTED);
     if (connection == null) {
@@ -54,7 +51,7 @@ final class RemoteNodeStates {
 
   /** Reads the node's recorded state. Called before its history is read (ST-14). */
   void read(Node node, Element state) {
-    judge(node);
+    deriveState(node);
     node.recordMaintenance(
         Booleans.isTrue(state.get("node_in_maintenance"))
             || Integers.parse(state.get("node_in_maintenance"), 0) > 0);
@@ -66,12 +63,8 @@ final class RemoteNodeStates {
     NodeStateReader.readTransientAttributes(cluster, node, state);
     NodeReader.addSiteName(cluster, node);
     NodeStateReader.applyNodeAttributes(node);
-    if (connectionUnmanaged(node)) {
-      node.maintain();
+    if (node.connection() != null && !node.connection().isManaged()) {
+      node.enterMaintenance();
     }
-  }
-
-  private static boolean connectionUnmanaged(Node node) {
-    return node.connection() != null && !node.connection().isManaged();
   }
 }

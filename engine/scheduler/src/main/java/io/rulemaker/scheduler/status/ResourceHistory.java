@@ -1,6 +1,5 @@
 package io.rulemaker.scheduler.status;
 
-import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.OnFail;
 import io.rulemaker.scheduler.model.Primitive;
@@ -43,9 +42,7 @@ final class ResourceHistory {
 
   /** Returns the lowest role that the resource can have while active. */
   Role activeRole() {
-    return resource.top() instanceof Clone clone && clone.config.promotable()
-        ? Role.UNPROMOTED
-        : Role.STARTED;
+    return resource.isInPromotableClone() ? Role.UNPROMOTED : Role.STARTED;
   }
 
   /** Returns whether the resource is active according to the entries read so far. */
@@ -54,7 +51,7 @@ final class ResourceHistory {
   }
 
   /** Escalates the reaction to at least the given severity. */
-  void demand(OnFail response) {
+  void escalate(OnFail response) {
     if (response.compareTo(reaction) > 0) {
       reaction = response;
     }
@@ -63,13 +60,10 @@ final class ResourceHistory {
   /** Discards the earlier failures in this history. */
   void discardFailures() {
     reaction = OnFail.IGNORE;
-    resource.placement.become(Role.UNKNOWN);
+    resource.placement.setNextRole(Role.UNKNOWN);
   }
 
-  /**
-   * Returns the resource that a ban applies to. For an anonymous clone, it applies to all instances
-   * (ST-31).
-   */
+  /** Returns the resource to ban: the whole clone if its instances are anonymous (ST-31). */
   Resource banTarget() {
     return resource.isUnique() ? resource : resource.top();
   }

@@ -2,7 +2,6 @@ package io.rulemaker.scheduler.status;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.InstanceIds;
-import io.rulemaker.cib.value.Score;
 import io.rulemaker.scheduler.config.LauncherLinker;
 import io.rulemaker.scheduler.config.ResourceReader;
 import io.rulemaker.scheduler.model.Bundle;
@@ -15,7 +14,7 @@ import io.rulemaker.scheduler.model.Resource;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Maps history entries to resources (02 §7, CL-6 to CL-8, BR-10). */
+/** Maps history entries to resources (chapter 02 §7, CL-6 to CL-8, BR-10). */
 final class ResourceMapping {
   private final Cluster cluster;
   private final InstanceChooser instances;
@@ -49,9 +48,7 @@ final class ResourceMapping {
     return found;
   }
 
-  /**
-   * Finds a resource by id or history name. Configured resources take precedence over removed ones.
-   */
+  /** Finds a resource by id or history name, preferring configured to removed ones. */
   private Resource search(String historyId) {
     Resource exact = cluster.resource(historyId);
     if (exact != null && !exact.seen.removed()) {
@@ -87,9 +84,9 @@ final class ResourceMapping {
       linkNode(resource);
     }
     if (cluster.options().stopRemovedResources) {
-      NodeScores.add(cluster, resource, null, -Score.INFINITY, "__removed_do_not_run__");
+      NodeScores.ban(cluster, resource, null, "__removed_do_not_run__");
     } else {
-      resource.seen.leaveAlone();
+      resource.seen.markUnmanaged();
     }
     return resource;
   }

@@ -14,23 +14,17 @@ import io.rulemaker.scheduler.model.Role;
 import io.rulemaker.scheduler.request.Actions;
 import io.rulemaker.scheduler.request.FenceRequests;
 
-/** Derives a resource's state from the final role and failure reaction of a history (02 §10). */
+/**
+ * Derives a resource's state from the final role and failure reaction of a history (chapter 02
+ * §10).
+ */
 final class ResourceState {
   private final Cluster cluster;
-  private final Activation activation;
   private final FailureReactions reactions;
 
-  ResourceState(Cluster cluster, Activation activation) {
+  ResourceState(Cluster cluster, FailureReactions reactions) {
     this.cluster = cluster;
-    this.activation = activation;
-    this.reactions = new FailureReactions(cluster);
-  }
-
-  /**
-   * Stops the containers whose connections failed. Called after all histories have been read (S4).
-   */
-  void stopContainers() {
-    reactions.stopContainers();
+    this.reactions = reactions;
   }
 
   /** Applies the final result of one resource's history on one node. */
@@ -47,7 +41,7 @@ final class ResourceState {
     // Resources on an unclean node are stopped by fencing the node, not by their own recovery.
     reactions.apply(history, node.unclean() ? OnFail.IGNORE : history.reaction);
     if (active) {
-      activation.activate(resource, node, history.reaction != OnFail.IGNORE);
+      Activation.activate(cluster, resource, node, history.reaction != OnFail.IGNORE);
     } else {
       markInactive(resource, node);
     }

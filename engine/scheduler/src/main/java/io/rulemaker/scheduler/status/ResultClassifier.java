@@ -1,6 +1,7 @@
 package io.rulemaker.scheduler.status;
 
 import io.rulemaker.cib.value.ExecutionStatus;
+import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
@@ -13,35 +14,22 @@ import io.rulemaker.scheduler.request.FenceRequests;
  * running" is a normal result for a probe but a failure for a recurring monitor.
  */
 final class ResultClassifier {
-  private static final int OK = 0;
-  private static final int INVALID_PARAMETERS = 2;
-  private static final int NOT_IMPLEMENTED = 3;
-  private static final int NOT_PERMITTED = 4;
-  private static final int NOT_INSTALLED = 5;
-  private static final int NOT_CONFIGURED = 6;
-  private static final int NOT_RUNNING = 7;
-  private static final int PROMOTED = 8;
-  private static final int FAILED_PROMOTED = 9;
-  private static final int DEGRADED = 190;
-  private static final int DEGRADED_PROMOTED = 191;
 
   private final Cluster cluster;
-  private final FailedOperations failed;
 
-  ResultClassifier(Cluster cluster, FailedOperations failed) {
+  ResultClassifier(Cluster cluster) {
     this.cluster = cluster;
-    this.failed = failed;
   }
 
   /** Classifies an operation and updates the history state according to its result. */
   OperationOutcome classify(ResourceHistory history, OperationEntry entry, boolean expired) {
     int exitCode = normalizeDegradedCode(entry.exitCode());
     if (exitCode != entry.exitCode() && !expired && !hasNodeLeft(history.node)) {
-      failed.list(entry, history.node);
+      cluster.addFailedOperation(entry.key(), history.node, entry.xml());
     }
     boolean masked = isMaskable(history.resource, entry);
     if (masked) {
-      exitCode = NOT_RUNNING;
+      exitCode = ExitCode.NOT_RUNNING;
     }
     ExecutionStatus executed = masked ? ExecutionStatus.DONE : entry.status();
     ExecutionStatus status =
@@ -51,7 +39,7 @@ final class ResultClassifier {
           default -> executed;
         };
     if (executed == ExecutionStatus.DONE || executed == ExecutionStatus.ERROR) {
-      note(history, entry, exitCode, status, expired);
+      updateState(history, entry, exitCode, status, expired);
     }
     return new OperationOutcome(entry, status, exitCode, masked);
   }
@@ -60,13 +48,15 @@ final class ResultClassifier {
   private static ExecutionStatus result(int exitCode, OperationEntry entry, boolean managed) {
     boolean expected = exitCode == entry.expected();
     return switch (exitCode) {
-      case OK -> doneIf(expected || (entry.probe() && entry.expected() == NOT_RUNNING));
-      case NOT_RUNNING -> doneIf(expected || entry.probe() || !managed);
-      case PROMOTED -> doneIf(expected || entry.probe());
-      case NOT_CONFIGURED -> ExecutionStatus.FATAL_ERROR;
-      case NOT_IMPLEMENTED ->
+      case ExitCode.OK ->
+          doneIf(expected || (entry.probe() && entry.expected() == ExitCode.NOT_RUNNING));
+      case ExitCode.NOT_RUNNING -> doneIf(expected || entry.probe() || !managed);
+      case ExitCode.PROMOTED -> doneIf(expected || entry.probe());
+      case ExitCode.NOT_CONFIGURED -> ExecutionStatus.FATAL_ERROR;
+      case ExitCode.NOT_IMPLEMENTED ->
           entry.recurring() ? ExecutionStatus.NOT_SUPPORTED : ExecutionStatus.HARD_ERROR;
-      case INVALID_PARAMETERS, NOT_PERMITTED, NOT_INSTALLED -> ExecutionStatus.HARD_ERROR;
+      case ExitCode.INVALID_PARAMETER, ExitCode.NO_PERMISSION, ExitCode.NOT_INSTALLED ->
+          ExecutionStatus.HARD_ERROR;
       default -> ExecutionStatus.ERROR;
     };
   }
@@ -76,18 +66,17 @@ final class ResultClassifier {
   }
 
   /** Updates the resource's state according to the exit code (ST-27, step 5; ST-29). */
-  private void note(
+  private void updateState(
       ResourceHistory history,
       OperationEntry entry,
       int exitCode,
       ExecutionStatus status,
       boolean expired) {
-    if (exitCode == NOT_RUNNING && status == ExecutionStatus.DONE) {
+    if (exitCode == ExitCode.NOT_RUNNING && status == ExecutionStatus.DONE) {
       history.setRole(Role.STOPPED);
       history.discardFailures();
-    } else if (exitCode == PROMOTED && (!expired || exitCode == entry.expected())) {
-      history.setRole(Role.PROMOTED);
-    } else if (exitCode == FAILED_PROMOTED && !expired) {
+    } else if ((exitCode == ExitCode.PROMOTED && (!expired || exitCode == entry.expected()))
+        || (exitCode == ExitCode.FAILED_PROMOTED && !expired)) {
       history.setRole(Role.PROMOTED);
     } else if (status == ExecutionStatus.HARD_ERROR
         && !expired
@@ -100,8 +89,8 @@ final class ResultClassifier {
   /** Maps a degraded exit code to its healthy equivalent. */
   private static int normalizeDegradedCode(int exitCode) {
     return switch (exitCode) {
-      case DEGRADED -> OK;
-      case DEGRADED_PROMOTED -> PROMOTED;
+      case ExitCode.DEGRADED -> ExitCode.OK;
+      case ExitCode.DEGRADED_PROMOTED -> ExitCode.PROMOTED;
       default -> exitCode;
     };
   }
@@ -116,8 +105,8 @@ final class ResultClassifier {
    */
   private static boolean isMaskable(Primitive resource, OperationEntry entry) {
     return entry.probe()
-        && (entry.exitCode() == INVALID_PARAMETERS
-            || entry.exitCode() == NOT_INSTALLED
+        && (entry.exitCode() == ExitCode.INVALID_PARAMETER
+            || entry.exitCode() == ExitCode.NOT_INSTALLED
             || entry.status() == ExecutionStatus.NOT_INSTALLED)
         && resource.enclosingBundle() == null;
   }

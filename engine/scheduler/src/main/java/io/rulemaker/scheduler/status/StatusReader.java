@@ -1,14 +1,12 @@
 package io.rulemaker.scheduler.status;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.scheduler.model.Cluster;
-import java.util.ArrayList;
+import io.rulemaker.scheduler.model.Ticket;
 import java.util.List;
 
-/**
- * Phase P9: reads {@code /cib/status} into a cluster whose configuration has been read (chapter
- * 02).
- */
+/** Reads {@code /cib/status} after the configuration has been read (chapter 02, phase P9). */
 public final class StatusReader {
   private StatusReader() {}
 
@@ -20,16 +18,24 @@ public final class StatusReader {
 
   /** Reads tickets and node states first, then the histories, which depend on them. */
   public static void read(Cluster cluster) {
+    Element status = cluster.document.section("status");
     NodeStateReader nodes = new NodeStateReader(cluster);
-    List<Element> nodeStates = new ArrayList<>();
-    for (Element child : StatusSection.of(cluster).children()) {
+    for (Element child : status == null ? List.<Element>of() : status.children()) {
       if (child.is("tickets")) {
-        TicketReader.read(cluster, child);
+        child.children("ticket_state").forEach(state -> readTicket(cluster, state));
       } else if (child.is("node_state")) {
         nodes.read(child);
-        nodeStates.add(child);
       }
     }
-    new HistoryReader(cluster).readAll(nodeStates);
+    new HistoryReader(cluster).readAll(cluster.nodeStates());
+  }
+
+  /** Reads the state of a ticket (ST-57, T-1). */
+  private static void readTicket(Cluster cluster, Element state) {
+    if (!state.get("id", "").isEmpty()) {
+      boolean granted = Booleans.isTrue(state.get("granted"));
+      boolean standby = Booleans.isTrue(state.get("standby"));
+      cluster.tickets.put(state.id(), new Ticket(state.id(), granted, standby));
+    }
   }
 }

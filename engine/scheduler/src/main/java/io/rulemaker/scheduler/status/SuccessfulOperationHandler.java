@@ -1,5 +1,6 @@
 package io.rulemaker.scheduler.status;
 
+import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
@@ -9,8 +10,6 @@ import io.rulemaker.scheduler.request.ActionFactory;
 
 /** Applies the effects of successful and pending operations to a resource (ST-33 to ST-36). */
 final class SuccessfulOperationHandler {
-  private static final int NOT_INSTALLED = 5;
-  private static final int NOT_RUNNING = 7;
 
   private final Cluster cluster;
   private final MigrationHistory migrations;
@@ -23,18 +22,18 @@ final class SuccessfulOperationHandler {
   /** Applies an operation that counts as successful (ST-33). */
   void apply(ResourceHistory history, OperationOutcome outcome) {
     OperationEntry entry = outcome.entry();
-    boolean cures = true;
-    if (outcome.masked() || outcome.exitCode() == NOT_INSTALLED) {
+    boolean clearsFailure = true;
+    if (outcome.masked() || outcome.exitCode() == ExitCode.NOT_INSTALLED) {
       history.setRole(Role.STOPPED);
-      cures = false;
-    } else if (outcome.exitCode() != NOT_RUNNING) {
+      clearsFailure = false;
+    } else if (outcome.exitCode() != ExitCode.NOT_RUNNING) {
       switch (entry.task()) {
         case START, MIGRATE_FROM -> history.setRole(Role.STARTED);
         case STOP -> history.setRole(Role.STOPPED);
         case PROMOTE -> history.setRole(Role.PROMOTED);
         case DEMOTE -> {
           history.setRole(Role.UNPROMOTED);
-          cures = history.reaction == OnFail.DEMOTE;
+          clearsFailure = history.reaction == OnFail.DEMOTE;
         }
         case MIGRATE_TO -> {
           // The resulting state depends on the target node's history.
@@ -43,11 +42,11 @@ final class SuccessfulOperationHandler {
         }
         default -> {
           history.raiseToActive();
-          cures = entry.is(Task.MONITOR) && repeatsFailure(history, entry);
+          clearsFailure = entry.is(Task.MONITOR) && repeatsFailure(history, entry);
         }
       }
     }
-    if (cures && isClearedBySuccess(history)) {
+    if (clearsFailure && isClearedBySuccess(history)) {
       history.discardFailures();
     }
   }
@@ -56,10 +55,7 @@ final class SuccessfulOperationHandler {
     return history.lastFailure != null && history.lastFailure.key().equals(entry.key());
   }
 
-  /**
-   * Returns whether a later success clears the failure reaction. Some reactions, such as a ban,
-   * remain in effect (ST-35).
-   */
+  /** Returns whether a later success clears the reaction; a ban, for example, stays (ST-35). */
   private static boolean isClearedBySuccess(ResourceHistory history) {
     return switch (history.reaction) {
       case IGNORE, DEMOTE, RESTART, RESTART_CONTAINER, BLOCK -> true;
@@ -75,7 +71,7 @@ final class SuccessfulOperationHandler {
     }
     switch (entry.task()) {
       case START -> {
-        history.resource.seen.expectStart();
+        history.resource.seen.markStartPending();
         history.setRole(history.activeRole());
       }
       case PROMOTE -> history.setRole(Role.PROMOTED);
@@ -96,10 +92,7 @@ final class SuccessfulOperationHandler {
         && failure.changedAt() >= entry.changedAt();
   }
 
-  /**
-   * Stops the resource on the migration target if the source was lost mid-migration, because it may
-   * be partially active there.
-   */
+  /** If the source of a migration is lost, the resource may be partially active on the target. */
   private void stopAtTarget(ResourceHistory history, OperationEntry entry) {
     Node target = cluster.nodes.named(entry.xml().get("migrate_target"));
     if (history.node.unclean() && target != null) {

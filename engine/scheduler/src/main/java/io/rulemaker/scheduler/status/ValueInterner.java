@@ -12,17 +12,14 @@ final class ValueInterner<T> {
 
   /** Returns the number of a value, assigning a new one if necessary. */
   int of(T value) {
-    Integer known = numbers.get(value);
-    if (known != null) {
-      return known;
-    }
-    int number = values.size();
-    numbers.put(value, number);
-    values.add(value);
-    return number;
+    return numbers.computeIfAbsent(
+        value,
+        absent -> {
+          values.add(value);
+          return values.size() - 1;
+        });
   }
 
-  /** Returns the value with the given number. */
   T value(int number) {
     return values.get(number);
   }

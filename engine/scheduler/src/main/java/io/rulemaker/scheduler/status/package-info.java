@@ -1,4 +1,2 @@
-/**
- * Reads the CIB status section into node states, roles, failures and initial actions (chapter 02).
- */
+/** Reads node states, roles and failures from the status section of a CIB (chapter 02). */
 package io.rulemaker.scheduler.status;

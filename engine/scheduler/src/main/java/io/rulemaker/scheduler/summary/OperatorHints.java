@@ -4,7 +4,6 @@ import io.rulemaker.scheduler.fence.FenceDeviceCoverage;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
-import io.rulemaker.scheduler.model.Resource;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -29,38 +28,29 @@ public final class OperatorHints {
         node.active.forEach(resource -> addBlockerHint(node, resource, hints));
       }
     }
-    for (Resource top : cluster.resources) {
-      top.primitives().forEach(resource -> addMultipleActiveHint(resource, hints));
-    }
+    cluster.primitives().forEach(resource -> addMultipleActiveHint(resource, hints));
     return hints;
   }
 
   private static void addBlockerHint(Node node, Primitive resource, List<String> hints) {
     if (resource.isBlocked() || !resource.isManaged()) {
+      String state = resource.isManaged() ? "blocked" : "unmanaged";
       hints.add(
-          "Shutdown of "
-              + node.name
-              + " is waiting for "
-              + resource.id
-              + ", which is "
-              + (resource.isManaged() ? "blocked" : "unmanaged")
-              + ": stop it manually, then run 'rulemaker resource cleanup "
-              + resource.id
-              + " "
-              + node.name
-              + "'");
+          "Shutdown of %s is waiting for %s, which is %s: ".formatted(node, resource, state)
+              + "stop it manually, then run 'rulemaker resource cleanup %s %s'"
+                  .formatted(resource, node));
     }
   }
 
   private static void addMultipleActiveHint(Primitive resource, List<String> hints) {
     boolean migrates =
         resource.migrationTarget() != null || !resource.seen.danglingSources.isEmpty();
-    // Leftover instances of a deleted clone do not count as multiple active.
+    // Leftover instances of a deleted clone do not count as multiple active, nor does a
+    // fence device: the leader uses it before its previous host is fenced.
     if (resource.seen.activeOn.size() < 2
         || resource.seen.removed()
         || migrates
-        || resource.config
-            .fenceDevice() // the leader uses the device before its previous host is fenced
+        || resource.config.fenceDevice()
         || resource.config.remoteConnection()) {
       return;
     }

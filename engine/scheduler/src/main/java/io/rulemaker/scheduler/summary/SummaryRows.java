@@ -2,27 +2,20 @@ package io.rulemaker.scheduler.summary;
 
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.scheduler.model.Action;
-import io.rulemaker.scheduler.model.CurrentNode;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Role;
 import io.rulemaker.scheduler.request.Actions;
 import java.util.function.Consumer;
 
-/**
- * Builds the transition summary rows for one primitive (SO-24), labeling the net effect of its
- * actions.
- */
+/** Builds the summary rows that describe the net effect of a primitive's actions (SO-24). */
 final class SummaryRows {
   private final Primitive resource;
   private final Consumer<TransitionSummary.Row> into;
   private final Node current;
   private final Node assigned;
 
-  /**
-   * The current role. A resource that is active on a node counts as started even if it is recorded
-   * as stopped.
-   */
+  /** The current role; Started if the resource is recorded as stopped but active on a node. */
   private final Role role;
 
   private Action start;
@@ -33,7 +26,7 @@ final class SummaryRows {
   private SummaryRows(Primitive resource, Consumer<TransitionSummary.Row> into) {
     this.resource = resource;
     this.into = into;
-    this.current = CurrentNode.of(resource);
+    this.current = resource.currentNode();
     this.assigned = resource.placement.assigned();
     this.role = current != null && resource.role() == Role.STOPPED ? Role.STARTED : resource.role();
   }
@@ -66,10 +59,7 @@ final class SummaryRows {
     demote = Actions.oldest(resource, Task.DEMOTE, assigned);
   }
 
-  /**
-   * Handles a resource whose role is unchanged (first table of SO-24). The first matching case is
-   * shown.
-   */
+  /** Shows the first matching case of the first table of SO-24. */
   private void handleUnchangedRole() {
     Action migration = Actions.oldest(resource, Task.MIGRATE_FROM, assigned);
     if (migration != null && migration.runnable() && current != null) {
@@ -91,10 +81,7 @@ final class SummaryRows {
     }
   }
 
-  /**
-   * Handles a resource whose role changes (second table of SO-24). The first matching case is
-   * shown.
-   */
+  /** Shows the first matching case of the second table of SO-24. */
   private void handleRoleChange() {
     Role next = resource.nextRole();
     if (stop != null && (next == Role.STOPPED || (start != null && !start.runnable()))) {

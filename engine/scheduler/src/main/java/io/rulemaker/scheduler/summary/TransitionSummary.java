@@ -19,7 +19,6 @@ import java.util.function.Consumer;
  * @param rows the resources that change, in assignment order (SO-23)
  */
 public record TransitionSummary(List<Fencing> fencings, List<Row> rows) {
-  private static final int KIND_WIDTH = 8;
   private static final int INITIAL_WIDTH = 5;
 
   /**
@@ -128,8 +127,10 @@ public record TransitionSummary(List<Fencing> fencings, List<Row> rows) {
     }
     List<String> lines = new ArrayList<>();
     fencings.forEach(fencing -> lines.add(fencing.toString()));
+    String format = "%-8s   %-" + idWidth + "s   ( %" + detailsWidth + "s )";
     for (Row row : rows) {
-      lines.add(text(row, idWidth, detailsWidth));
+      String line = format.formatted(row.kind(), row.resource().id, row.details());
+      lines.add(row.why().isEmpty() ? line : line + "  " + row.why());
     }
     return lines;
   }
@@ -139,40 +140,13 @@ public record TransitionSummary(List<Fencing> fencings, List<Row> rows) {
       SummaryRows.collect(primitive, into);
     } else if (resource instanceof Bundle bundle) {
       for (Bundle.Replica replica : bundle.replicas) {
-        collectIfPresent(replica.address(), into);
-        collectIfPresent(replica.container(), into);
-        collectIfPresent(replica.connection(), into);
-        collectIfPresent(replica.instance(), into);
+        replica.parts().forEach(part -> collect(part, into));
+        if (replica.instance() != null) {
+          collect(replica.instance(), into);
+        }
       }
     } else {
-      for (Resource child : resource.children()) {
-        collect(child, into);
-      }
+      resource.children().forEach(child -> collect(child, into));
     }
-  }
-
-  private static void collectIfPresent(Primitive part, Consumer<Row> into) {
-    if (part != null) {
-      SummaryRows.collect(part, into);
-    }
-  }
-
-  private static String text(Row row, int idWidth, int detailsWidth) {
-    String why = row.why();
-    return padRight(row.kind(), KIND_WIDTH)
-        + "   "
-        + padRight(row.resource().id, idWidth)
-        + "   ( "
-        + padLeft(row.details(), detailsWidth)
-        + " )"
-        + (why.isEmpty() ? "" : "  " + why);
-  }
-
-  private static String padRight(String text, int width) {
-    return text + " ".repeat(Math.max(0, width - text.length()));
-  }
-
-  private static String padLeft(String text, int width) {
-    return " ".repeat(Math.max(0, width - text.length())) + text;
   }
 }

@@ -1,4 +1,2 @@
-/**
- * The description of a decision for operators: its effects, and the problems that need attention.
- */
+/** Describes a decision for operators: its effects, and the problems that need attention. */
 package io.rulemaker.scheduler.summary;

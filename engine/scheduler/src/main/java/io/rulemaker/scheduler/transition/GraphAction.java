@@ -27,10 +27,7 @@ public record GraphAction(
     List<String> downed,
     Map<String, Boolean> maintenance) {
 
-  /**
-   * The meta-attribute that makes a recurring operation report every failure instead of only the
-   * first.
-   */
+  /** The meta-attribute that makes a recurring operation report every failure, not just one. */
   public static final String REPORT_ALL_FAILURES = "report_failures";
 
   /**
@@ -79,7 +76,6 @@ public record GraphAction(
     return head.type();
   }
 
-  /** Returns whether this action has the given task. */
   public boolean is(Task wanted) {
     return type() == wanted;
   }
@@ -98,10 +94,7 @@ public record GraphAction(
     return head.nodeId();
   }
 
-  /**
-   * Returns the node whose executor runs the action. For a remote node, this is the node that holds
-   * its connection.
-   */
+  /** Returns the node that runs the action; for a remote node, the one with its connection. */
   public String executor() {
     return head.router() == null ? head.node() : head.router();
   }

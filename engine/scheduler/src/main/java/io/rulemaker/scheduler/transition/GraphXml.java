@@ -97,31 +97,25 @@ public final class GraphXml {
     }
     if (!action.maintenance().isEmpty()) {
       Element nodes = element.add(new Element("maintenance"));
-      action
-          .maintenance()
-          .forEach(
-              (id, on) ->
-                  nodes.add(
-                      new Element("node")
-                          .set("id", id)
-                          .set("node_in_maintenance", on ? "1" : "0")));
+      for (Map.Entry<String, Boolean> change : action.maintenance().entrySet()) {
+        Element node = nodes.add(new Element("node").set("id", change.getKey()));
+        node.set("node_in_maintenance", change.getValue() ? "1" : "0");
+      }
     }
     return element;
   }
 
   private static void writeAttributes(GraphAction action, Element element) {
     SortedMap<String, String> attributes = new TreeMap<>();
-    action
-        .parameters()
-        .forEach(
-            (name, value) -> {
-              if (!name.isEmpty() && Character.isDigit(name.charAt(0))) {
-                // XML attribute names cannot begin with a digit.
-                element.add(new Element("param").set("name", name).set("value", value));
-              } else {
-                attributes.put(name, value);
-              }
-            });
+    for (Map.Entry<String, String> parameter : action.parameters().entrySet()) {
+      String name = parameter.getKey();
+      if (!name.isEmpty() && Character.isDigit(name.charAt(0))) {
+        // XML attribute names cannot begin with a digit.
+        element.add(new Element("param").set("name", name).set("value", parameter.getValue()));
+      } else {
+        attributes.put(name, parameter.getValue());
+      }
+    }
     action.meta().forEach((name, value) -> attributes.put(META + name, value));
     attributes.forEach(element::set);
   }

@@ -50,7 +50,7 @@ public final class TransitionRun {
 
   private final ConcurrencyLimits limits;
   private final Map<Integer, List<Item>> waitingFor = new HashMap<>();
-  private final Map<Integer, Item> underWay = new LinkedHashMap<>();
+  private final Map<Integer, Item> inProgress = new LinkedHashMap<>();
   private final Map<String, Integer> unfinished = new HashMap<>();
   private final List<Item> held = new ArrayList<>();
   private final int size;
@@ -153,7 +153,7 @@ public final class TransitionRun {
         continue; // aborted, so it will never start
       }
       if (limits.take(item.action)) {
-        underWay.put(item.action.id(), item);
+        inProgress.put(item.action.id(), item);
         return item.action;
       }
       held.add(item);
@@ -162,13 +162,13 @@ public final class TransitionRun {
 
   /** Returns the in-progress action with the given id, or null if there is none. */
   public GraphAction underWay(int action) {
-    Item item = underWay.get(action);
+    Item item = inProgress.get(action);
     return item == null ? null : item.action;
   }
 
   /** Returns all in-progress actions in the order in which they started. */
   public List<GraphAction> underWay() {
-    return underWay.values().stream().map(item -> item.action).toList();
+    return inProgress.values().stream().map(item -> item.action).toList();
   }
 
   /**
@@ -195,7 +195,7 @@ public final class TransitionRun {
   }
 
   private Item remove(int action) {
-    Item item = underWay.remove(action);
+    Item item = inProgress.remove(action);
     limits.release(item.action);
     return item;
   }
@@ -223,12 +223,9 @@ public final class TransitionRun {
     abortPriority = Math.max(abortPriority, priority);
   }
 
-  /**
-   * Returns whether no action is in progress. Call this after {@link #begin} has returned no
-   * actions.
-   */
+  /** Returns whether no action is in progress. Call after {@link #begin} returned no actions. */
   public boolean isComplete() {
-    return underWay.isEmpty();
+    return inProgress.isEmpty();
   }
 
   /**
@@ -264,7 +261,6 @@ public final class TransitionRun {
         .toList();
   }
 
-  /** Returns the outcome of the transition. */
   public Outcome outcome() {
     if (aborted) {
       return Outcome.ABORTED;

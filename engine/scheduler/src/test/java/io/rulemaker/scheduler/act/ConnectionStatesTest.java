@@ -31,7 +31,7 @@ class ConnectionStatesTest {
     connection =
         TestModels.primitive("far", TestModels.CONNECTION, given.contains("reconnects") ? 1 : 0);
     connection.connectTo(node);
-    connection.placement.become(given.contains("stops") ? Role.STOPPED : Role.STARTED);
+    connection.placement.setNextRole(given.contains("stops") ? Role.STOPPED : Role.STARTED);
     connection.placement.assign(given.contains("unassigned") ? null : host, 0);
     if (given.contains("failed")) {
       connection.seen.fail(false);
@@ -54,9 +54,9 @@ class ConnectionStatesTest {
     "runs, ALIVE",
     "failed, ALIVE",
     "inactive, UNKNOWN",
-    "unclean, RESTING",
-    "offline, RESTING",
-    "migrates, RESTING",
+    "unclean, MOVING",
+    "offline, MOVING",
+    "migrates, MOVING",
     "stops, STOPPED",
     "unassigned, STOPPED",
     "stops inactive, STOPPED",
@@ -69,7 +69,7 @@ class ConnectionStatesTest {
     "stops failed reconnects fenced leaves, FAILED",
     "unassigned failed reconnects fenced, FAILED"
   })
-  void state(String words, ConnectionStates.State expected) {
+  void derivesConnectionState(String words, ConnectionStates.State expected) {
     given(words);
     assertEquals(expected, ConnectionStates.state(node));
   }
@@ -128,7 +128,7 @@ class ConnectionStatesTest {
   private String relations(String task) {
     String[] parts = task.split("_(?=\\d)");
     Primitive web = TestModels.primitive("web", TestModels.DUMMY, 0);
-    Action action = cluster.newAction("web_" + task, web, parts[0], node);
+    Action action = TestModels.action(cluster, "web_" + task, web, parts[0], node);
     int before = cluster.orderings.size();
     new ConnectionOrderings(cluster).add(action);
     StringBuilder text = new StringBuilder();

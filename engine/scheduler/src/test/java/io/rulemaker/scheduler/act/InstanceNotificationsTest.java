@@ -8,6 +8,7 @@ import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Role;
+import io.rulemaker.scheduler.model.TestModels;
 import io.rulemaker.scheduler.order.Decided;
 import io.rulemaker.scheduler.request.ActionFactory;
 import java.util.Map;
@@ -45,13 +46,14 @@ class InstanceNotificationsTest {
     node.online(true);
     if (far) {
       new Primitive("far", null, a.config).connectTo(node);
-      cluster.newAction("far_start_0", node.connection(), "start", null).forbid();
+      TestModels.action(cluster, "far_start_0", node.connection(), "start", null).forbid();
     }
     a.seen.setRole(now);
     a.seen.addActive(node);
-    a.placement.become(next);
+    a.placement.setNextRole(next);
     a.placement.assign(node, 0);
-    Action own = cluster.newAction("A_x_0", a, next == Role.STOPPED ? "stop" : "start", node);
+    Action own =
+        TestModels.action(cluster, "A_x_0", a, next == Role.STOPPED ? "stop" : "start", node);
     own.requireIf(!how.equals("stays") && !far);
     if (how.equals("dies")) {
       own.makePseudo();

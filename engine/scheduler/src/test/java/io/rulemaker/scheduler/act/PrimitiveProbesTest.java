@@ -73,7 +73,7 @@ class PrimitiveProbesTest {
       connection(given.contains("guest") ? launcher : null).connectTo(node);
     }
     launcher.seen.setRole(given.contains("stopped") ? Role.STOPPED : Role.STARTED);
-    launcher.placement.become(given.contains("going") ? Role.STOPPED : Role.STARTED);
+    launcher.placement.setNextRole(given.contains("going") ? Role.STOPPED : Role.STARTED);
     launcher.placement.assign(host, 0);
     if (given.contains("seen")) {
       launcher.seen.addKnown(host);

@@ -11,6 +11,7 @@ import io.rulemaker.scheduler.model.OperationDefinition;
 import io.rulemaker.scheduler.model.Ordering;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Role;
+import io.rulemaker.scheduler.model.TestModels;
 import io.rulemaker.scheduler.order.Decided;
 import io.rulemaker.scheduler.request.ActionFactory;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,9 +34,9 @@ class RecurringOperationsTest {
   private String monitor(String role, Role now, Role next, boolean running) {
     a.operations.add(new OperationDefinition(new Element("op"), "monitor", 10, true, role));
     a.seen.setRole(now);
-    a.placement.become(next);
+    a.placement.setNextRole(next);
     if (running) {
-      cluster.newAction(KEY, a, "monitor", node);
+      TestModels.action(cluster, KEY, a, "monitor", node);
     }
     int before = cluster.orderings.size();
     RecurringOperations.create(cluster, a);

@@ -1,10 +1,10 @@
 package io.rulemaker.scheduler.config;
 
 import static io.rulemaker.scheduler.config.Configured.cluster;
-import static io.rulemaker.scheduler.config.Configured.complainsOf;
 import static io.rulemaker.scheduler.config.Configured.meta;
 import static io.rulemaker.scheduler.config.Configured.nodes;
 import static io.rulemaker.scheduler.config.Configured.primitive;
+import static io.rulemaker.scheduler.config.Configured.reports;
 import static io.rulemaker.scheduler.config.Configured.resources;
 import static io.rulemaker.scheduler.config.Configured.table;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -88,7 +88,7 @@ class BundleReaderTest {
         web.children().toString());
     assertTrue(web.inner().settings.ordered() && web.inner().config.promotable());
     assertEquals("[p:0, p:1]", web.inner().instances.toString());
-    assertEquals("10.0.0.6", Bundle.addressOf(web.replicas.get(1).instance()));
+    assertEquals("10.0.0.6", web.addressOf(web.replicas.get(1).instance()));
     assertEquals(web.containers.get(1), web.replicas.get(1).connection().launcher());
     assertFalse(web.isUnique());
   }
@@ -141,7 +141,7 @@ class BundleReaderTest {
   void dropsBundleWithUnreachablePrimitive() {
     Cluster cluster = web("<docker image='i'/>", primitive("p"));
     assertEquals("{}", cluster.resourcesById.toString());
-    assertTrue(complainsOf(cluster, "neither ip-range-start nor control-port"));
+    assertTrue(reports(cluster, "neither ip-range-start nor control-port"));
     assertNull(theBundle(web("<rkt image='i'/>", NETWORK)));
   }
 
@@ -190,6 +190,6 @@ class BundleReaderTest {
   void capsExcessiveReplicaCount() {
     Cluster cluster = web("<docker image='i' replicas='1000000000'/>", NETWORK, primitive("p"));
     assertEquals(2, theBundle(cluster).replicas.size());
-    assertTrue(complainsOf(cluster, "replicas [1000000000]"));
+    assertTrue(reports(cluster, "replicas '1000000000'"));
   }
 }

@@ -21,7 +21,8 @@ class CibRuleEvaluatorTest {
   private Cluster cluster;
 
   private boolean passes(String conditions) {
-    return passes(conditions, RuleInput.ofNode(NODE));
+    return passes(
+        conditions, new RuleInput(NODE::get, null, null, AgentName.NONE, null, null, null));
   }
 
   private boolean passes(String conditions, RuleInput input) {
@@ -105,7 +106,9 @@ class CibRuleEvaluatorTest {
   void comparesByType() {
     assertTrue(passes(expression("cpu", "gt", "value='9'")));
     assertFalse(passes(expression("cpu", "gt", "value='9' type='string'")));
-    assertTrue(passes(expression("ram", "lt", "value='10'")), "a decimal makes both numbers");
+    assertTrue(
+        passes(expression("ram", "lt", "value='10'")),
+        "a decimal point selects numeric comparison");
     assertTrue(passes(expression("ram", "gte", "value='2' type='integer'")));
     assertTrue(passes(expression("version", "gt", "value='1.9' type='version'")));
     assertTrue(passes(expression("site", "lt", "value='1' type='version'")));

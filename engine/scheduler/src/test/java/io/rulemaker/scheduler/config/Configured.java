@@ -93,7 +93,7 @@ final class Configured {
   }
 
   /** Returns whether any reported problem contains the given text. */
-  static boolean complainsOf(Cluster cluster, String text) {
+  static boolean reports(Cluster cluster, String text) {
     return cluster.problems.stream().map(Problem::toString).anyMatch(p -> p.contains(text));
   }
 }

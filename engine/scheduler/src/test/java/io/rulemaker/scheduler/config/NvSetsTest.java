@@ -81,7 +81,7 @@ class NvSetsTest {
   void ignoresAndReportsDanglingOrAmbiguousReferences() {
     Cluster none = cluster("<meta_attributes id-ref='nowhere'/>");
     assertEquals("{}", merged(none, null));
-    assertTrue(Configured.complainsOf(none, "id-ref [nowhere]"), none.problems::toString);
+    assertTrue(Configured.reports(none, "id-ref 'nowhere'"), none.problems::toString);
     String twice = "<a>" + block("x", "", "s", "1") + block("x", "", "s", "2") + "</a>";
     assertEquals("{}", merged(twice + "<meta_attributes id-ref='x'/>", null));
   }

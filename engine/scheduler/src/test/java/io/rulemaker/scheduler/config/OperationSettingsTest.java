@@ -17,6 +17,7 @@ import io.rulemaker.scheduler.model.OnFail;
 import io.rulemaker.scheduler.model.OperationDefinition;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Role;
+import io.rulemaker.scheduler.model.TestModels;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -188,8 +189,10 @@ class OperationSettingsTest {
     Cluster cluster = with();
     Primitive a = Configured.primitive(cluster, "a");
     assertEquals(
-        ActionPrerequisite.FENCING, cluster.newAction("a_start_0", a, "start", null).needs());
+        ActionPrerequisite.FENCING,
+        TestModels.action(cluster, "a_start_0", a, "start", null).needs());
     assertEquals(
-        ActionPrerequisite.NOTHING, cluster.newAction("a_stop_0", a, "stop", null).needs());
+        ActionPrerequisite.NOTHING,
+        TestModels.action(cluster, "a_stop_0", a, "stop", null).needs());
   }
 }

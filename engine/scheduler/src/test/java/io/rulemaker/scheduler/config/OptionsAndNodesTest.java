@@ -1,11 +1,11 @@
 package io.rulemaker.scheduler.config;
 
 import static io.rulemaker.scheduler.config.Configured.cluster;
-import static io.rulemaker.scheduler.config.Configured.complainsOf;
 import static io.rulemaker.scheduler.config.Configured.meta;
 import static io.rulemaker.scheduler.config.Configured.nodes;
 import static io.rulemaker.scheduler.config.Configured.options;
 import static io.rulemaker.scheduler.config.Configured.primitive;
+import static io.rulemaker.scheduler.config.Configured.reports;
 import static io.rulemaker.scheduler.config.Configured.resources;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -27,7 +27,7 @@ class OptionsAndNodesTest {
     assertFalse(cluster(options("stonith-enabled", "false")).options().fencingEnabled);
     Cluster invalid = cluster(options("stonith-enabled", "false", "fencing-enabled", "maybe"));
     assertTrue(invalid.options().fencingEnabled);
-    assertTrue(complainsOf(invalid, "fencing-enabled [maybe] is invalid"));
+    assertTrue(reports(invalid, "fencing-enabled 'maybe' is invalid"));
   }
 
   @Test
@@ -46,7 +46,7 @@ class OptionsAndNodesTest {
     assertEquals(15_000, cluster.options().priorityFencingDelayMs);
     assertEquals("2min", cluster.options().clusterDelay);
     assertEquals("reboot", cluster.options().fencingAction, "exact case");
-    assertTrue(complainsOf(cluster, "fencing-action [Off]"));
+    assertTrue(reports(cluster, "fencing-action 'Off'"));
   }
 
   @Test
@@ -126,7 +126,7 @@ class OptionsAndNodesTest {
     assertEquals("east", a.attribute("#site-name"));
     assertEquals(-5, a.baseScore());
     assertEquals(java.util.Map.of("cpu", 8, "ram", 0), a.utilization);
-    assertTrue(complainsOf(cluster, "node type [pong]"));
+    assertTrue(reports(cluster, "node type 'pong'"));
   }
 
   @Test
@@ -144,7 +144,7 @@ class OptionsAndNodesTest {
     assertEquals("remote", r1.attribute("#kind"));
     assertNull(r1.attribute("#uname"));
     assertTrue(Configured.primitive(cluster, "r1").config.migratable());
-    assertTrue(complainsOf(cluster, "connection [r2] does not define a remote node"));
+    assertTrue(reports(cluster, "connection 'r2' does not define a remote node"));
   }
 
   @Test

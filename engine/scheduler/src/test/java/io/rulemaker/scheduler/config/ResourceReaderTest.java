@@ -1,12 +1,12 @@
 package io.rulemaker.scheduler.config;
 
 import static io.rulemaker.scheduler.config.Configured.cluster;
-import static io.rulemaker.scheduler.config.Configured.complainsOf;
 import static io.rulemaker.scheduler.config.Configured.meta;
 import static io.rulemaker.scheduler.config.Configured.nodes;
 import static io.rulemaker.scheduler.config.Configured.options;
 import static io.rulemaker.scheduler.config.Configured.parameters;
 import static io.rulemaker.scheduler.config.Configured.primitive;
+import static io.rulemaker.scheduler.config.Configured.reports;
 import static io.rulemaker.scheduler.config.Configured.resources;
 import static io.rulemaker.scheduler.config.Configured.table;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -66,7 +66,7 @@ class ResourceReaderTest {
   void dropsResourceWithUnknownTemplate() {
     Cluster cluster = cluster(resources("<primitive id='a' template='a'/>"));
     assertNull(cluster.resource("a"));
-    assertTrue(complainsOf(cluster, "template [a] does not exist"));
+    assertTrue(reports(cluster, "template 'a' does not exist"));
   }
 
   @Test
@@ -122,8 +122,8 @@ class ResourceReaderTest {
     assertEquals(120_000, a.failureTimeoutMs());
     assertEquals(120_000, cluster.resource("a").seen.failureTimeoutMs());
     assertEquals(0, a.stickiness());
-    assertTrue(complainsOf(cluster, "migration-threshold [-3]"));
-    assertTrue(complainsOf(cluster, "priority [x]"));
+    assertTrue(reports(cluster, "migration-threshold '-3'"));
+    assertTrue(reports(cluster, "priority 'x'"));
   }
 
   @Test
@@ -139,10 +139,10 @@ class ResourceReaderTest {
     assertEquals(Role.STOPPED, cluster.resource("a").config.requestedRole());
     assertEquals(Role.STOPPED, cluster.resource("a").placement.nextRole());
     assertNull(cluster.resource("b").config.requestedRole());
-    assertTrue(complainsOf(cluster, "target-role [Master]"));
+    assertTrue(reports(cluster, "target-role 'Master'"));
     assertEquals(Role.UNPROMOTED, cluster.resource("p:0").placement.nextRole());
     assertTrue(cluster.resource("p:0").config.disabled());
-    assertTrue(complainsOf(cluster, "target-role [Sleeping]"));
+    assertTrue(reports(cluster, "target-role 'Sleeping'"));
   }
 
   @Test
@@ -206,7 +206,7 @@ class ResourceReaderTest {
     assertEquals(2, theClone(cluster).settings.max());
     assertEquals(1, theClone(cluster).settings.nodeMax());
     assertFalse(cluster.resource("p:0").isUnique());
-    assertTrue(complainsOf(cluster, "treating the clone as anonymous"));
+    assertTrue(reports(cluster, "treating the clone as anonymous"));
 
     cluster = cluster(resources(clone("c", lsb, "promotable", "true")));
     assertEquals(0, cluster.resources.size());
@@ -251,7 +251,7 @@ class ResourceReaderTest {
                         "1000000000")));
     assertEquals(2, theClone(cluster).instances.size());
     assertEquals(CloneReader.MAX_INSTANCES, ((Clone) cluster.resource("d")).instances.size());
-    assertTrue(complainsOf(cluster, "clone-max [1000000000] exceeds the limit"));
+    assertTrue(reports(cluster, "clone-max '1000000000' exceeds the limit"));
   }
 
   @Test
@@ -266,9 +266,9 @@ class ResourceReaderTest {
                 group("h", "", primitive("a"), primitive("b"))));
     assertEquals("[a, h]", cluster.resources.toString());
     assertEquals("[b]", ((Group) cluster.resource("h")).members.toString());
-    assertTrue(complainsOf(cluster, "the group is ignored because it has no members"));
-    assertTrue(complainsOf(cluster, "duplicate resource id [a]"));
-    assertTrue(complainsOf(cluster, "<thing> is ignored because it is not a resource type"));
+    assertTrue(reports(cluster, "the group is ignored because it has no members"));
+    assertTrue(reports(cluster, "duplicate resource id 'a'"));
+    assertTrue(reports(cluster, "<thing> is ignored because it is not a resource type"));
   }
 
   @Test
@@ -298,7 +298,7 @@ class ResourceReaderTest {
     assertFalse(cluster.resource("b").config.needsFencing());
     assertEquals(ActionPrerequisite.QUORUM, cluster.resource("f").config.needs());
     assertTrue(cluster.resource("c").config.needsFencing());
-    assertTrue(complainsOf(cluster, "requires [luck]"));
+    assertTrue(reports(cluster, "requires 'luck'"));
   }
 
   @Test
@@ -379,10 +379,10 @@ class ResourceReaderTest {
             resources("<primitive id='f' class='stonith' type='x'/>")
                 + "<fencing-topology><fencing-level id='l1' index='0' target='n' devices='f'/>"
                 + "<fencing-level id='l2' index='1' devices='f,g'/></fencing-topology>");
-    assertTrue(complainsOf(cluster, "index [0]"));
-    assertTrue(complainsOf(cluster, "no target"));
-    assertTrue(complainsOf(cluster, "target [n] is not a configured node"));
-    assertTrue(complainsOf(cluster, "[g] is not a configured fence device"));
+    assertTrue(reports(cluster, "index '0'"));
+    assertTrue(reports(cluster, "no target"));
+    assertTrue(reports(cluster, "target 'n' is not a configured node"));
+    assertTrue(reports(cluster, "'g' is not a configured fence device"));
     assertEquals(4, cluster.problems.size());
   }
 }

@@ -2,6 +2,7 @@ package io.rulemaker.scheduler.model;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Score;
+import io.rulemaker.cib.value.Task;
 import java.util.Map;
 
 /** Creates resources for tests that need no surrounding configuration. */
@@ -38,5 +39,12 @@ public final class TestModels {
             ActionPrerequisite.NOTHING,
             false,
             null));
+  }
+
+  /** Creates an action directly, without the side effects of requesting one. */
+  public static Action action(
+      Cluster cluster, String key, Resource resource, String operation, Node node) {
+    return cluster.newAction(
+        resource.plan.getOrCreateKeyed(key, Task.of(operation)), resource, operation, node);
   }
 }

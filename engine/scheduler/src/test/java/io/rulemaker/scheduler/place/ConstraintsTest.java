@@ -112,7 +112,7 @@ class ConstraintsTest {
             .colocation("A", "nobody", 5)
             .run();
     assertEquals("", pairs(run));
-    assertTrue(problems(run).contains("[nobody]"), problems(run));
+    assertTrue(problems(run).contains("'nobody'"), problems(run));
   }
 
   @Test
@@ -176,7 +176,7 @@ class ConstraintsTest {
                 "<rsc_location id='q' rsc-pattern='(' node='node1' score='5'/>")
             .run();
     assertEquals("0 0", run.scores("A"));
-    for (String named : new String[] {"[node7]", "[Boss]", "[(]"}) {
+    for (String named : new String[] {"'node7'", "'Boss'", "'('"}) {
       assertTrue(problems(run).contains(named), problems(run));
     }
   }

@@ -37,7 +37,7 @@ class PlacementRecorderTest {
         }
 
         @Override
-        public void setAside(Resource resource, Colocation by) {
+        public void colocationSkipped(Resource resource, Colocation by) {
           reported.add(resource + " without " + by.id());
         }
 

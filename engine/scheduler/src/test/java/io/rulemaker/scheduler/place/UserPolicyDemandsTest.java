@@ -61,7 +61,7 @@ class UserPolicyDemandsTest {
             "new LocationScore( \"A\", \"nowhere\", 10, \"site\" )",
             "new ColocationPreference( \"A\", \"ghost\", 10, \"site\" )");
     assertEquals("0 0", run.scores("A"));
-    for (String name : new String[] {"[nobody]", "[nowhere]", "[ghost]"}) {
+    for (String name : new String[] {"'nobody'", "'nowhere'", "'ghost'"}) {
       assertTrue(
           run.cluster.problems.stream().anyMatch(p -> p.toString().contains(name)),
           run.cluster.problems::toString);

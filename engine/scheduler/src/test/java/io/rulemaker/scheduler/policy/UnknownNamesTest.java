@@ -66,7 +66,7 @@ class UnknownNamesTest {
         new Scheduler(PolicySet.builtIn().with(user))
             .schedule(new ClusterSnapshot(CibReader.parse(CIB, "test"), 1_735_689_600));
     String problems = decision.cluster().problems.toString();
-    assertTrue(problems.contains("rule \"r\" (x.drl)") && problems.contains("[nosuch]"), problems);
+    assertTrue(problems.contains("rule \"r\" (x.drl)") && problems.contains("'nosuch'"), problems);
     assertEquals(1, decision.cluster().problems.size(), problems);
     String graph = CibWriter.write(GraphXml.write(decision.graph()));
     assertTrue(graph.contains("db_start_0"), graph);

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.DigestText;
 import io.rulemaker.cib.value.Task;
-import io.rulemaker.scheduler.config.FeatureSet;
+import io.rulemaker.scheduler.config.DigestedParameters;
 import io.rulemaker.scheduler.model.Action;
 import io.rulemaker.scheduler.model.Cluster;
 import java.util.Map;
@@ -133,9 +133,9 @@ class DigestsTest {
 
   @Test
   void comparesFeatureSetVersionsNumerically() {
-    assertTrue(FeatureSet.below("3.9.0", "3.16.0"));
-    assertTrue(FeatureSet.below(null, "3.16.0"));
-    assertFalse(FeatureSet.below("3.16.0", "3.16.0"));
-    assertFalse(FeatureSet.below("4", "3.16.0"));
+    assertTrue(DigestedParameters.usesOldSecureDigest("3.9.0"));
+    assertTrue(DigestedParameters.usesOldSecureDigest(null));
+    assertFalse(DigestedParameters.usesOldSecureDigest("3.16.0"));
+    assertFalse(DigestedParameters.usesOldSecureDigest("4"));
   }
 }

@@ -73,7 +73,7 @@ class FailureExpiryTest {
     fails("a", 2, 60);
     Cluster cluster = observed.read();
     assertEquals(2, count(cluster, "a", true));
-    assertTrue(cluster.resource("a").hasFailed(), "its count still stands");
+    assertTrue(cluster.resource("a").hasFailed(), "the fail count is kept");
     assertEquals(Observed.NOW + 1, cluster.recheckAt());
   }
 

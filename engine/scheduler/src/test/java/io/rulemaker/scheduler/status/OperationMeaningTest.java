@@ -41,7 +41,7 @@ class OperationMeaningTest {
   }
 
   /** Replaces the resource with a remote connection that has a reconnect interval. */
-  private void reconnects() {
+  private void useReconnectingConnection() {
     Primitive before = web;
     web = TestModels.primitive("web", TestModels.CONNECTION, 1);
     web.placement.allow(before.placement.allowed());
@@ -99,7 +99,7 @@ class OperationMeaningTest {
     // anything else is an error even if it was expected
     "monitor_10000, DONE, 1, 1, false, ERROR, UNKNOWN"
   })
-  void results(
+  void classifiesResultAndDerivesRole(
       String operation,
       ExecutionStatus executed,
       int exitCode,
@@ -109,16 +109,16 @@ class OperationMeaningTest {
       Role role) {
     history.setRole(Role.UNKNOWN);
     OperationEntry entry = entry(operation, executed, exitCode, expected);
-    ResultClassifier classifier = new ResultClassifier(cluster, new FailedOperations(cluster));
+    ResultClassifier classifier = new ResultClassifier(cluster);
     assertEquals(status, classifier.classify(history, entry, expired).status());
     assertEquals(role, history.role());
   }
 
   @Test
   void notRunningIsNotFailureForUnmanagedResource() {
-    web.seen.leaveAlone();
+    web.seen.markUnmanaged();
     OperationEntry entry = entry("monitor_10000", ExecutionStatus.DONE, 7, 0);
-    ResultClassifier classifier = new ResultClassifier(cluster, new FailedOperations(cluster));
+    ResultClassifier classifier = new ResultClassifier(cluster);
     assertEquals(ExecutionStatus.DONE, classifier.classify(history, entry, false).status());
   }
 
@@ -143,7 +143,8 @@ class OperationMeaningTest {
     "start_0, 0, FENCE, STARTED, FENCE",
     "start_0, 0, RESET_REMOTE, STARTED, IGNORE"
   })
-  void successes(String operation, int exitCode, OnFail before, Role role, OnFail after) {
+  void successSetsRoleAndMayClearFailure(
+      String operation, int exitCode, OnFail before, Role role, OnFail after) {
     history.setRole(Role.UNKNOWN);
     history.reaction = before;
     history.lastFailure = entry("monitor_10000", ExecutionStatus.DONE, 1, 0);
@@ -156,8 +157,9 @@ class OperationMeaningTest {
 
   @Test
   void remoteResetPersistsAfterSuccessWithReconnectInterval() {
-    reconnects();
-    successes("start_0", 0, OnFail.RESET_REMOTE, Role.STARTED, OnFail.RESET_REMOTE);
+    useReconnectingConnection();
+    successSetsRoleAndMayClearFailure(
+        "start_0", 0, OnFail.RESET_REMOTE, Role.STARTED, OnFail.RESET_REMOTE);
   }
 
   @ParameterizedTest
@@ -179,7 +181,7 @@ class OperationMeaningTest {
     "RESET_REMOTE, STARTED, failed needs-stop web_stop_0",
     "RESET_REMOTE, STOPPED, failed needs-stop"
   })
-  void reactions(OnFail reaction, Role role, String effects) {
+  void appliesFailureReaction(OnFail reaction, Role role, String effects) {
     history.setRole(role);
     new FailureReactions(cluster).apply(history, reaction);
     assertEquals(effects, effects());
@@ -202,13 +204,13 @@ class OperationMeaningTest {
   @Test
   void failureInsideGuestStopsGuest() {
     Observed.primitive(cluster, "host").launch(web);
-    reactions(OnFail.RESTART_CONTAINER, Role.STOPPED, "failed needs-stop host_stop_0");
+    appliesFailureReaction(OnFail.RESTART_CONTAINER, Role.STOPPED, "failed needs-stop host_stop_0");
   }
 
   @Test
   void failedConnectionWithReconnectIntervalStaysStopped() {
-    reconnects();
-    reactions(OnFail.RESET_REMOTE, Role.STOPPED, "failed needs-stop stays-stopped");
+    useReconnectingConnection();
+    appliesFailureReaction(OnFail.RESET_REMOTE, Role.STOPPED, "failed needs-stop stays-stopped");
   }
 
   /** Tests ST-13 for combinations of the states of the connection and its launcher, if any. */
@@ -222,7 +224,7 @@ class OperationMeaningTest {
     "STARTED, true, STARTED, true, offline reset",
     "STARTED, true, STOPPED, false, offline"
   })
-  void remoteNodes(
+  void derivesRemoteNodeStateFromConnection(
       Role connection, boolean failed, Role launcher, boolean launcherFailed, String condition) {
     web.connectTo(node);
     web.seen.setRole(connection);
@@ -238,7 +240,7 @@ class OperationMeaningTest {
     }
     for (boolean before : new boolean[] {false, true}) {
       node.resetNeeded(before);
-      new RemoteNodeStates(cluster).judge(node);
+      new RemoteNodeStates(cluster).deriveState(node);
       assertEquals(condition.equals("online"), node.online());
       boolean unchanged = !condition.contains(" ");
       assertEquals(unchanged ? before : condition.endsWith("reset"), node.resetNeeded());
@@ -248,15 +250,15 @@ class OperationMeaningTest {
   @Test
   void guestOnLostHostNeedsReset() {
     web.seen.addActive(Observed.cluster("lost").lost("lost").read().nodes.named("lost"));
-    remoteNodes(Role.STARTED, false, Role.STARTED, false, "offline reset");
+    derivesRemoteNodeStateFromConnection(Role.STARTED, false, Role.STARTED, false, "offline reset");
   }
 
   @Test
   void remoteNodeShutsDownWhenConnectionIsStopping() {
-    web.placement.become(Role.STOPPED);
-    remoteNodes(Role.STOPPED, false, null, false, "offline clean");
+    web.placement.setNextRole(Role.STOPPED);
+    derivesRemoteNodeStateFromConnection(Role.STOPPED, false, null, false, "offline clean");
     assertFalse(node.shuttingDown());
-    remoteNodes(Role.STARTED, false, null, false, "online");
+    derivesRemoteNodeStateFromConnection(Role.STARTED, false, null, false, "online");
     assertTrue(node.shuttingDown());
   }
 }

@@ -30,8 +30,8 @@ class OperationOrderTest {
   private static int compare(Element a, Element b) {
     OperationEntry x = OperationEntry.parse(a);
     OperationEntry y = OperationEntry.parse(b);
-    int order = OperationOrder.INSTANCE.compare(x, y);
-    assertEquals(-order, OperationOrder.INSTANCE.compare(y, x));
+    int order = OperationOrder.compare(x, y);
+    assertEquals(-order, OperationOrder.compare(y, x));
     return order;
   }
 

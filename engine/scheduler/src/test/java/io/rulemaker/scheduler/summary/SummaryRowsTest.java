@@ -7,6 +7,7 @@ import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Role;
+import io.rulemaker.scheduler.model.TestModels;
 import io.rulemaker.scheduler.order.Decided;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,17 +34,17 @@ class SummaryRowsTest {
     if (now != Role.STOPPED) {
       a.seen.addActive(n1);
     }
-    a.placement.become(next);
+    a.placement.setNextRole(next);
     a.placement.assign(next == Role.STOPPED ? null : given.contains("moves") ? n2 : n1, 0);
     if (given.contains("failed")) {
       a.seen.fail(true);
     }
     if (given.contains("reloads")) {
-      cluster.newAction("A_reload-agent_0", a, "reload-agent", null).require();
+      TestModels.action(cluster, "A_reload-agent_0", a, "reload-agent", null).require();
     }
     for (String task : List.of("start", "stop", "promote", "demote", "migrate_from")) {
       if (given.contains(task) || given.contains(task + "!")) {
-        Action action = cluster.newAction("A_" + task + "_0", a, task, null);
+        Action action = TestModels.action(cluster, "A_" + task + "_0", a, task, null);
         action.require();
         if (!given.contains(task)) {
           action.forbid();

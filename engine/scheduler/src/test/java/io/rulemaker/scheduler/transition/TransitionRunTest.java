@@ -59,17 +59,17 @@ class TransitionRunTest {
     return new TransitionRun(graph(), limits);
   }
 
-  private static List<Integer> carriedOut(TransitionGraph graph, Outcome outcome, Integer... bad) {
-    List<Integer> carriedOut = new ArrayList<>();
+  private static List<Integer> executed(TransitionGraph graph, Outcome outcome, Integer... bad) {
+    List<Integer> executed = new ArrayList<>();
     assertEquals(
         outcome,
         TransitionRun.walk(
             graph,
             action -> {
-              carriedOut.add(action.id());
+              executed.add(action.id());
               return !Set.of(bad).contains(action.id());
             }));
-    return carriedOut;
+    return executed;
   }
 
   private static final ConcurrencyLimits UNLIMITED = new ConcurrencyLimits(-1, -1, -1);
@@ -92,7 +92,7 @@ class TransitionRunTest {
     assertEquals(List.of(2, 3), ids(transition.deadlockedActions()));
   }
 
-  /** Found by {@code try faults}. Pacemaker produces the same graph, which would never complete. */
+  /** Regression test from fault simulation: Pacemaker computes the same deadlocked graph. */
   @Test
   void breaksDependencyCycleByRunningProbe() {
     action(1, "n1", 0, 2); // the migration of a connection waits for a stop on its node
@@ -182,14 +182,14 @@ class TransitionRunTest {
     action(2, "n1", 0);
     action(3, "n1", 0, 2);
     action(4, "n1", 0, 3);
-    assertEquals(List.of(2, 3, 4, 1), carriedOut(graph(), Outcome.COMPLETE));
+    assertEquals(List.of(2, 3, 4, 1), executed(graph(), Outcome.COMPLETE));
   }
 
   @Test
   void neverRunsActionWhoseInputIsNotInGraph() {
     action(1, "n1", 0, 99);
     action(2, "n1", 0);
-    assertEquals(List.of(2), carriedOut(graph(), Outcome.TERMINATED));
+    assertEquals(List.of(2), executed(graph(), Outcome.TERMINATED));
   }
 
   @Test
@@ -199,6 +199,6 @@ class TransitionRunTest {
     event(3, 0);
     event(4, Score.INFINITY, 1);
     event(5, 0, 1);
-    assertEquals(List.of(1, 3, 4), carriedOut(graph(), Outcome.ABORTED, 1));
+    assertEquals(List.of(1, 3, 4), executed(graph(), Outcome.ABORTED, 1));
   }
 }

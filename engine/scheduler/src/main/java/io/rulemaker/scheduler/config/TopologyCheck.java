@@ -5,10 +5,10 @@ import io.rulemaker.cib.value.Integers;
 import io.rulemaker.scheduler.model.Cluster;
 
 /** Validates {@code fencing-topology}; decisions do not depend on it (phase P8). */
-final class FencingTopology {
+final class TopologyCheck {
   private static final int LEVELS = 9;
 
-  private FencingTopology() {}
+  private TopologyCheck() {}
 
   static void check(Cluster cluster) {
     Element topology = cluster.document.configuration("fencing-topology");
@@ -18,15 +18,13 @@ final class FencingTopology {
     for (Element level : topology.children("fencing-level")) {
       long index = Integers.parse(level.get("index")).orElse(0);
       if (index < 1 || index > LEVELS) {
-        problem(
-            cluster,
+        cluster.error(
             level,
-            "invalid fencing level index [" + level.get("index") + "]",
+            "invalid fencing level index '" + level.get("index") + "'",
             "use 1 to " + LEVELS);
       }
       if (!level.has("target") && !level.has("target-pattern") && !level.has("target-attribute")) {
-        problem(
-            cluster,
+        cluster.error(
             level,
             "the fencing level has no target",
             "set target, target-pattern or target-attribute");
@@ -35,7 +33,7 @@ final class FencingTopology {
       if (target != null && cluster.nodes.named(target) == null) {
         cluster.warn(
             level,
-            "target [" + target + "] is not a configured node, so the level has no effect",
+            "target '" + target + "' is not a configured node, so the level has no effect",
             "specify a configured node, or remove the level");
       }
       checkDevices(cluster, level);
@@ -46,18 +44,14 @@ final class FencingTopology {
     for (String device : level.get("devices", "").split(",")) {
       String id = device.strip();
       if (id.isEmpty()) {
-        problem(
-            cluster,
+        cluster.error(
             level,
-            "the device list [" + level.get("devices") + "] contains an empty entry",
+            "the device list '" + level.get("devices") + "' contains an empty entry",
             "list the ids of fence devices, separated by commas");
-        continue;
-      }
-      if (!isDevice(cluster, id)) {
-        problem(
-            cluster,
+      } else if (!isDevice(cluster, id)) {
+        cluster.error(
             level,
-            "[" + id + "] is not a configured fence device",
+            "'" + id + "' is not a configured fence device",
             "specify a primitive of class stonith");
       }
     }
@@ -68,12 +62,7 @@ final class FencingTopology {
    * configurations clone their devices and levels refer to the cloned primitive.
    */
   private static boolean isDevice(Cluster cluster, String id) {
-    return cluster.resources.stream()
-        .flatMap(resource -> resource.primitives().stream())
+    return cluster.primitives().stream()
         .anyMatch(p -> p.config.fenceDevice() && id.equals(p.config.definition().id()));
-  }
-
-  private static void problem(Cluster cluster, Element level, String message, String remedy) {
-    cluster.error(level, message, remedy);
   }
 }

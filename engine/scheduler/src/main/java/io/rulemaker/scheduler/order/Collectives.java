@@ -1,0 +1,75 @@
+package io.rulemaker.scheduler.order;
+
+import io.rulemaker.cib.value.Booleans;
+import io.rulemaker.cib.value.Task;
+import io.rulemaker.scheduler.model.Action;
+import io.rulemaker.scheduler.model.Bundle;
+import io.rulemaker.scheduler.model.Clone;
+import io.rulemaker.scheduler.model.Group;
+import io.rulemaker.scheduler.model.KeyedActions;
+import io.rulemaker.scheduler.model.Node;
+import io.rulemaker.scheduler.model.Resource;
+import io.rulemaker.scheduler.model.Tasks;
+import io.rulemaker.scheduler.place.Instances;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Relates the actions of a collective to those of its children. */
+final class Collectives {
+  private Collectives() {}
+
+  /** Returns an action's task or, for a notification, the task that it announces. */
+  static Task subject(Action action) {
+    String about =
+        Tasks.isNotification(action.task()) ? action.meta.get("notify_key_operation") : null;
+    return about == null ? action.task() : Task.of(about);
+  }
+
+  /** Returns the newest non-recurring action for a task on a node (any if null), or null. */
+  static Action newest(Resource resource, Task task, Node node) {
+    KeyedActions keyed = resource.plan.oneTime(task);
+    return keyed == null ? null : keyed.newestOn(node);
+  }
+
+  /** Returns {@link #newest} for each resource that has such an action. */
+  static List<Action> newestOfEach(List<? extends Resource> resources, Task task, Node node) {
+    List<Action> found = new ArrayList<>(resources.size());
+    for (Resource resource : resources) {
+      Action newest = newest(resource, task, node);
+      if (newest != null) {
+        found.add(newest);
+      }
+    }
+    return found;
+  }
+
+  /** Returns whether two actions belong to collectives whose instances are paired (OG-29). */
+  static boolean isInterleaved(Action first, Action then) {
+    if (first.resource == then.resource || !hasInstances(first) || !hasInstances(then)) {
+      return false;
+    }
+    boolean down = then.key.endsWith("_stop_0") || then.key.endsWith("_demote_0");
+    return interleaves(down ? first.resource : then.resource);
+  }
+
+  /** Returns whether an action belongs to a clone or bundle. */
+  static boolean hasInstances(Action action) {
+    return action.resource != null && action.resource.hasInstances();
+  }
+
+  /** Returns whether the instances of a clone or bundle are paired with those of others. */
+  static boolean interleaves(Resource resource) {
+    if (resource instanceof Clone clone) {
+      return clone.settings.interleave();
+    }
+    String interleave = resource.config.meta("interleave");
+    return resource instanceof Bundle && Booleans.isTrue(interleave);
+  }
+
+  /** Returns an action's node; for a group's start, that of all its members (OG-25.1). */
+  static Node node(Action action) {
+    boolean startsGroup = action.resource instanceof Group && action.is(Task.START);
+    Node ofMembers = startsGroup ? Instances.onlyAssigned(action.resource) : null;
+    return ofMembers == null ? action.node() : ofMembers;
+  }
+}
