@@ -75,7 +75,7 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
-    <!-- For integrations, which load them where there are some: they are on no class path. -->
+    <!-- Components that integrations load on demand; they are not on the class path. -->
     <dependency>
       <groupId>org.apache.camel</groupId>
       <artifactId>camel-http</artifactId>
@@ -95,13 +95,13 @@
       <scope>provided</scope>
     </dependency>
     <dependency>
-      <!-- The newest that is published; the test of integrations shows that it works with the rest. -->
+      <!-- The latest published version; IntegrationLinkTest verifies that it is compatible. -->
       <groupId>org.apache.camel</groupId>
       <artifactId>camel-paho-mqtt5</artifactId>
       <version>4.17.0</version>
       <scope>provided</scope>
     </dependency>
-    <!-- A real broker for the tests, as a process of its own. -->
+    <!-- A real broker that the tests run as a separate process. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka_2.13</artifactId>
@@ -112,7 +112,7 @@
       <artifactId>kafka-server</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- The same tests with the broker in a container, where there is a Docker engine. -->
+    <!-- Runs the same tests with the broker in a container, if Docker is available. -->
     <dependency>
       <groupId>org.testcontainers</groupId>
       <artifactId>testcontainers-junit-jupiter</artifactId>
@@ -139,7 +139,7 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <!-- What integrations load, and the package puts into a folder of its own. -->
+            <!-- Lists the components for integrations, which are packaged in a separate directory. -->
             <id>integration-classpath</id>
             <phase>package</phase>
             <goals>

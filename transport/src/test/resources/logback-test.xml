@@ -5,7 +5,7 @@
       <pattern>%d{HH:mm:ss.SSS} %-5level %logger{20} %msg%n</pattern>
     </encoder>
   </appender>
-  <!-- What the tests do to members on purpose is of no interest here. -->
+  <!-- Suppresses the warnings about failures that the tests inject. -->
   <logger name="org.jgroups" level="ERROR"/>
   <logger name="io.rulemaker.transport.jgroups.LinkTransport" level="OFF"/>
   <logger name="io.rulemaker.transport.jgroups.RedundantTransport" level="OFF"/>
@@ -13,7 +13,7 @@
   <logger name="io.rulemaker.transport.kafka" level="ERROR"/>
   <logger name="org.apache.kafka" level="ERROR"/>
   <logger name="org.apache.kafka.common.security.ssl" level="OFF"/>
-  <!-- Without a Docker engine the tests that want one say so themselves. -->
+  <!-- Tests that require Docker report its absence themselves. -->
   <logger name="org.testcontainers" level="OFF"/>
   <root level="WARN">
     <appender-ref ref="STDERR"/>

@@ -18,11 +18,21 @@ public final class AcceptLoop {
 
   private AcceptLoop() {}
 
+  /** Waits for a connection. */
+  public interface Acceptor {
+    Socket accept() throws IOException;
+  }
+
   /** Passes each connection to a handler on the calling thread, until the socket is closed. */
   public static void run(ServerSocket server, Consumer<Socket> handler) {
+    run(server, server::accept, handler);
+  }
+
+  /** Like {@link #run(ServerSocket, Consumer)}, for a server that overrides {@code accept}. */
+  public static void run(ServerSocket server, Acceptor acceptor, Consumer<Socket> handler) {
     while (!server.isClosed()) {
       try {
-        handler.accept(server.accept());
+        handler.accept(acceptor.accept());
       } catch (IOException e) {
         if (!server.isClosed()) {
           LOG.warn(

@@ -21,12 +21,7 @@ public final class CamelClusterLink implements ClusterLink {
   private final MemberChannel channel;
   private ProducerTemplate producer;
 
-  /**
-   * Creates a link that is not open yet.
-   *
-   * @param node name of this member
-   * @param channel the message bus, which is opened and closed with the link
-   */
+  /** Creates a link for this node. The channel is opened and closed with the link. */
   public CamelClusterLink(String node, MemberChannel channel) {
     this.node = node;
     this.channel = channel;
@@ -40,13 +35,12 @@ public final class CamelClusterLink implements ClusterLink {
     context.getShutdownStrategy().setTimeout(STOP_TIMEOUT_S);
     // Messages still in the queue are dropped when the listener closes.
     context.getShutdownStrategy().setSuppressLoggingOnTimeout(true);
-    context.addComponent(LinkRoutes.MEMBERS, new MemberComponent(channel));
+
     producer = context.createProducerTemplate();
     try {
-      context.addRoutes(new LinkRoutes(node, listener));
+      context.addRoutes(new LinkRoutes(node, new MemberEndpoint(context, channel), listener));
       context.start();
-      // Start this route separately: if the context failed to start it, Camel would log a stack
-      // trace.
+      // Started separately, because Camel logs a stack trace if the context fails to start it.
       context.getRouteController().startRoute(LinkRoutes.INBOUND_ROUTE_ID);
     } catch (Exception e) { // Camel declares the generic Exception.
       context.stop();
@@ -54,10 +48,7 @@ public final class CamelClusterLink implements ClusterLink {
     }
   }
 
-  /**
-   * Returns the {@code LinkException} in the cause chain, which Camel wraps several times, or a new
-   * one if there is none.
-   */
+  /** Unwraps the {@code LinkException} that Camel has wrapped, or creates one. */
   private static LinkException reason(Exception thrown) {
     for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
       if (cause instanceof LinkException reason) {
@@ -70,22 +61,22 @@ public final class CamelClusterLink implements ClusterLink {
 
   @Override
   public void send(String member, Message message) {
-    if (isOpen()) {
+    if (context.isStarted()) {
       producer.sendBodyAndHeader(
-          LinkRoutes.ENTRY, message, MemberComponent.RECIPIENT_HEADER, member);
+          LinkRoutes.ENTRY, message, MemberEndpoint.RECIPIENT_HEADER, member);
     }
   }
 
   @Override
   public void broadcast(Message message) {
-    if (isOpen()) {
+    if (context.isStarted()) {
       producer.sendBody(LinkRoutes.ENTRY, message);
     }
   }
 
   @Override
   public void know(Map<String, List<String>> members) {
-    if (isOpen()) {
+    if (context.isStarted()) {
       channel.know(members);
     }
   }
@@ -97,20 +88,16 @@ public final class CamelClusterLink implements ClusterLink {
 
   @Override
   public void lead(boolean leads) {
-    if (isOpen()) {
+    if (context.isStarted()) {
       channel.lead(leads);
     }
   }
 
   @Override
-  public void confirm(Runnable act) {
-    if (isOpen()) {
-      channel.confirm(act);
+  public void confirm(Runnable action) {
+    if (context.isStarted()) {
+      channel.confirm(action);
     }
-  }
-
-  private boolean isOpen() {
-    return context.isStarted();
   }
 
   @Override

@@ -7,22 +7,21 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
+import java.security.Key;
 import java.security.KeyPair;
 import java.security.KeyStore;
-import java.security.KeyStoreException;
 import java.security.PrivateKey;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
-import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import javax.net.ssl.SSLContext;
 import javax.security.auth.x500.X500Principal;
@@ -41,12 +40,10 @@ public final class ClusterKey {
   /** The keystore alias of the cluster's private key, which only members have. */
   private static final String ALIAS = "cluster";
 
-  /**
-   * The keystore aliases in an executor's file: its private key, and the secret that it shares with
-   * the members.
-   */
+  /** The keystore alias of an executor's private key. */
   private static final String NODE = "node";
 
+  /** The keystore alias of the secret that an executor shares with the members. */
   private static final String SECRET = "secret";
 
   /** The keystore alias, in an executor's file, of the secret that all nodes share. */
@@ -55,34 +52,29 @@ public final class ClusterKey {
   /** The certificate validity, which is effectively unlimited: operators rotate keys manually. */
   private static final Duration VALIDITY = Duration.ofDays(36_500);
 
-  private static final Set<PosixFilePermission> OTHERS =
-      EnumSet.of(
-          PosixFilePermission.GROUP_READ,
-          PosixFilePermission.GROUP_WRITE,
-          PosixFilePermission.OTHERS_READ,
-          PosixFilePermission.OTHERS_WRITE);
-
   private final Path file;
-  private final KeyStore store;
   private final boolean memberKey;
+  private final PrivateKey privateKey;
   private final Certificate[] chain;
 
-  private ClusterKey(Path file, KeyStore store) throws KeyStoreException {
+  /** The secrets in an executor's file; null on members, which derive them. */
+  private final Key executorSecret;
+
+  private final Key commonSecret;
+
+  private ClusterKey(Path file, KeyStore store) throws GeneralSecurityException {
     this.file = file;
-    this.store = store;
     this.memberKey = store.isKeyEntry(ALIAS);
+    this.privateKey = (PrivateKey) store.getKey(memberKey ? ALIAS : NODE, PASSWORD);
     this.chain = store.getCertificateChain(memberKey ? ALIAS : NODE);
+    this.executorSecret = store.getKey(SECRET, PASSWORD);
+    this.commonSecret = store.getKey(COMMON, PASSWORD);
   }
 
-  /**
-   * Generates a key file with mode 0600, which the operator copies to all members.
-   *
-   * @throws LinkException if the file already exists or cannot be written
-   */
+  /** Generates a new key file with mode 0600, which the operator copies to all members. */
   public static void generate(Path file) throws LinkException {
     if (Files.exists(file)) {
-      throw new LinkException(
-          "cluster key [" + file + "] already exists; remove it to generate a new one", null);
+      throw error(file, "already exists; remove it to generate a new one", null);
     }
     try {
       KeyPair keys = Certificates.newKeyPair();
@@ -91,18 +83,15 @@ public final class ClusterKey {
           Certificates.issue(name, keys.getPublic(), name, keys.getPrivate(), VALIDITY, List.of());
       write(newStore(ALIAS, keys.getPrivate(), certificate), file);
     } catch (IOException | GeneralSecurityException e) {
-      throw new LinkException("cluster key [" + file + "] cannot be written: " + text(e), e);
+      throw error(file, "cannot be written: " + text(e), e);
     }
   }
 
-  /**
-   * Issues the key file of an executor, with mode 0600.
-   *
-   * @param node name of the executor
-   * @param target the file to write
-   * @throws LinkException if this is not the members' key, or the file cannot be written
-   */
+  /** Writes the key file of an executor, with mode 0600. Requires the members' key. */
   public void issue(String node, Path target) throws LinkException {
+    if (!memberKey) {
+      throw error(file, "belongs to an executor and cannot issue keys", null);
+    }
     try {
       KeyPair keys = Certificates.newKeyPair();
       Certificate certificate =
@@ -110,44 +99,33 @@ public final class ClusterKey {
               new X500Principal("CN=" + node + ", OU=executor"),
               keys.getPublic(),
               certificate().getSubjectX500Principal(),
-              clusterPrivateKey(),
+              privateKey,
               VALIDITY,
               List.of());
-      KeyStore own = newStore(NODE, keys.getPrivate(), certificate, certificate());
-      own.setKeyEntry(SECRET, new SecretKeySpec(secretOf(node), "AES"), PASSWORD, null);
-      own.setKeyEntry(COMMON, new SecretKeySpec(common(), "AES"), PASSWORD, null);
-      write(own, target);
+      KeyStore store = newStore(NODE, keys.getPrivate(), certificate, certificate());
+      store.setKeyEntry(SECRET, new SecretKeySpec(secretOf(node), "AES"), PASSWORD, null);
+      store.setKeyEntry(COMMON, new SecretKeySpec(common(), "AES"), PASSWORD, null);
+      write(store, target);
     } catch (IOException | GeneralSecurityException e) {
-      throw new LinkException("cannot issue a key for [" + node + "]: " + text(e), e);
+      throw new LinkException("cannot issue a key for '" + node + "': " + text(e), e);
     }
   }
 
-  /**
-   * Reads a key file.
-   *
-   * @throws LinkException if the file is missing, malformed, or readable or writable by anyone but
-   *     its owner
-   */
+  /** Reads a key file, which only its owner may be able to read or write. */
   public static ClusterKey read(Path file) throws LinkException {
-    try {
-      Set<PosixFilePermission> open = Files.getPosixFilePermissions(file);
-      open.retainAll(OTHERS);
-      if (!open.isEmpty()) {
-        throw new LinkException(
-            "cluster key [" + file + "] is accessible to other users; run: chmod 600 " + file,
-            null);
+    try (InputStream in = Files.newInputStream(file)) {
+      if (!PosixFilePermissions.toString(Files.getPosixFilePermissions(file))
+          .matches("...--.--.")) {
+        throw error(file, "is accessible to other users; run: chmod 600 " + file, null);
       }
-      KeyStore store = open(file);
+      KeyStore store = KeyStore.getInstance("PKCS12");
+      store.load(in, PASSWORD);
       if (!store.isKeyEntry(ALIAS) && !store.isKeyEntry(NODE)) {
-        throw new LinkException(
-            "cluster key [" + file + "] has no entry [" + ALIAS + "]; copy it from another member",
-            null);
+        throw error(file, "has no entry '" + ALIAS + "'; copy it from another member", null);
       }
       return new ClusterKey(file, store);
     } catch (IOException | GeneralSecurityException e) {
-      throw new LinkException(
-          "cluster key [" + file + "] cannot be read: " + text(e) + "; copy it from another member",
-          e);
+      throw error(file, "cannot be read: " + text(e) + "; copy it from another member", e);
     }
   }
 
@@ -166,38 +144,26 @@ public final class ClusterKey {
     DurableFile.create(file.toAbsolutePath(), content.toByteArray(), Access.PRIVATE);
   }
 
-  private static KeyStore open(Path file) throws IOException, GeneralSecurityException {
-    KeyStore store = KeyStore.getInstance("PKCS12");
-    try (InputStream in = Files.newInputStream(file)) {
-      store.load(in, PASSWORD);
-    }
-    return store;
-  }
-
   /** Returns whether this is the key that members share; otherwise it is an executor's. */
   public boolean isMemberKey() {
     return memberKey;
   }
 
-  /**
-   * Returns the TLS context for mutually authenticated connections between nodes of this cluster.
-   *
-   * @throws LinkException if the key cannot be used
-   */
+  /** Returns the TLS context for mutually authenticated connections within this cluster. */
   public SSLContext tls() throws LinkException {
     X509Certificate cluster = (X509Certificate) chain[chain.length - 1];
-    return tls(shown -> check(shown[0], cluster));
+    return tls(presented -> check(presented[0], cluster));
   }
 
   /** Accepts the cluster's certificate, and those that are signed with the cluster's key. */
-  private static void check(X509Certificate shown, X509Certificate cluster)
+  private static void check(X509Certificate presented, X509Certificate cluster)
       throws CertificateException {
-    if (shown.equals(cluster)) {
+    if (presented.equals(cluster)) {
       return;
     }
-    shown.checkValidity();
+    presented.checkValidity();
     try {
-      shown.verify(cluster.getPublicKey());
+      presented.verify(cluster.getPublicKey());
     } catch (GeneralSecurityException e) {
       throw new CertificateException("the certificate was not issued by this cluster", e);
     }
@@ -208,92 +174,54 @@ public final class ClusterKey {
     return (X509Certificate) chain[0];
   }
 
-  /**
-   * Returns a TLS context that authenticates with this key and accepts the peers that pass {@code
-   * peers}.
-   *
-   * @throws LinkException if the key cannot be used
-   */
+  /** Returns a TLS context that presents this key and accepts the peers that pass a check. */
   public SSLContext tls(PeerTls.Check peers) throws LinkException {
     try {
-      return PeerTls.context(store.getKey(memberKey ? ALIAS : NODE, PASSWORD), chain, peers);
+      return PeerTls.context(privateKey, chain, peers);
     } catch (GeneralSecurityException | IOException e) {
-      throw new LinkException("cluster key [" + file + "] cannot be used: " + text(e), e);
+      throw error(file, "cannot be used: " + text(e), e);
     }
   }
 
-  /**
-   * Derives a secret that only members can derive.
-   *
-   * @param purpose what the secret is for; secrets for different purposes are independent
-   * @return 32 bytes
-   * @throws LinkException if this is not the members' key
-   */
-  public byte[] secret(String purpose) throws LinkException {
-    try {
-      return deriveSecret(clusterPrivateKey().getEncoded(), purpose);
-    } catch (GeneralSecurityException e) {
-      throw new LinkException("cluster key [" + file + "] cannot be used: " + text(e), e);
+  /** Derives 32 bytes that only members know. Secrets for different purposes are independent. */
+  public byte[] memberSecret(String purpose) {
+    if (!memberKey) {
+      throw new IllegalStateException("an executor's key cannot derive the members' secrets");
     }
+    return derive(privateKey.getEncoded(), purpose);
   }
 
-  /**
-   * Derives a secret that only the members and one executor can derive.
-   *
-   * @param executor name of the executor; ignored with an executor's key, which derives only its
-   *     own
-   * @throws LinkException if the key cannot be used
-   */
-  public byte[] secret(String executor, String purpose) throws LinkException {
-    try {
-      byte[] own = isMemberKey() ? secretOf(executor) : store.getKey(SECRET, PASSWORD).getEncoded();
-      return deriveSecret(own, purpose);
-    } catch (GeneralSecurityException e) {
-      throw new LinkException("cluster key [" + file + "] cannot be used: " + text(e), e);
-    }
+  /** Derives a secret of the members and one executor. An executor always derives its own. */
+  public byte[] executorSecret(String executor, String purpose) {
+    return derive(secretOf(executor), purpose);
   }
 
-  /**
-   * Derives a secret that all nodes can derive: members and executors.
-   *
-   * @throws LinkException if the key cannot be used
-   */
-  public byte[] deriveCommonSecret(String purpose) throws LinkException {
-    try {
-      return deriveSecret(common(), purpose);
-    } catch (GeneralSecurityException e) {
-      throw new LinkException("cluster key [" + file + "] cannot be used: " + text(e), e);
-    }
+  /** Derives a secret that all members and executors know. */
+  public byte[] commonSecret(String purpose) {
+    return derive(common(), purpose);
   }
 
-  private byte[] common() throws GeneralSecurityException {
-    return isMemberKey()
-        ? deriveSecret(clusterPrivateKey().getEncoded(), "all nodes")
-        : store.getKey(COMMON, PASSWORD).getEncoded();
+  private byte[] common() {
+    return memberKey ? memberSecret("all nodes") : commonSecret.getEncoded();
   }
 
-  private byte[] secretOf(String executor) throws GeneralSecurityException {
-    return deriveSecret(clusterPrivateKey().getEncoded(), "executor " + executor);
+  private byte[] secretOf(String executor) {
+    return memberKey ? memberSecret("executor " + executor) : executorSecret.getEncoded();
   }
 
-  private PrivateKey clusterPrivateKey() throws GeneralSecurityException {
-    if (!isMemberKey()) {
-      throw new GeneralSecurityException("it is the key of an executor, not of a member");
-    }
-    return (PrivateKey) store.getKey(ALIAS, PASSWORD);
+  private static byte[] derive(byte[] secret, String purpose) {
+    return Hmac.sha256(secret, purpose.getBytes(StandardCharsets.UTF_8));
   }
 
-  private static byte[] deriveSecret(byte[] from, String purpose) throws GeneralSecurityException {
-    Mac mac = Mac.getInstance("HmacSHA256");
-    mac.init(new SecretKeySpec(from, "HmacSHA256"));
-    return mac.doFinal(purpose.getBytes(StandardCharsets.UTF_8));
+  private static LinkException error(Path file, String problem, Exception cause) {
+    return new LinkException("cluster key '" + file + "' " + problem, cause);
   }
 
   private static String text(Exception e) {
-    if (e instanceof java.nio.file.NoSuchFileException) {
+    if (e instanceof NoSuchFileException) {
       return "no such file";
     }
-    if (e instanceof java.nio.file.AccessDeniedException) {
+    if (e instanceof AccessDeniedException) {
       return "permission denied";
     }
     return String.valueOf(e.getMessage()).lines().findFirst().orElse("");

@@ -7,6 +7,5 @@ import io.rulemaker.controller.port.Message;
  *
  * @param sender name of the sending node
  * @param number the sender's sequence number, which lets a receiver detect duplicates
- * @param message the message
  */
 public record Envelope(String sender, long number, Message message) {}

@@ -4,7 +4,6 @@ import io.rulemaker.common.DaemonThread;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.ScheduledFuture;
@@ -25,62 +24,52 @@ public final class HandshakeLimiter {
   private static final int MAX_FROM_UNKNOWN_HOSTS = 64;
   private static final int MAX_PER_HOST = 16;
 
-  private static final ScheduledThreadPoolExecutor CLOCK = clock();
+  private static final ScheduledThreadPoolExecutor TIMER = timer();
 
   private volatile Set<InetAddress> expected;
-  private final long limitMs;
-  private final Set<Place> taken = new LinkedHashSet<>();
+  private final long timeoutMs;
+  private final Set<Slot> slots = new LinkedHashSet<>();
 
-  /**
-   * Creates a limiter.
-   *
-   * @param expected the hosts that have reserved slots
-   * @param limitMs the handshake timeout, in ms
-   */
-  public HandshakeLimiter(Set<InetAddress> expected, long limitMs) {
+  /** Creates a limiter with a handshake timeout, and reserved slots for the expected hosts. */
+  public HandshakeLimiter(Set<InetAddress> expected, long timeoutMs) {
     this.expected = Set.copyOf(expected);
-    this.limitMs = limitMs;
+    this.timeoutMs = timeoutMs;
   }
 
   /** Replaces the set of hosts that have reserved slots. */
-  public void expect(Set<InetAddress> others) {
-    expected = Set.copyOf(others);
+  public void setExpectedHosts(Set<InetAddress> hosts) {
+    expected = Set.copyOf(hosts);
   }
 
-  private static ScheduledThreadPoolExecutor clock() {
-    ScheduledThreadPoolExecutor clock =
+  private static ScheduledThreadPoolExecutor timer() {
+    ScheduledThreadPoolExecutor timer =
         new ScheduledThreadPoolExecutor(1, task -> new DaemonThread(task, "handshake-limit"));
-    clock.setRemoveOnCancelPolicy(true);
-    return clock;
+    timer.setRemoveOnCancelPolicy(true);
+    return timer;
   }
 
-  /**
-   * Schedules an action to run after a delay unless it is cancelled first.
-   *
-   * @param limitMs the delay, in ms
-   * @param cutOff the action; it must not block
-   */
-  public static ScheduledFuture<?> after(long limitMs, Runnable cutOff) {
-    return CLOCK.schedule(cutOff, limitMs, TimeUnit.MILLISECONDS);
+  /** Schedules an action that must not block. */
+  public static ScheduledFuture<?> after(long timeoutMs, Runnable abort) {
+    return TIMER.schedule(abort, timeoutMs, TimeUnit.MILLISECONDS);
   }
 
   /** The handshake slot of one connection, held until {@link #close}. */
-  public final class Place implements AutoCloseable {
+  public final class Slot implements AutoCloseable {
     private final InetAddress host;
-    private final Runnable cutOff;
+    private final Runnable abort;
     private ScheduledFuture<?> limit;
 
-    private Place(InetAddress host, Runnable cutOff) {
+    private Slot(InetAddress host, Runnable abort) {
       this.host = host;
-      this.cutOff = cutOff;
+      this.abort = abort;
     }
 
-    private void lose() {
+    private void evict() {
       // The lock prevents closing a connection whose handshake has just succeeded.
       synchronized (HandshakeLimiter.this) {
-        if (taken.remove(this)) {
+        if (slots.remove(this)) {
           limit.cancel(false);
-          cutOff.run();
+          abort.run();
         }
       }
     }
@@ -89,33 +78,31 @@ public final class HandshakeLimiter {
     @Override
     public void close() {
       synchronized (HandshakeLimiter.this) {
-        taken.remove(this);
+        slots.remove(this);
         limit.cancel(false);
       }
     }
   }
 
   /**
-   * Acquires a slot for a new connection.
+   * Acquires a slot for a new connection from a host.
    *
-   * @param host the remote address of the connection
-   * @param cutOff closes the connection; called on any thread, at most once and never after {@link
-   *     Place#close}; must not block
+   * @param abort closes the connection without blocking; never called after {@link Slot#close}
    */
-  public synchronized Place take(InetAddress host, Runnable cutOff) {
-    evictIfAtLimit(place -> place.host.equals(host), MAX_PER_HOST);
+  public synchronized Slot acquire(InetAddress host, Runnable abort) {
+    evictIfAtLimit(slot -> slot.host.equals(host), MAX_PER_HOST);
     if (!expected.contains(host)) {
-      evictIfAtLimit(place -> !expected.contains(place.host), MAX_FROM_UNKNOWN_HOSTS);
+      evictIfAtLimit(slot -> !expected.contains(slot.host), MAX_FROM_UNKNOWN_HOSTS);
     }
-    Place place = new Place(host, cutOff);
-    taken.add(place);
-    place.limit = after(limitMs, place::lose);
-    return place;
+    Slot slot = new Slot(host, abort);
+    slots.add(slot);
+    slot.limit = after(timeoutMs, slot::evict);
+    return slot;
   }
 
   /** Acquires a slot for a new socket, which is closed if it is evicted or times out. */
-  public Place take(Socket connection) {
-    return take(connection.getInetAddress(), () -> close(connection));
+  public Slot acquire(Socket connection) {
+    return acquire(connection.getInetAddress(), () -> close(connection));
   }
 
   /** Closes a connection, logging any failure instead of throwing. */
@@ -127,10 +114,9 @@ public final class HandshakeLimiter {
     }
   }
 
-  private void evictIfAtLimit(Predicate<Place> alike, int limit) {
-    if (taken.stream().filter(alike).count() >= limit) {
-      Iterator<Place> oldest = taken.stream().filter(alike).iterator();
-      oldest.next().lose();
+  private void evictIfAtLimit(Predicate<Slot> group, int limit) {
+    if (slots.stream().filter(group).count() >= limit) {
+      slots.stream().filter(group).findFirst().ifPresent(Slot::evict);
     }
   }
 }

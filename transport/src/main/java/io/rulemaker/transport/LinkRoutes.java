@@ -3,6 +3,7 @@ package io.rulemaker.transport;
 import io.rulemaker.controller.port.ClusterLink.Listener;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.transport.MemberChannel.Arrival;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -18,38 +19,33 @@ import org.slf4j.LoggerFactory;
  * listener is called on a single thread.
  */
 final class LinkRoutes extends RouteBuilder {
-  /**
-   * The endpoint for outgoing messages. They go to all members, or to one if the header {@link
-   * MemberComponent#RECIPIENT_HEADER} is set.
-   */
+  /** The endpoint for outgoing messages; see {@link MemberEndpoint#RECIPIENT_HEADER}. */
   static final String ENTRY = "direct:to-members";
 
   /** The ID of the inbound route. Starting it joins the cluster, so it is started last. */
   static final String INBOUND_ROUTE_ID = "in";
 
-  /** The name of the Camel component that wraps the bus. */
-  static final String MEMBERS = "members";
-
-  private static final String MEMBERS_URI = MEMBERS + ":all";
   private static final Logger LOG = LoggerFactory.getLogger(LinkRoutes.class);
   private static final String INBOX_URI = "seda:inbox?size=1000000";
 
   private final String node;
+  private final MemberEndpoint members;
   private final Listener listener;
   private final WireFormat wire = new WireFormat();
   private final AtomicLong sent = new AtomicLong();
-  private final Set<String> newer = ConcurrentHashMap.newKeySet();
+  private final Set<String> newerSenders = ConcurrentHashMap.newKeySet();
 
-  LinkRoutes(String node, Listener listener) {
+  LinkRoutes(String node, MemberEndpoint members, Listener listener) {
     this.node = node;
+    this.members = members;
     this.listener = listener;
   }
 
   @Override
   public void configure() {
     errorHandler(noErrorHandler());
-    from(ENTRY).routeId("out").process(this::marshal).to(MEMBERS_URI);
-    from(MEMBERS_URI)
+    from(ENTRY).routeId("out").process(this::marshal).to(members);
+    from(members)
         .routeId(INBOUND_ROUTE_ID)
         .autoStartup(false)
         .to(INBOX_URI + "&blockWhenFull=true");
@@ -76,21 +72,17 @@ final class LinkRoutes extends RouteBuilder {
 
   private void read(String sender, byte[] body) {
     try {
-      wire.read(body)
-          .ifPresentOrElse(
-              read -> listener.received(sender, read.message()), () -> logIgnoredMessage(sender));
+      Optional<Envelope> envelope = wire.read(body);
+      if (envelope.isPresent()) {
+        listener.received(sender, envelope.get().message());
+      } else if (newerSenders.add(sender)) {
+        LOG.warn(
+            "Ignoring messages of unknown types from member '{}', which runs a newer version."
+                + " Upgrade this node too",
+            sender);
+      }
     } catch (WireFormat.WireException e) {
-      LOG.error("Dropped an unreadable message from member [{}]: {}", sender, e.getMessage());
-    }
-  }
-
-  /** Logs, once per sender, that a message type from a newer version was ignored. */
-  private void logIgnoredMessage(String sender) {
-    if (newer.add(sender)) {
-      LOG.warn(
-          "Ignoring messages of unknown types from member [{}], which runs a newer"
-              + " version. Upgrade this node too",
-          sender);
+      LOG.error("Dropped an unreadable message from member '{}': {}", sender, e.getMessage());
     }
   }
 }

@@ -3,7 +3,6 @@ package io.rulemaker.transport;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /**
  * The settings with which a member connects to the others.
@@ -13,8 +12,7 @@ import java.util.stream.Collectors;
  * @param addresses the listen addresses of this member, {@code host:port}, one for each link
  * @param peers the addresses of the members, by name; may include this member
  * @param key the key file that all members share; see {@link ClusterKey}
- * @param lossDetectionMs the failure timeout: how long a member may be unresponsive before the
- *     others consider it failed, in ms; at least {@link #MIN_FAILURE_TIMEOUT_MS}
+ * @param lossDetectionMs how long a member may be unresponsive before it is considered failed
  */
 public record LinkSettings(
     String node,
@@ -24,35 +22,13 @@ public record LinkSettings(
     Path key,
     int lossDetectionMs) {
 
-  /** Default of {@link #lossDetectionMs}, in ms. */
   public static final int DEFAULT_FAILURE_TIMEOUT_MS = 1_000;
 
-  /**
-   * The minimum {@link #lossDetectionMs}, in ms. With a lower value, a busy host would appear to
-   * have failed.
-   */
+  /** With a lower timeout, a busy host would appear to have failed. */
   public static final int MIN_FAILURE_TIMEOUT_MS = 300;
 
   public LinkSettings {
     addresses = List.copyOf(addresses);
     peers = Map.copyOf(peers);
-  }
-
-  /** Creates settings for members with one address each. */
-  public LinkSettings(
-      String node,
-      String cluster,
-      String address,
-      Map<String, String> peers,
-      Path key,
-      int lossDetectionMs) {
-    this(
-        node,
-        cluster,
-        List.of(address),
-        peers.entrySet().stream()
-            .collect(Collectors.toMap(Map.Entry::getKey, peer -> List.of(peer.getValue()))),
-        key,
-        lossDetectionMs);
   }
 }

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 
 /**
  * Carries bytes between members and reports which members are connected. Camel has no component for
- * this part of a bus, so {@link MemberComponent} wraps it as one.
+ * this part of a bus, so {@link MemberEndpoint} wraps it as an endpoint.
  */
 public interface MemberChannel extends AutoCloseable {
 
@@ -22,9 +22,7 @@ public interface MemberChannel extends AutoCloseable {
     /** The set of connected members changed. */
     record View(ClusterView view) implements Arrival {}
 
-    /**
-     * The bus rejected a message that this member sent as leader, so it is no longer the leader.
-     */
+    /** The bus rejected this leader's message, so this member is no longer the leader. */
     record Outranked(String why) implements Arrival {}
 
     /** The state of the links to the connected members changed. */
@@ -44,11 +42,7 @@ public interface MemberChannel extends AutoCloseable {
    */
   void open(Consumer<Arrival> arrivalListener) throws LinkException;
 
-  /**
-   * Sends bytes. They are dropped if the receiver is not connected.
-   *
-   * @param member the receiver; null for all connected members, including this one
-   */
+  /** Sends bytes to a connected member or, if it is null, to all including this one. */
   void send(String member, byte[] body);
 
   /** Replaces the list of members; see {@link ClusterLink#know}. */
@@ -61,8 +55,8 @@ public interface MemberChannel extends AutoCloseable {
   default void lead(boolean leads) {}
 
   /** Runs an action once this member's leadership is confirmed; see {@link ClusterLink#confirm}. */
-  default void confirm(Runnable act) {
-    act.run();
+  default void confirm(Runnable action) {
+    action.run();
   }
 
   /** Leaves the cluster. The other members see the departure immediately. */

@@ -1,6 +1,7 @@
 package io.rulemaker.transport;
 
 import java.io.IOException;
+import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.security.Key;
 import java.security.KeyStore;
@@ -10,13 +11,11 @@ import java.security.cert.X509Certificate;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 
-/**
- * Creates TLS 1.3 contexts for hosts that verify each other's certificates directly, without
- * certificate authorities.
- */
+/** Creates TLS 1.3 contexts for hosts that verify each other without certificate authorities. */
 public final class PeerTls {
   private static final char[] PASSWORD = "rulemaker".toCharArray();
 
@@ -25,11 +24,7 @@ public final class PeerTls {
   /** Decides whether to accept a peer. */
   @FunctionalInterface
   public interface Check {
-    /**
-     * Checks a peer and throws to reject it.
-     *
-     * @param chain the peer's certificate chain, starting with its own certificate
-     */
+    /** Throws to reject a peer. The chain starts with its own certificate. */
     void check(X509Certificate[] chain) throws CertificateException;
   }
 
@@ -66,6 +61,16 @@ public final class PeerTls {
     KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
     keys.init(store, PASSWORD);
     return context(keys.getKeyManagers(), peers);
+  }
+
+  /** Performs the server side of a handshake, in which the client must present a certificate. */
+  public static SSLSocket accept(SSLContext context, Socket raw) throws IOException {
+    SSLSocket socket =
+        (SSLSocket) context.getSocketFactory().createSocket(raw, null, /* autoClose= */ true);
+    socket.setUseClientMode(false);
+    socket.setNeedClientAuth(true);
+    socket.startHandshake();
+    return socket;
   }
 
   private static SSLContext context(KeyManager[] keys, Check peers)

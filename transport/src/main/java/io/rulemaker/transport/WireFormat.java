@@ -50,10 +50,7 @@ public final class WireFormat {
   /** The schema version that is written, and the highest that can be read. */
   public static final int SCHEMA = 1;
 
-  /**
-   * The sealed message hierarchies. All their subtypes, at any depth, must have unique simple
-   * names.
-   */
+  /** The sealed message hierarchies, whose subtypes must all have unique simple names. */
   static final List<Class<?>> KINDS =
       List.of(
           Event.class,
@@ -69,9 +66,7 @@ public final class WireFormat {
   /** Shared, because a new mapper must introspect every message type again. */
   private static final ObjectMapper JSON = mapper();
 
-  /**
-   * A Jackson mix-in that adds the type name to every message, including messages nested in others.
-   */
+  /** A Jackson mix-in that adds the type name to every message, including nested ones. */
   @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "is")
   private interface Typed {}
 
@@ -125,7 +120,6 @@ public final class WireFormat {
     }
   }
 
-  /** Encodes an envelope. */
   public byte[] write(Envelope envelope) {
     ObjectNode root = JSON.createObjectNode();
     root.put("schema", SCHEMA);
@@ -152,12 +146,9 @@ public final class WireFormat {
       number = root.path("number").asLong();
       int schema = root.path("schema").asInt(0);
       if (schema < 1 || schema > SCHEMA) {
-        throw new WireException(
-            ("message has schema version [%s], but this node supports 1 to [%s];"
-                    + " upgrade this node")
-                .formatted(schema, SCHEMA),
-            number,
-            null);
+        String problem =
+            "message has schema version %s, but this node supports 1 to %s; upgrade this node";
+        throw new WireException(problem.formatted(schema, SCHEMA), number, null);
       }
       Message message = JSON.treeToValue(root.path("body"), Message.class);
       if (message == null) {
@@ -174,16 +165,13 @@ public final class WireFormat {
     }
   }
 
-  /**
-   * Returns the reason why a record's validation rejected a field, or else the JSON parser's
-   * message.
-   */
+  /** Returns the message of a failed field validation, or else that of the JSON parser. */
   private static String reason(Exception e) {
     for (Throwable cause = e; cause != null; cause = cause.getCause()) {
       if (cause instanceof Require.InvalidFieldException) {
         String record =
-            e instanceof ValueInstantiationException made
-                ? made.getType().getRawClass().getSimpleName() + ": "
+            e instanceof ValueInstantiationException invalid
+                ? invalid.getType().getRawClass().getSimpleName() + ": "
                 : "";
         return record + cause.getMessage();
       }
@@ -192,10 +180,7 @@ public final class WireFormat {
     return text.lines().findFirst().orElse(text);
   }
 
-  /**
-   * The attribute that marks a {@code cib} wrapper around a fragment, needed because the parser
-   * reads only whole CIBs.
-   */
+  /** Marks a {@code cib} wrapper around a fragment, because the parser reads only whole CIBs. */
   private static final String PART = "part";
 
   /** Writes XML documents and elements as text. */

@@ -63,6 +63,6 @@ class ClusterKeyFileTest {
     ClusterKey executor = ClusterKey.read(directory.resolve("x.key"));
 
     executor.certificate().verify(member.certificate().getPublicKey());
-    assertArrayEquals(member.secret("x", "test"), executor.secret("x", "test"));
+    assertArrayEquals(member.executorSecret("x", "test"), executor.executorSecret("x", "test"));
   }
 }

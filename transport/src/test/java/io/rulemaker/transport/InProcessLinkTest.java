@@ -53,14 +53,14 @@ class InProcessLinkTest {
     void assertReceives(String... expected) throws InterruptedException {
       for (String next : expected) {
         String got = received.poll(10, TimeUnit.SECONDS);
-        assertNotNull(got, () -> "nothing came instead of " + next);
+        assertNotNull(got, () -> "timed out waiting for " + next);
         assertEquals(next, got);
       }
     }
   }
 
   @AfterEach
-  void end() {
+  void tearDown() {
     members.forEach(member -> member.link.close());
   }
 
@@ -109,6 +109,6 @@ class InProcessLinkTest {
   void rejectsDuplicateMemberName() throws Exception {
     new Member("a");
     LinkException refused = assertThrows(LinkException.class, () -> new Member("a"));
-    assertEquals("there is a member [a] already; choose another name", refused.getMessage());
+    assertEquals("member 'a' already exists", refused.getMessage());
   }
 }

@@ -24,8 +24,7 @@ public final class InProcessNetwork {
   private synchronized void join(String node, Consumer<MemberChannel.Arrival> arrivalListener)
       throws LinkException {
     if (members.putIfAbsent(node, arrivalListener) != null) {
-      throw new LinkException(
-          "there is a member [" + node + "] already; choose another name", null);
+      throw new LinkException("member '" + node + "' already exists", null);
     }
     reportView();
   }

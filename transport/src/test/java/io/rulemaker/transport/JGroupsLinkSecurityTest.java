@@ -49,36 +49,31 @@ class JGroupsLinkSecurityTest {
   private final PeerGroup group = new PeerGroup(KEY);
 
   @AfterEach
-  void end() {
+  void tearDown() {
     group.close();
   }
 
   @Test
   void rejectsPeerWithDifferentKey() throws Exception {
-    List<PeerScheduler> peers = group.start("a", "b");
+    List<PeerProcess> peers = group.start("a", "b");
     int marked = peers.get(0).mark();
-    PeerScheduler c = group.startWith(PeerGroup.newKey(), "c");
+    PeerProcess c = group.startWith(PeerGroup.newKey(), "c");
     c.awaitView(0, "c");
     c.sendCommand("burst 100");
     c.await(0, line -> line.equals("GOT c burst 99"), "its own messages");
     Thread.sleep(3_000); // Long enough for several merge attempts.
+    // The only expected output is the reason why c is not connected.
     assertTrue(
-        peers.get(0).since(marked).stream()
-            .allMatch(
-                line ->
-                    line.text()
-                        .startsWith(
-                            "LINK c 0: ")), // The only expected output is the reason why c is not
-        // connected.
-        () -> "a sees or hears c: " + peers.get(0).since(marked));
+        peers.get(0).since(marked).stream().allMatch(line -> line.text().startsWith("LINK c 0: ")),
+        () -> "a is connected to c: " + peers.get(0).since(marked));
     assertTrue(
         c.since(0).stream().noneMatch(line -> line.text().matches("VIEW .*,.*|GOT [ab] .*")),
-        () -> "c sees or hears the others: " + c.since(0));
+        () -> "c is connected to the others: " + c.since(0));
   }
 
   /** Returns a TLS context that trusts any peer and presents no key. */
-  private static SSLContext stranger() throws Exception {
-    X509TrustManager anybody =
+  private static SSLContext anonymousContext() throws Exception {
+    X509TrustManager trustAll =
         new X509TrustManager() {
           @Override
           public void checkClientTrusted(X509Certificate[] chain, String type) {}
@@ -92,7 +87,7 @@ class JGroupsLinkSecurityTest {
           }
         };
     SSLContext context = SSLContext.getInstance("TLS");
-    context.init(null, new TrustManager[] {anybody}, null);
+    context.init(null, new TrustManager[] {trustAll}, null);
     return context;
   }
 
@@ -110,7 +105,7 @@ class JGroupsLinkSecurityTest {
   @Test
   void rejectsClientWithoutCertificate() throws Exception {
     group.start("a");
-    try (SSLSocket socket = encrypted(stranger(), "a")) {
+    try (SSLSocket socket = encrypted(anonymousContext(), "a")) {
       socket.setSoTimeout(20_000);
       assertThrows(
           IOException.class,
@@ -125,7 +120,7 @@ class JGroupsLinkSecurityTest {
 
   @Test
   void toleratesGarbageInputAndIdleConnections() throws Exception {
-    List<PeerScheduler> peers = group.start("a", "b");
+    List<PeerProcess> peers = group.start("a", "b");
     int marked = peers.get(1).mark();
     Random random = new Random(7);
     List<Socket> silent = new ArrayList<>();
@@ -138,9 +133,9 @@ class JGroupsLinkSecurityTest {
             e.getMessage().isEmpty()); // The server closed the connection, which is acceptable.
       }
     }
-    SSLContext insider = ClusterKey.read(KEY).tls();
+    SSLContext memberContext = ClusterKey.read(KEY).tls();
     for (int i = 0; i < 30; i++) {
-      try (SSLSocket socket = encrypted(insider, "a")) {
+      try (SSLSocket socket = encrypted(memberContext, "a")) {
         sendGarbageAsMember(socket, random);
       } catch (IOException e) {
         assertFalse(e.getMessage().isEmpty());
@@ -162,11 +157,11 @@ class JGroupsLinkSecurityTest {
    */
   @Test
   void slowHandshakesDoNotLockOutMembers() throws Exception {
-    List<PeerScheduler> peers = group.start("a", "b");
+    List<PeerProcess> peers = group.start("a", "b");
     AtomicBoolean attack = new AtomicBoolean(true);
     List<Thread> attackers = new ArrayList<>();
     for (int i = 0; i < 100; i++) {
-      Thread attacker = new Thread(() -> keepUpHandshakes(attack));
+      Thread attacker = new Thread(() -> holdHandshakeOpen(attack));
       attackers.add(attacker);
       attacker.start();
     }
@@ -178,7 +173,7 @@ class JGroupsLinkSecurityTest {
       long startMs = System.currentTimeMillis();
       group.start("b").get(0).awaitView(0, "a", "b");
       long tookMs = System.currentTimeMillis() - startMs;
-      assertTrue(tookMs < 20_000, "it came back after " + tookMs + " ms");
+      assertTrue(tookMs < 20_000, "the member rejoined after " + tookMs + " ms");
     } finally {
       attack.set(false);
       for (Thread attacker : attackers) {
@@ -187,7 +182,7 @@ class JGroupsLinkSecurityTest {
     }
   }
 
-  private void keepUpHandshakes(AtomicBoolean attack) {
+  private void holdHandshakeOpen(AtomicBoolean attack) {
     while (attack.get()) {
       try (Socket socket = plain("a")) {
         socket.getOutputStream().write(new byte[] {0x16, 0x03, 0x01, 0x02});
@@ -203,20 +198,25 @@ class JGroupsLinkSecurityTest {
 
   @Test
   void reportsWhyMissingMemberIsNotConnected() throws Exception {
-    PeerScheduler a = group.startWith(KEY, "a");
-    a.await(0, line -> line.startsWith("LINK b 0: connection refused"), "why b is missing");
+    PeerProcess a = group.startWith(KEY, "a");
+    a.await(
+        0, line -> line.startsWith("LINK b 0: connection refused"), "the reason why b is missing");
     group.startWith(PeerGroup.newKey(), "b");
-    a.await(0, line -> line.startsWith("LINK b 0: its certificate belongs to another"), "b's key");
+    a.await(
+        0,
+        line -> line.startsWith("LINK b 0: its certificate belongs to another"),
+        "the key mismatch of b");
   }
 
   @Test
   void rejectsLoopbackAddressWhenPeersAreRemote() {
-    Map<String, String> members = Map.of("a", "127.0.1.1:5405", "b", "192.0.2.1:5405");
+    Map<String, List<String>> members =
+        Map.of("a", List.of("127.0.1.1:5405"), "b", List.of("192.0.2.1:5405"));
     assertEquals(
-        "address of node [a] resolves to [127.0.1.1:5405], which other hosts cannot"
-            + " reach; specify its IP address, or remove [a] from the [127.0.1.1] line in"
+        "address of node 'a' resolves to '127.0.1.1:5405', which other hosts cannot"
+            + " reach; specify its IP address, or remove 'a' from the '127.0.1.1' line in"
             + " /etc/hosts",
-        refusal(new LinkSettings("a", "test", "127.0.1.1:5405", members, KEY, 1_000)));
+        openError(new LinkSettings("a", "test", members.get("a"), members, KEY, 1_000)));
   }
 
   private static byte[] randomBytes(Random random, int count) {
@@ -250,9 +250,8 @@ class JGroupsLinkSecurityTest {
     to.flush();
   }
 
-  // Returns the error message that an operator gets for invalid settings.
-
-  private static String refusal(LinkSettings settings) {
+  /** Returns the error message that an operator gets for invalid settings. */
+  private static String openError(LinkSettings settings) {
     ClusterLink.Listener noOpListener =
         new ClusterLink.Listener() {
           @Override
@@ -268,7 +267,7 @@ class JGroupsLinkSecurityTest {
 
   private static LinkSettings settings(String address, Path key) {
     return new LinkSettings(
-        "a", "test", address, Map.of(), key, LinkSettings.DEFAULT_FAILURE_TIMEOUT_MS);
+        "a", "test", List.of(address), Map.of(), key, LinkSettings.DEFAULT_FAILURE_TIMEOUT_MS);
   }
 
   @Test
@@ -276,19 +275,19 @@ class JGroupsLinkSecurityTest {
     try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
       String address = "127.0.0.1:" + other.getLocalPort();
       assertEquals(
-          "cannot listen on ["
+          "cannot listen on '"
               + address
-              + "]: the address is in use, or does not belong to this host",
-          refusal(settings(address, KEY)));
+              + "': the address is in use, or does not belong to this host",
+          openError(settings(address, KEY)));
     }
   }
 
   @Test
   void rejectsAddressOfAnotherHost() {
     assertEquals(
-        "cannot listen on [192.0.2.1:5405]: the address is in use, or does not belong"
+        "cannot listen on '192.0.2.1:5405': the address is in use, or does not belong"
             + " to this host",
-        refusal(settings("192.0.2.1:5405", KEY)));
+        openError(settings("192.0.2.1:5405", KEY)));
   }
 
   @Test
@@ -317,18 +316,21 @@ class JGroupsLinkSecurityTest {
     }
     List<String> bad = List.of("192.0.2.1:5405", "198.51.100.1:5405");
     assertEquals(
-        "cannot listen on [192.0.2.1:5405, 198.51.100.1:5405]: the address is in use,"
+        "cannot listen on '192.0.2.1:5405, 198.51.100.1:5405': the address is in use,"
             + " or does not belong to this host",
-        refusal(new LinkSettings("a", "test", bad, Map.of(), KEY, 1_000)));
+        openError(new LinkSettings("a", "test", bad, Map.of(), KEY, 1_000)));
   }
 
   @Test
   void rejectsMalformedAddress() {
     assertEquals(
-        "address of this node [web1] is not of the form host:port", refusal(settings("web1", KEY)));
+        "invalid address of this node: 'web1'; expected host:port",
+        openError(settings("web1", KEY)));
     assertEquals(
-        "address of node [b] [b:x] is not of the form host:port",
-        refusal(new LinkSettings("a", "test", "127.0.0.1:5405", Map.of("b", "b:x"), KEY, 1_000)));
+        "invalid address of node 'b': 'b:x'; expected host:port",
+        openError(
+            new LinkSettings(
+                "a", "test", List.of("127.0.0.1:5405"), Map.of("b", List.of("b:x")), KEY, 1_000)));
   }
 
   @Test
@@ -337,21 +339,21 @@ class JGroupsLinkSecurityTest {
     ClusterKey.generate(open);
     Files.setPosixFilePermissions(open, PosixFilePermissions.fromString("rw-r-----"));
     assertEquals(
-        "cluster key [" + open + "] is accessible to other users; run: chmod 600 " + open,
-        refusal(settings("127.0.0.1:5405", open)));
+        "cluster key '" + open + "' is accessible to other users; run: chmod 600 " + open,
+        openError(settings("127.0.0.1:5405", open)));
   }
 
   @Test
   void rejectsMissingOrMalformedKeyFile() throws Exception {
     Path missing = dir.resolve("missing");
     assertEquals(
-        "cluster key [" + missing + "] cannot be read: no such file; copy it from another member",
-        refusal(settings("127.0.0.1:5405", missing)));
-    Path garbage = Files.writeString(dir.resolve("rubbish"), "secret");
+        "cluster key '" + missing + "' cannot be read: no such file; copy it from another member",
+        openError(settings("127.0.0.1:5405", missing)));
+    Path garbage = Files.writeString(dir.resolve("garbage"), "secret");
     Files.setPosixFilePermissions(garbage, PosixFilePermissions.fromString("rw-------"));
     assertTrue(
-        refusal(settings("127.0.0.1:5405", garbage))
-            .startsWith("cluster key [" + garbage + "] cannot be read: "));
+        openError(settings("127.0.0.1:5405", garbage))
+            .startsWith("cluster key '" + garbage + "' cannot be read: "));
   }
 
   @Test
@@ -361,7 +363,7 @@ class JGroupsLinkSecurityTest {
     assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(key)));
     byte[] before = Files.readAllBytes(key);
     assertEquals(
-        "cluster key [" + key + "] already exists; remove it to generate a new one",
+        "cluster key '" + key + "' already exists; remove it to generate a new one",
         assertThrows(LinkException.class, () -> ClusterKey.generate(key)).getMessage());
     assertEquals(before.length, Files.readAllBytes(key).length);
     try (var left = Files.list(dir)) {
@@ -372,8 +374,8 @@ class JGroupsLinkSecurityTest {
   @Test
   void rejectsTooShortFailureTimeout() {
     assertEquals(
-        "loss-detection time [100 ms] is below the minimum of [300 ms]: a busy host"
+        "loss-detection of 100 ms is below the minimum of 300 ms: a busy host"
             + " would be declared lost",
-        refusal(new LinkSettings("a", "test", "127.0.0.1:5405", Map.of(), KEY, 100)));
+        openError(new LinkSettings("a", "test", List.of("127.0.0.1:5405"), Map.of(), KEY, 100)));
   }
 }

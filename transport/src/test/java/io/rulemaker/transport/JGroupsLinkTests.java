@@ -19,7 +19,7 @@ import org.junit.jupiter.api.TestInstance;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class JGroupsLinkTests {
   private final PeerGroup group;
-  private final Map<String, PeerScheduler> peers = new HashMap<>();
+  private final Map<String, PeerProcess> peers = new HashMap<>();
 
   /**
    * Creates the member group.
@@ -31,12 +31,12 @@ abstract class JGroupsLinkTests {
   }
 
   @BeforeAll
-  void begin() throws Exception {
+  void setUp() throws Exception {
     restart("a", "b", "c");
   }
 
   @AfterAll
-  void end() {
+  void tearDown() {
     group.close();
   }
 
@@ -44,21 +44,21 @@ abstract class JGroupsLinkTests {
   private void restart(String... names) throws Exception {
     Map<String, Integer> marks = new HashMap<>();
     peers.forEach((name, peer) -> marks.put(name, peer.mark()));
-    for (PeerScheduler peer : group.start(names)) {
+    for (PeerProcess peer : group.start(names)) {
       peers.put(peer.name, peer);
       marks.put(peer.name, 0);
     }
-    for (PeerScheduler peer : peers.values()) {
+    for (PeerProcess peer : peers.values()) {
       peer.awaitView(marks.get(peer.name), "a", "b", "c");
     }
   }
 
-  PeerScheduler peer(String name) {
+  PeerProcess peer(String name) {
     return peers.get(name);
   }
 
   private static void report(String what, long ms) {
-    System.out.println(what + " was noticed after " + ms + " ms");
+    System.out.println(what + " was detected after " + ms + " ms");
   }
 
   @Test
@@ -66,7 +66,7 @@ abstract class JGroupsLinkTests {
     int mark = peer("a").mark();
     long killed = System.currentTimeMillis();
     peer("c").signal("KILL");
-    report("death", peer("a").awaitView(mark, "a", "b").atMs() - killed);
+    report("The crash", peer("a").awaitView(mark, "a", "b").atMs() - killed);
     restart("c");
   }
 
@@ -83,21 +83,21 @@ abstract class JGroupsLinkTests {
     int mark = peer("b").mark();
     peer("a").sendCommand("close");
     peer("b").awaitView(mark, "b", "c");
-    peer("a").await(0, line -> line.equals("CLOSED"), "its own end");
+    peer("a").await(0, line -> line.equals("CLOSED"), "the end of its shutdown");
     restart("a");
   }
 
   @Test
-  void seesWhoIsSilentAndReturns() throws Exception {
+  void detectsFrozenMemberAndItsRecovery() throws Exception {
     int markA = peer("a").mark();
     long stopped = System.currentTimeMillis();
     peer("c").signal("STOP");
-    report("silence", peer("a").awaitView(markA, "a", "b").atMs() - stopped);
+    report("The freeze", peer("a").awaitView(markA, "a", "b").atMs() - stopped);
     markA = peer("a").mark();
     int markC = peer("c").mark();
     long continued = System.currentTimeMillis();
     peer("c").signal("CONT");
-    report("return", peer("a").awaitView(markA, "a", "b", "c").atMs() - continued);
+    report("The recovery", peer("a").awaitView(markA, "a", "b", "c").atMs() - continued);
     peer("c").awaitView(markC, "a", "b", "c");
   }
 
@@ -107,16 +107,16 @@ abstract class JGroupsLinkTests {
     int mark = peer("a").mark();
     peer("c").signal("STOP");
     Thread.sleep(2_500); // more than twice the previous timeout
-    List<PeerScheduler.Line> seen = peer("a").since(mark);
+    List<PeerProcess.Line> seen = peer("a").since(mark);
     peer("c").signal("CONT");
     setFailureTimeout(LinkSettings.DEFAULT_FAILURE_TIMEOUT_MS);
 
     assertEquals(List.of(), seen.stream().filter(line -> line.text().startsWith("VIEW")).toList());
-    seesWhoIsSilentAndReturns();
+    detectsFrozenMemberAndItsRecovery();
   }
 
   private void setFailureTimeout(int ms) throws Exception {
-    for (PeerScheduler peer : peers.values()) {
+    for (PeerProcess peer : peers.values()) {
       int mark = peer.mark();
       peer.sendCommand("timeout " + ms);
       peer.await(mark, ("TIMEOUT " + ms)::equals, "the new timeout");
@@ -125,8 +125,8 @@ abstract class JGroupsLinkTests {
 
   @Test
   void frozenMemberDoesNotBlockOthers() throws Exception {
-    PeerScheduler a = peer("a");
-    PeerScheduler b = peer("b");
+    PeerProcess a = peer("a");
+    PeerProcess b = peer("b");
     int markA = a.mark();
     int markB = b.mark();
     peer("c").signal("STOP");
@@ -151,13 +151,13 @@ abstract class JGroupsLinkTests {
     for (int i = 0; i < count; i++) {
       expected.add("GOT b burst " + i);
     }
-    for (PeerScheduler peer : peers.values()) {
+    for (PeerProcess peer : peers.values()) {
       int mark = marks.get(peer.name);
       peer.await(mark, line -> line.equals("GOT b burst " + (count - 1)), "the end of the burst");
       assertEquals(
           expected,
           peer.since(mark).stream()
-              .map(PeerScheduler.Line::text)
+              .map(PeerProcess.Line::text)
               .filter(line -> line.startsWith("GOT b"))
               .toList());
     }

@@ -22,7 +22,7 @@ class KafkaContainerLinkTest extends KafkaLinkTests {
   }
 
   @Override
-  void restartStoppedNodes() {
+  void reconnectBroker() {
     DockerClientFactory.lazyClient().unpauseContainerCmd(BROKER.getContainerId()).exec();
   }
 }

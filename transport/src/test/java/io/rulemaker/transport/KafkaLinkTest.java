@@ -15,7 +15,7 @@ class KafkaLinkTest extends KafkaLinkTests {
   }
 
   @Override
-  void restartStoppedNodes() throws Exception {
+  void reconnectBroker() throws Exception {
     SharedBroker.get().start();
   }
 }

@@ -33,7 +33,7 @@ abstract class KafkaLinkTests {
   /** Shorter than the default, because the tests spend most of their time waiting for it. */
   private static final int LOSS_DETECTION_MS = 2_000;
 
-  private final Map<String, PeerScheduler> peers = new LinkedHashMap<>();
+  private final Map<String, PeerProcess> peers = new LinkedHashMap<>();
 
   private final Path key = PeerGroup.newKey();
 
@@ -44,27 +44,27 @@ abstract class KafkaLinkTests {
   abstract void disconnectBroker() throws Exception;
 
   /** Makes the broker reachable again, with its data. */
-  abstract void restartStoppedNodes() throws Exception;
+  abstract void reconnectBroker() throws Exception;
 
   @BeforeAll
-  void begin() throws Exception {
+  void setUp() throws Exception {
     for (String name : List.of("a", "b", "c")) {
       peers.put(name, peer(name, key));
     }
-    together(marks(0));
+    awaitFullView(marks(0));
   }
 
   @AfterAll
-  void end() {
-    peers.values().forEach(PeerScheduler::close);
+  void tearDown() {
+    peers.values().forEach(PeerProcess::close);
   }
 
-  private PeerScheduler peer(String name, Path key) throws Exception {
+  private PeerProcess peer(String name, Path key) throws Exception {
     String bus = "kafka:" + address();
-    return new PeerScheduler(name, bus, LOSS_DETECTION_MS, Map.of("key", key.toString()));
+    return new PeerProcess(name, bus, LOSS_DETECTION_MS, Map.of("key", key.toString()));
   }
 
-  private PeerScheduler peer(String name) {
+  private PeerProcess peer(String name) {
     return peers.get(name);
   }
 
@@ -80,15 +80,15 @@ abstract class KafkaLinkTests {
     return marks;
   }
 
-  private void together(Map<String, Integer> marks) throws InterruptedException {
+  private void awaitFullView(Map<String, Integer> marks) throws InterruptedException {
     for (Map.Entry<String, Integer> mark : marks.entrySet()) {
       peer(mark.getKey()).awaitView(mark.getValue(), "a", "b", "c");
     }
   }
 
-  private static List<String> outputLines(PeerScheduler peer, int mark, String start) {
+  private static List<String> outputLines(PeerProcess peer, int mark, String start) {
     return peer.since(mark).stream()
-        .map(PeerScheduler.Line::text)
+        .map(PeerProcess.Line::text)
         .filter(line -> line.startsWith(start))
         .toList();
   }
@@ -105,7 +105,7 @@ abstract class KafkaLinkTests {
       for (int i = 0; i < count; i++) {
         expected.add("GOT " + sender + " burst " + i);
       }
-      for (PeerScheduler peer : peers.values()) {
+      for (PeerProcess peer : peers.values()) {
         int mark = marks.get(peer.name);
         peer.await(mark, expected.get(count - 1)::equals, "the end of the burst");
         assertEquals(expected, outputLines(peer, mark, "GOT " + sender));
@@ -126,16 +126,17 @@ abstract class KafkaLinkTests {
   void supersededLeaderCannotSendOrConfirmActions() throws Exception {
     Map<String, Integer> marks = marks();
     peer("a").sendCommand("confirm first");
-    peer("a").await(marks.get("a"), "DID first"::equals, "what it may do while it leads");
+    peer("a").await(marks.get("a"), "DID first"::equals, "the confirmation of its action");
     peer("b").sendCommand("lead true");
     peer("b").sendCommand("send c mine");
-    peer("c").await(marks.get("c"), "GOT b mine"::equals, "a message of the new leader");
+    peer("c").await(marks.get("c"), "GOT b mine"::equals, "a message from the new leader");
     peer("a").sendCommand("send c stale");
     peer("a").sendCommand("confirm second");
-    peer("a").await(marks.get("a"), line -> line.startsWith("OUTRANKED"), "its end");
+    peer("a")
+        .await(marks.get("a"), line -> line.startsWith("OUTRANKED"), "the loss of its leadership");
     peer("a").sendCommand("lead false");
     peer("a").sendCommand("send c ordinary");
-    peer("c").await(marks.get("c"), "GOT a ordinary"::equals, "a message of a former leader");
+    peer("c").await(marks.get("c"), "GOT a ordinary"::equals, "a message from a former leader");
     assertEquals(List.of("GOT a ordinary"), outputLines(peer("c"), marks.get("c"), "GOT a"));
     assertEquals(List.of("DID first"), outputLines(peer("a"), marks.get("a"), "DID"));
     peer("b").sendCommand("lead false");
@@ -150,7 +151,7 @@ abstract class KafkaLinkTests {
     peer(frozen).sendCommand("lead true");
     int mark = peer(frozen).mark();
     peer(frozen).sendCommand("confirm now");
-    peer(frozen).await(mark, "DID now"::equals, "that it leads");
+    peer(frozen).await(mark, "DID now"::equals, "its leadership");
     Map<String, Integer> marks = marks();
     peer(frozen).signal("STOP");
     for (String other : others) {
@@ -160,16 +161,18 @@ abstract class KafkaLinkTests {
     String next = others.get(0);
     peer(next).sendCommand("lead true");
     peer(next).sendCommand("confirm next");
-    peer(next).await(after.get(next), "DID next"::equals, "that the next one leads");
+    peer(next).await(after.get(next), "DID next"::equals, "the leadership of the next member");
     // The paused leader still considers itself the leader when it resumes.
     peer(frozen).sendCommand("confirm late");
     peer(frozen).sendCommand("send " + others.get(1) + " stale");
     peer(frozen).signal("CONT");
     String view = "VIEW " + String.join(",", others) + "," + frozen;
-    for (PeerScheduler peer : peers.values()) {
+    for (PeerProcess peer : peers.values()) {
       peer.await(after.get(peer.name), view::equals, view);
     }
-    peer(frozen).await(after.get(frozen), line -> line.startsWith("OUTRANKED"), "its end");
+    peer(frozen)
+        .await(
+            after.get(frozen), line -> line.startsWith("OUTRANKED"), "the loss of its leadership");
     assertEquals(List.of(), outputLines(peer(frozen), after.get(frozen), "DID"));
     assertEquals(
         List.of(), outputLines(peer(others.get(1)), after.get(others.get(1)), "GOT " + frozen));
@@ -190,14 +193,14 @@ abstract class KafkaLinkTests {
     peers.put("c", peer("c", key)); // Restarted immediately; the others must still see the failure.
     marks.put("c", 0);
     peer("a").awaitView(marks.get("a"), "a", "b");
-    together(marks);
+    awaitFullView(marks);
     int mark = peer("a").mark();
     peer("c").sendCommand("close");
     peer("a").awaitView(mark, "a", "b");
     marks = marks();
     peers.put("c", peer("c", key));
     marks.put("c", 0);
-    together(marks);
+    awaitFullView(marks);
   }
 
   @Test
@@ -205,15 +208,17 @@ abstract class KafkaLinkTests {
   void reportsIsolationButNoMemberFailureWhileBrokerIsDown() throws Exception {
     Map<String, Integer> marks = marks();
     disconnectBroker();
-    for (PeerScheduler peer : peers.values()) {
-      peer.await(marks.get(peer.name), ("CUT OFF " + peer.name)::equals, "that it is cut off");
+    for (PeerProcess peer : peers.values()) {
+      peer.await(marks.get(peer.name), ("ISOLATED " + peer.name)::equals, "its isolation");
     }
     marks = marks();
-    restartStoppedNodes();
-    together(marks);
-    for (PeerScheduler peer : peers.values()) {
+    reconnectBroker();
+    awaitFullView(marks);
+    for (PeerProcess peer : peers.values()) {
       assertEquals(
-          1, outputLines(peer, marks.get(peer.name), "VIEW").size(), "views after the return");
+          1,
+          outputLines(peer, marks.get(peer.name), "VIEW").size(),
+          "views after the broker restart");
     }
     peer("a").sendCommand("send c again");
     peer("c").await(marks.get("c"), "GOT a again"::equals, "a message");
@@ -223,29 +228,29 @@ abstract class KafkaLinkTests {
   @Order(7)
   void ignoresPeerWithDifferentKey() throws Exception {
     Map<String, Integer> marks = marks();
-    try (PeerScheduler outsider = peer("d", PeerGroup.newKey())) {
+    try (PeerProcess outsider = peer("d", PeerGroup.newKey())) {
       outsider.awaitView(0, "d"); // Its view contains only itself.
       outsider.sendCommand("send a obey");
       peer("a").sendCommand("send b heard");
-      peer("b").await(marks.get("b"), "GOT a heard"::equals, "a message of a member");
+      peer("b").await(marks.get("b"), "GOT a heard"::equals, "a message from a member");
       assertTrue(outputLines(peer("a"), marks.get("a"), "VIEW").isEmpty());
       assertFalse(outputLines(outsider, 0, "VIEW").contains("VIEW a"));
     }
   }
 
-  private PeerScheduler executor(String name) throws Exception {
+  private PeerProcess executor(String name) throws Exception {
     Path own = Files.createTempDirectory("key").resolve("key");
     ClusterKey.read(key).issue(name, own);
     Map<String, String> settings = Map.of("key", own.toString(), "role", "executor");
-    return new PeerScheduler(name, "kafka:" + address(), LOSS_DETECTION_MS, settings);
+    return new PeerProcess(name, "kafka:" + address(), LOSS_DETECTION_MS, settings);
   }
 
   @Test
   @Order(8)
   void membersSeeExecutorsButExecutorsSeeOnlyMembers() throws Exception {
     Map<String, Integer> marks = marks();
-    try (PeerScheduler x = executor("x");
-        PeerScheduler y = executor("y")) {
+    try (PeerProcess x = executor("x");
+        PeerProcess y = executor("y")) {
       x.awaitView(0, "a", "b", "c", "x");
       y.awaitView(0, "a", "b", "c", "y");
       for (Map.Entry<String, Integer> mark : marks.entrySet()) {
@@ -256,28 +261,28 @@ abstract class KafkaLinkTests {
           List.of(lastView("a").split(",")).subList(3, 5),
           "executors come after all members");
       x.sendCommand("send a report");
-      peer("a").await(marks.get("a"), "GOT x report"::equals, "a message of an executor");
+      peer("a").await(marks.get("a"), "GOT x report"::equals, "a message from an executor");
       peer("a").sendCommand("send x order");
       x.await(0, "GOT a order"::equals, "a message to an executor");
 
       marks = marks();
       disconnectBroker();
-      x.await(0, "CUT OFF x"::equals, "that it is cut off");
+      x.await(0, "ISOLATED x"::equals, "its isolation");
       marks = marks();
       int mark = x.mark();
-      restartStoppedNodes();
+      reconnectBroker();
       x.awaitView(mark, "a", "b", "c", "x");
       for (Map.Entry<String, Integer> each : marks.entrySet()) {
-        PeerScheduler peer = peer(each.getKey());
+        PeerProcess peer = peer(each.getKey());
         peer.awaitView(each.getValue(), "a", "b", "c", "x", "y");
         List<String> views = outputLines(peer, each.getValue(), "VIEW");
-        assertEquals(1, views.size(), "views after the return: " + views);
+        assertEquals(1, views.size(), "views after the broker restart: " + views);
       }
       x.sendCommand("send a back");
-      peer("a").await(marks.get("a"), "GOT x back"::equals, "a message after the return");
+      peer("a").await(marks.get("a"), "GOT x back"::equals, "a message after reconnecting");
       peer("a").sendCommand("lead true");
       peer("a").sendCommand("send x on");
-      x.await(0, "GOT a on"::equals, "an order after the return");
+      x.await(0, "GOT a on"::equals, "an action after reconnecting");
       peer("a").sendCommand("lead false");
 
       marks = marks();
@@ -286,7 +291,7 @@ abstract class KafkaLinkTests {
       x.signal("CONT");
       peer("a").awaitView(marks.get("a"), "a", "b", "c", "x", "y");
       peer("a").sendCommand("send x later");
-      x.await(0, "GOT a later"::equals, "a message after the return");
+      x.await(0, "GOT a later"::equals, "a message after reconnecting");
 
       marks = marks();
       x.sendCommand("close");
@@ -319,10 +324,10 @@ abstract class KafkaLinkTests {
       lost.flush();
       Map<String, Integer> marks = marks();
       peer("a").sendCommand("send b vote");
-      peer("b").await(marks.get("b"), "GOT a vote"::equals, "a message of a follower");
+      peer("b").await(marks.get("b"), "GOT a vote"::equals, "a message from a follower");
       peer("b").sendCommand("lead true");
       peer("b").sendCommand("send c order");
-      peer("c").await(marks.get("c"), "GOT b order"::equals, "an order of the next leader");
+      peer("c").await(marks.get("c"), "GOT b order"::equals, "an action from the next leader");
       peer("b").sendCommand("lead false");
       lost.close(Duration.ZERO);
     }

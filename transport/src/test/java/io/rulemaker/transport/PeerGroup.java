@@ -14,7 +14,7 @@ import java.util.Map;
 final class PeerGroup implements AutoCloseable {
   private final Path key;
   private final Map<String, String> members = new LinkedHashMap<>();
-  private final List<PeerScheduler> running = new ArrayList<>();
+  private final List<PeerProcess> running = new ArrayList<>();
 
   /** Creates a group whose members have one address each. */
   PeerGroup(Path key) {
@@ -51,21 +51,21 @@ final class PeerGroup implements AutoCloseable {
   }
 
   /** Starts a member with the given key file. */
-  PeerScheduler startWith(Path otherKey, String name) throws IOException {
-    PeerScheduler peer =
-        new PeerScheduler(
+  PeerProcess startWith(Path otherKey, String name) throws IOException {
+    PeerProcess peer =
+        new PeerProcess(
             name, otherKey.toString(), LinkSettings.DEFAULT_FAILURE_TIMEOUT_MS, members);
     running.add(peer);
     return peer;
   }
 
   /** Starts members and waits until each of them has a view that contains all of them. */
-  List<PeerScheduler> start(String... names) throws IOException, InterruptedException {
-    List<PeerScheduler> started = new ArrayList<>();
+  List<PeerProcess> start(String... names) throws IOException, InterruptedException {
+    List<PeerProcess> started = new ArrayList<>();
     for (String name : names) {
       started.add(startWith(key, name));
     }
-    for (PeerScheduler peer : started) {
+    for (PeerProcess peer : started) {
       peer.await(
           0,
           line ->
@@ -78,6 +78,6 @@ final class PeerGroup implements AutoCloseable {
 
   @Override
   public void close() {
-    running.forEach(PeerScheduler::close);
+    running.forEach(PeerProcess::close);
   }
 }

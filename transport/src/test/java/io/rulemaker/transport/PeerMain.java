@@ -28,7 +28,7 @@ import java.util.Map;
  */
 final class PeerMain implements ClusterLink.Listener {
   private static final String KAFKA = "kafka:";
-  private static final int SHOWN = 60;
+  private static final int MAX_PRINTED_LENGTH = 60;
 
   private ClusterView view;
 
@@ -54,7 +54,7 @@ final class PeerMain implements ClusterLink.Listener {
     BufferedReader in =
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     for (String line = in.readLine(); line != null && !line.equals("close"); line = in.readLine()) {
-      peer.obey(line.split(" ", 3), link);
+      peer.execute(line.split(" ", 3), link);
     }
     link.close();
     print("CLOSED");
@@ -82,7 +82,7 @@ final class PeerMain implements ClusterLink.Listener {
         new LinkSettings(name, "test", peers.get(name), peers, Path.of(bus), lossDetectionMs));
   }
 
-  private void obey(String[] words, ClusterLink link) {
+  private void execute(String[] words, ClusterLink link) {
     switch (words[0]) {
       case "lead" -> link.lead(Boolean.parseBoolean(words[1]));
       case "timeout" -> {
@@ -106,7 +106,7 @@ final class PeerMain implements ClusterLink.Listener {
   @Override
   public synchronized void viewed(ClusterView view) {
     this.view = view;
-    print((view.cutOff() ? "CUT OFF " : "VIEW ") + String.join(",", view.members()));
+    print((view.cutOff() ? "ISOLATED " : "VIEW ") + String.join(",", view.members()));
   }
 
   @Override
@@ -125,7 +125,11 @@ final class PeerMain implements ClusterLink.Listener {
   @Override
   public void received(String sender, Message message) {
     String text = ((Effect.Note) message).text();
-    print("GOT " + sender + " " + (text.length() > SHOWN ? text.length() + " characters" : text));
+    print(
+        "GOT "
+            + sender
+            + " "
+            + (text.length() > MAX_PRINTED_LENGTH ? text.length() + " characters" : text));
   }
 
   private static void print(String line) {

@@ -72,7 +72,7 @@ class WireFormatTest {
         new Event.ShutdownRequested("web1"),
         new Event.OperationFinished(KEY, "web1", REQUEST, RESULT),
         new Event.FencingFinished(
-            KEY, FENCING, new FencingResult(FencingResult.Outcome.FAILED, "no answer", "ipmi")),
+            KEY, FENCING, new FencingResult(FencingResult.Outcome.FAILED, "no response", "ipmi")),
         new Event.AttributeChanged("web1", "master-db", null),
         new Event.TicketChanged("site-a", true, null),
         new Event.HistoryCleared(null, "web1", true),
@@ -87,7 +87,7 @@ class WireFormatTest {
         new Effect.LetLeave(KEY, 4, "web1"),
         new Effect.SetTimer(new ControllerTimer(ControllerTimer.Kind.RECHECK, 2, 6, 0), 900_000),
         new Effect.Decided(17, List.of("web1 was lost"), List.of("Move web"), 4),
-        new Effect.Note("something odd"),
+        new Effect.Note("a warning"),
         new Effect.TransitionEnded(17, TransitionRun.Outcome.COMPLETE),
         new Command.Query(),
         new Command.Happen(new Event.AttributeChanged("web1", "master-db", "5")),
@@ -133,7 +133,7 @@ class WireFormatTest {
             1_200,
             new ConfigurationVersion(0, 65, 7, 0)),
         new MemberMessage.VotePending(129),
-        new MemberMessage.VoteRejection(129, 194, "web2", "another leader is in touch"),
+        new MemberMessage.VoteRejection(129, 194, "web2", "another leader is connected"),
         new MemberMessage.Heartbeat(
             129,
             1_767_225_600_000L,
@@ -149,7 +149,7 @@ class WireFormatTest {
             129, 1_767_225_600_000L, "web2#1", 14_000, "site.drl:3: unknown fact", true),
         new MemberMessage.Recovering("web2#1", new ConfigurationVersion(0, 65, 7, 0)),
         new MemberMessage.Readmit(129, "web2#1", new ConfigurationVersion(0, 129, 7, 3)),
-        new MemberMessage.Resign(129, "it leaves"),
+        new MemberMessage.Resign(129, "shutting down"),
         new MemberMessage.ReplicateResponse(129, 4, null),
         new MemberMessage.CheckPoliciesResponse(129, 5, "site.drl:3: unknown fact"),
         new MemberMessage.Resync(129),
@@ -157,7 +157,7 @@ class WireFormatTest {
         new MemberMessage.RegisterExecutorResponse(129, "box1#1", 4, "stop", true, false),
         new MemberMessage.ExecutorProbed(129, "box1#1"),
         new MemberMessage.ForwardRequest(5, new Command.ConfirmDown("web3")),
-        new MemberMessage.ForwardResponse(5, new Reply.Done("web3 counts as down")),
+        new MemberMessage.ForwardResponse(5, new Reply.Done("web3 is confirmed down")),
         new MemberMessage.Report(
             "web2#1", 6, new Event.OperationFinished(KEY, "web1", REQUEST, RESULT), null),
         new MemberMessage.FencedInstance(129, "web3", "web3#2"),
@@ -367,12 +367,12 @@ class WireFormatTest {
   @Test
   void reportsReasonForUnreadableMessage() {
     assertEquals(
-        "message has schema version [2], but this node supports 1 to [1]; upgrade this node",
+        "message has schema version 2, but this node supports 1 to 1; upgrade this node",
         message("{\"schema\":2,\"body\":{\"is\":\"ShutdownRequested\",\"node\":\"n\"}}"));
     assertTrue(message("\u0000\u0001garbage").startsWith("malformed message: "));
     assertEquals("the message has no body", message("{\"schema\":1}"));
     assertEquals("the message has no type", message("{\"schema\":1,\"body\":{\"node\":\"n\"}}"));
-    assertTrue(message("[]").startsWith("message has schema version [0]"));
+    assertTrue(message("[]").startsWith("message has schema version 0,"));
   }
 
   private String message(String json) {

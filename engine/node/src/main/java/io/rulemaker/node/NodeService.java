@@ -434,7 +434,7 @@ public final class NodeService implements ClusterLink.Listener {
     }
     failureTimeout = timeout;
     link.setFailureTimeout((int) timeout.ms());
-    witness.setSilence(WITNESS_RECONNECT_TIMEOUTS * timeout.ms());
+    witness.setResponseTimeout(WITNESS_RECONNECT_TIMEOUTS * timeout.ms());
     timelineRecorder.setFailureDetectionMs(timeout.ms());
   }
 

@@ -12,6 +12,8 @@ import io.rulemaker.transport.jgroups.JGroupsChannel;
 import io.rulemaker.transport.kafka.KafkaSettings;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -61,9 +63,11 @@ final class BusMember {
 
   private static MemberChannel channel(
       String bus, Path key, String name, Map<String, String> members) {
+    Map<String, List<String>> peers = new HashMap<>();
+    members.forEach((member, address) -> peers.put(member, List.of(address)));
     return bus.equals("jgroups")
         ? new JGroupsChannel(
-            new LinkSettings(name, "bench", members.get(name), members, key, JGROUPS_LEASE_MS))
+            new LinkSettings(name, "bench", peers.get(name), peers, key, JGROUPS_LEASE_MS))
         : BrokerFleet.channel(name, bus, key, false);
   }
 }

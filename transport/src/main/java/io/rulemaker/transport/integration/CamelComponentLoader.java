@@ -1,13 +1,12 @@
 package io.rulemaker.transport.integration;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.MalformedURLException;
 import java.net.URISyntaxException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -26,47 +25,33 @@ public final class CamelComponentLoader {
   public static synchronized ClassLoader loader() {
     if (loader == null) {
       ClassLoader own = CamelComponentLoader.class.getClassLoader();
-      URL[] jars = jars().stream().map(CamelComponentLoader::url).toArray(URL[]::new);
-      loader = jars.length == 0 ? own : new URLClassLoader("integrations", jars, own);
+      List<URL> urls = new ArrayList<>();
+      try {
+        for (Path jar : jars()) {
+          urls.add(jar.toUri().toURL());
+        }
+      } catch (IOException | URISyntaxException e) {
+        throw new IllegalStateException("cannot locate the integration components: " + e, e);
+      }
+      loader =
+          urls.isEmpty() ? own : new URLClassLoader("integrations", urls.toArray(URL[]::new), own);
     }
     return loader;
   }
 
-  /**
-   * Returns the component jars, located relative to this class's own code source: {@code lib/X.jar}
-   * or {@code transport/target/X}.
-   */
-  private static List<Path> jars() {
-    try {
-      Path self =
-          Path.of(
-              CamelComponentLoader.class
-                  .getProtectionDomain()
-                  .getCodeSource()
-                  .getLocation()
-                  .toURI());
-      Path installed = self.resolveSibling("../integrations").normalize();
-      if (Files.isDirectory(installed)) {
-        try (Stream<Path> files = Files.list(installed)) {
-          return files.filter(file -> file.toString().endsWith(".jar")).toList();
-        }
+  /** Finds the jars relative to this code: {@code lib/X.jar} or {@code transport/target/X}. */
+  private static List<Path> jars() throws IOException, URISyntaxException {
+    URL source = CamelComponentLoader.class.getProtectionDomain().getCodeSource().getLocation();
+    Path self = Path.of(source.toURI());
+    Path installed = self.resolveSibling("../integrations").normalize();
+    if (Files.isDirectory(installed)) {
+      try (Stream<Path> files = Files.list(installed)) {
+        return files.filter(file -> file.toString().endsWith(".jar")).toList();
       }
-      Path built = self.resolveSibling("integration-classpath");
-      return Files.exists(built)
-          ? Arrays.stream(Files.readString(built).strip().split(":")).map(Path::of).toList()
-          : List.of();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    } catch (URISyntaxException e) {
-      throw new IllegalStateException("the JVM reported an invalid code location", e);
     }
-  }
-
-  private static URL url(Path jar) {
-    try {
-      return jar.toUri().toURL();
-    } catch (MalformedURLException e) {
-      throw new IllegalStateException("cannot convert [" + jar + "] to a URL", e);
-    }
+    Path built = self.resolveSibling("integration-classpath");
+    return Files.exists(built)
+        ? Arrays.stream(Files.readString(built).strip().split(":")).map(Path::of).toList()
+        : List.of();
   }
 }

@@ -3,6 +3,7 @@ package io.rulemaker.transport.integration;
 import io.rulemaker.cib.integration.Integration;
 import java.io.IOException;
 import java.net.URI;
+import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HashMap;
@@ -14,13 +15,14 @@ import org.apache.camel.Exchange;
 import org.apache.camel.Processor;
 import org.apache.camel.ProducerTemplate;
 import org.apache.camel.StartupSummaryLevel;
+import org.apache.camel.builder.LambdaRouteBuilder;
 import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.impl.DefaultCamelContext;
 import org.apache.camel.support.PluginHelper;
 
 /**
- * Connects the cluster to one external system through a dedicated Camel route. The required
- * components are loaded when the integration is opened. Only one thread may send at a time.
+ * Connects the cluster to one external system through a dedicated Camel route. Only one thread may
+ * send at a time. The messages of exceptions are intended for operators.
  */
 public final class IntegrationLink implements AutoCloseable {
   private static final String ENTRY = "direct:event";
@@ -36,91 +38,56 @@ public final class IntegrationLink implements AutoCloseable {
   private final ClassLoader components;
   private ProducerTemplate producer;
 
-  /**
-   * Creates a link that is not open yet.
-   *
-   * @param components the class loader for Camel's components and Rulemaker's classes
-   */
+  /** Creates a link that loads Camel's components from the given class loader when it is opened. */
   public IntegrationLink(Integration integration, ClassLoader components) {
     this.integration = integration;
     this.components = components;
   }
 
-  /**
-   * Opens the route for sending.
-   *
-   * @throws IOException if the external system is unreachable or the settings are invalid; the
-   *     message is intended for operators
-   */
+  /** Opens the route for sending. */
   public void open() throws IOException {
-    start(
-        new RouteBuilder() {
-          @Override
-          public void configure() throws Exception {
-            errorHandler(noErrorHandler());
-            if (integration.kind() == Integration.Kind.SYSLOG) {
-              from(ENTRY).process(syslog());
-            } else {
-              from(ENTRY).to(other());
-            }
-          }
-        });
+    if (integration.kind() == Integration.Kind.SYSLOG) {
+      start(routes -> routes.from(ENTRY).process(syslog()));
+    } else {
+      start(routes -> routes.from(ENTRY).to(endpoint()));
+    }
     producer = context.createProducerTemplate();
   }
 
-  /**
-   * Opens the route for receiving.
-   *
-   * @param listener receives each message, on a thread of the route; if it throws, the message is
-   *     redelivered
-   */
+  /** Opens the route for receiving. If the listener throws, the message is redelivered. */
   public void open(Consumer<String> listener) throws IOException {
-    start(
-        new RouteBuilder() {
-          @Override
-          public void configure() throws Exception {
-            errorHandler(noErrorHandler());
-            from(other())
-                .process(exchange -> listener.accept(exchange.getMessage().getBody(String.class)));
-          }
-        });
+    Processor receiver = exchange -> listener.accept(exchange.getMessage().getBody(String.class));
+    start(routes -> routes.from(endpoint()).process(receiver));
   }
 
-  private void start(RouteBuilder routes) throws IOException {
+  private void start(LambdaRouteBuilder definition) throws IOException {
     context.setApplicationContextClassLoader(components);
     PluginHelper.getPackageScanClassResolver(context).addClassLoader(components);
-    inside(context::build); // Scans for type converters, including those of the components.
+    withComponents(context::build); // Scans for type converters, including those of the components.
     context.setStartupSummaryLevel(StartupSummaryLevel.Off);
     context.getShutdownStrategy().setTimeUnit(TimeUnit.SECONDS);
     context.getShutdownStrategy().setTimeout(STOP_TIMEOUT_S);
     context.getShutdownStrategy().setSuppressLoggingOnTimeout(true);
-    inside(
-        () -> {
-          context.addRoutes(routes);
-          context.start();
-        });
+    LambdaRouteBuilder withoutRetries =
+        routes -> {
+          routes.errorHandler(routes.noErrorHandler());
+          definition.accept(routes);
+        };
+    withComponents(() -> RouteBuilder.addRoutes(context, withoutRetries));
+    withComponents(context::start);
   }
 
-  /**
-   * Sends an event and waits until the external system has accepted it.
-   *
-   * @param subject a short summary, used for example as the subject of an email
-   * @param json the event
-   * @throws IOException if the external system rejects it; the message is intended for operators
-   */
+  /** Sends an event with a one-line summary, and waits until the external system accepts it. */
   public void send(String subject, String json) throws IOException {
-    inside(() -> producer.sendBodyAndHeaders(ENTRY, json, headers(subject)));
+    withComponents(() -> producer.sendBodyAndHeaders(ENTRY, json, headers(subject)));
   }
 
   private interface Work {
     void run() throws Exception;
   }
 
-  /**
-   * Runs a task with the components' class loader as the thread's context class loader, which the
-   * libraries require.
-   */
-  private void inside(Work work) throws IOException {
+  /** Runs a task with the context class loader that the components' libraries require. */
+  private void withComponents(Work work) throws IOException {
     ClassLoader before = Thread.currentThread().getContextClassLoader();
     Thread.currentThread().setContextClassLoader(components);
     try {
@@ -132,10 +99,7 @@ public final class IntegrationLink implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns the root cause's message with secrets redacted, because anyone who can read the status
-   * sees it.
-   */
+  /** Returns the root cause's message without secrets, because it appears in the status. */
   private String reason(Throwable thrown) {
     Throwable cause = thrown;
     while (cause.getCause() != null && cause.getCause() != cause) {
@@ -143,7 +107,7 @@ public final class IntegrationLink implements AutoCloseable {
     }
     String name = cause.getClass().getSimpleName();
     String text = cause.getMessage() == null ? name : cause.getMessage();
-    if (cause instanceof java.net.UnknownHostException) {
+    if (cause instanceof UnknownHostException) {
       text = "unknown host " + text;
     }
     for (String secret : new String[] {"password", "token"}) {
@@ -155,7 +119,7 @@ public final class IntegrationLink implements AutoCloseable {
         .replaceAll("\\p{Cntrl}+", " ");
   }
 
-  private Endpoint other() throws Exception {
+  private Endpoint endpoint() throws Exception {
     Map<String, Object> options = new HashMap<>();
     String uri =
         switch (integration.kind()) {
@@ -168,9 +132,7 @@ public final class IntegrationLink implements AutoCloseable {
     String scheme = uri.substring(0, uri.indexOf(':'));
     if (context.getComponent(scheme) == null) {
       throw new IOException(
-          "the component for ["
-              + integration.kind().text()
-              + "] is missing from the integrations directory of this installation");
+          "component '" + scheme + "' is missing from the integrations directory");
     }
     return context.getComponent(scheme).createEndpoint(uri, options);
   }
@@ -195,21 +157,15 @@ public final class IntegrationLink implements AutoCloseable {
       options.put("requestTimeoutMs", CONNECT_TIMEOUT_MS);
       options.put("deliveryTimeoutMs", RESPONSE_TIMEOUT_MS);
     }
-    integration
-        .parameters()
-        .forEach(
-            (name, value) -> {
-              if (name.indexOf('.') > 0) {
-                options.put("additionalProperties." + name, value);
-              }
-            });
+    for (Map.Entry<String, String> parameter : integration.parameters().entrySet()) {
+      if (parameter.getKey().indexOf('.') > 0) {
+        options.put("additionalProperties." + parameter.getKey(), parameter.getValue());
+      }
+    }
     return "kafka:" + integration.get("topic", "");
   }
 
-  /**
-   * Configures an MQTT endpoint with QoS 1: each message is acknowledged and may be delivered more
-   * than once.
-   */
+  /** Uses QoS 1: each message is acknowledged, and may be delivered more than once. */
   private String mqtt(Map<String, Object> options) {
     String server = integration.get("server", "");
     options.put("brokerUrl", server.contains("://") ? server : "tcp://" + server);
@@ -245,8 +201,8 @@ public final class IntegrationLink implements AutoCloseable {
       String user = integration.get("user", "");
       String token = integration.get("token", "");
       if (!user.isEmpty()) {
-        String both = user + ":" + integration.get("password", "");
-        byte[] bytes = both.getBytes(StandardCharsets.UTF_8);
+        String credentials = user + ":" + integration.get("password", "");
+        byte[] bytes = credentials.getBytes(StandardCharsets.UTF_8);
         headers.put("Authorization", "Basic " + Base64.getEncoder().encodeToString(bytes));
       } else if (!token.isEmpty()) {
         headers.put("Authorization", "Bearer " + token);
@@ -261,7 +217,7 @@ public final class IntegrationLink implements AutoCloseable {
     URI server = URI.create("udp://" + integration.get("server", ""));
     if (server.getHost() == null) {
       throw new IOException(
-          "invalid server [" + integration.get("server", "") + "]; expected HOST[:PORT]");
+          "invalid server '" + integration.get("server", "") + "'; expected HOST[:PORT]");
     }
     return new SyslogSender(server.getHost(), server.getPort() < 0 ? 514 : server.getPort());
   }

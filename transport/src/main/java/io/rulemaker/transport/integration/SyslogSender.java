@@ -8,7 +8,6 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Arrays;
 import org.apache.camel.Exchange;
 import org.apache.camel.Processor;
 
@@ -17,33 +16,22 @@ record SyslogSender(String host, int port) implements Processor {
   /** Facility daemon, severity notice. */
   private static final int PRIORITY = 3 * 8 + 5;
 
-  /**
-   * The maximum message length that receivers should accept, in bytes; longer messages are
-   * truncated.
-   */
+  /** The length in bytes that receivers should accept; longer messages are truncated. */
   private static final int MAX_LENGTH = 2_048;
 
   @Override
   public void process(Exchange exchange) throws IOException {
     Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
-    String line =
-        "<%d>1 %s %s rulemaker - - - %s"
-            .formatted(
-                PRIORITY,
-                now,
-                InetAddress.getLocalHost().getHostName(),
-                exchange.getMessage().getBody(String.class));
+    String source = InetAddress.getLocalHost().getHostName();
+    String body = exchange.getMessage().getBody(String.class);
+    String line = "<%d>1 %s %s rulemaker - - - %s".formatted(PRIORITY, now, source, body);
     byte[] bytes = line.getBytes(StandardCharsets.UTF_8);
     InetSocketAddress address = new InetSocketAddress(host, port);
     if (address.isUnresolved()) {
       throw new IOException("unknown host " + host);
     }
     try (DatagramSocket socket = new DatagramSocket()) {
-      socket.send(
-          new DatagramPacket(
-              Arrays.copyOf(bytes, Math.min(bytes.length, MAX_LENGTH)),
-              Math.min(bytes.length, MAX_LENGTH),
-              address));
+      socket.send(new DatagramPacket(bytes, Math.min(bytes.length, MAX_LENGTH), address));
     }
   }
 }

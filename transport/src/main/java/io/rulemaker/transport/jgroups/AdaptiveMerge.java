@@ -1,8 +1,8 @@
 package io.rulemaker.transport.jgroups;
 
-import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.jgroups.Address;
 import org.jgroups.Event;
 import org.jgroups.PhysicalAddress;
@@ -23,41 +23,30 @@ import org.jgroups.protocols.MERGE3;
 final class AdaptiveMerge extends MERGE3 {
   private static final int WAITS_PER_CHECK_INTERVAL = 10;
 
-  /**
-   * How long announcements stay frequent after a view change or after another view was detected.
-   */
+  /** How long announcements stay frequent after a view change or after seeing another view. */
   private static final long FAST_ANNOUNCE_PERIOD_NS = TimeUnit.SECONDS.toNanos(5);
 
   /** The interval between announcements while all expected members are in the view. */
   private static final long QUIET_PERIOD_NS = TimeUnit.SECONDS.toNanos(10);
 
-  private final int pauseMs;
+  private final int intervalMs;
   private volatile Set<String> expected;
   private volatile Set<String> seen = Set.of();
   private volatile boolean complete;
   private volatile long fastAnnounceUntilNs = System.nanoTime();
   private long lastAnnounceNs = System.nanoTime() - QUIET_PERIOD_NS;
 
-  /**
-   * Creates the protocol with the given timing.
-   *
-   * @param pauseMs the interval between checks, in ms
-   * @param timeoutMs how long to wait for responses, in ms
-   * @param expected the names of all members; may include this one
-   */
-  AdaptiveMerge(int pauseMs, int timeoutMs, Set<String> expected) {
-    this.pauseMs = pauseMs;
+  /** Creates the protocol with a check interval, a response timeout and the member names. */
+  AdaptiveMerge(int intervalMs, int timeoutMs, Set<String> expected) {
+    this.intervalMs = intervalMs;
     this.expected = Set.copyOf(expected);
-    setId(
-        ClassConfigurator.getProtocolId(
-            MERGE3.class)); // Reuse MERGE3's protocol ID for the message headers.
-    setMinInterval(pauseMs / 4);
-    setMaxInterval(pauseMs / 2);
+    setId(ClassConfigurator.getProtocolId(MERGE3.class)); // for the message headers
+    setMinInterval(intervalMs / 4);
+    setMaxInterval(intervalMs / 2);
     setCheckInterval((long) WAITS_PER_CHECK_INTERVAL * timeoutMs);
   }
 
-  /** Replaces the expected members. */
-  void expect(Set<String> members) {
+  void setMembers(Set<String> members) {
     expected = Set.copyOf(members);
     complete = seen.containsAll(expected);
     startFastAnnouncing();
@@ -67,9 +56,7 @@ final class AdaptiveMerge extends MERGE3 {
   public Object down(Event event) {
     if (event.getType() == Event.VIEW_CHANGE) {
       View view = event.getArg();
-      Set<String> names = new HashSet<>();
-      view.getMembers().forEach(member -> names.add(NodeAddress.name(member)));
-      seen = names;
+      seen = view.getMembers().stream().map(NodeAddress::name).collect(Collectors.toSet());
       complete = seen.containsAll(expected);
       startFastAnnouncing();
     }
@@ -80,12 +67,11 @@ final class AdaptiveMerge extends MERGE3 {
   protected void addInfo(Address sender, ViewId id, String name, PhysicalAddress where) {
     View own = view;
     if (own != null && !own.getViewId().equals(id)) {
-      boolean rested = !isFastAnnouncing();
+      boolean wasQuiet = !isFastAnnouncing();
       startFastAnnouncing();
-      if (rested) {
-        timer.execute(
-            new Call(),
-            false); // Announce immediately: a member in another partition is waiting for it.
+      if (wasQuiet) {
+        // Announce immediately: a member in another partition is waiting for it.
+        timer.execute(new Announcer(), false);
       }
     }
     super.addInfo(sender, id, name, where);
@@ -102,7 +88,7 @@ final class AdaptiveMerge extends MERGE3 {
   @Override
   protected synchronized void startInfoSender() {
     if (info_sender_future == null || info_sender_future.isDone()) {
-      info_sender_future = timer.scheduleWithDynamicInterval(new Call(), false);
+      info_sender_future = timer.scheduleWithDynamicInterval(new Announcer(), false);
     }
   }
 
@@ -114,7 +100,7 @@ final class AdaptiveMerge extends MERGE3 {
   }
 
   /** Announces this member at all known addresses. */
-  private final class Call extends InfoSender {
+  private final class Announcer extends InfoSender {
     @Override
     public void run() {
       long nowNs = System.nanoTime();
@@ -126,14 +112,14 @@ final class AdaptiveMerge extends MERGE3 {
 
     @Override
     public long nextInterval() {
-      return isFastAnnouncing() ? super.nextInterval() : pauseMs;
+      return isFastAnnouncing() ? super.nextInterval() : intervalMs;
     }
   }
 
   private final class ConsistencyChecker extends ViewConsistencyChecker {
     @Override
     public long nextInterval() {
-      return pauseMs;
+      return intervalMs;
     }
   }
 }

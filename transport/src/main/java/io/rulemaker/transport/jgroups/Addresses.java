@@ -6,49 +6,37 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Parses and formats node addresses as they appear in the configuration. */
 final class Addresses {
+  private static final Pattern HOST_AND_PORT = Pattern.compile("(.+):(\\d{1,5})");
+
   private Addresses() {}
 
-  /**
-   * Parses {@code host:port}; an IPv6 address is enclosed in brackets.
-   *
-   * @param what names the owner of the address in the error message
-   * @throws LinkException if the address is malformed, or its host name cannot be resolved
-   */
-  static InetSocketAddress parse(String what, String text) throws LinkException {
-    int colon = text.lastIndexOf(':');
-    if (colon <= 0) {
-      throw malformed(what, text);
-    }
-    int port;
-    try {
-      port = Integer.parseInt(text.substring(colon + 1));
-    } catch (NumberFormatException e) {
-      throw malformed(what, text);
-    }
+  /** Parses and resolves {@code host:port}. The label names the address in error messages. */
+  private static InetSocketAddress parse(String label, String text) throws LinkException {
+    Matcher parts = HOST_AND_PORT.matcher(text);
+    int port = parts.matches() ? Integer.parseInt(parts.group(2)) : 0;
     if (port < 1 || port > 65_535) {
-      throw malformed(what, text);
-    }
-    String host = text.substring(0, colon);
-    if (host.startsWith("[") && host.endsWith("]")) {
-      host = host.substring(1, host.length() - 1);
+      throw new LinkException("invalid " + label + ": '" + text + "'; expected host:port", null);
     }
     try {
-      return new InetSocketAddress(InetAddress.getByName(host), port);
+      return new InetSocketAddress(InetAddress.getByName(parts.group(1)), port);
     } catch (UnknownHostException e) {
       throw new LinkException(
-          what + " [" + text + "] cannot be resolved; specify an IP address or fix name resolution",
+          "cannot resolve %s: '%s'; specify an IP address or fix name resolution"
+              .formatted(label, text),
           e);
     }
   }
 
   /** Parses the addresses of one node. */
-  static List<InetSocketAddress> parse(String what, List<String> texts) throws LinkException {
+  static List<InetSocketAddress> parse(String label, List<String> texts) throws LinkException {
     List<InetSocketAddress> addresses = new ArrayList<>();
     for (String text : texts) {
-      addresses.add(parse(what, text));
+      addresses.add(parse(label, text));
     }
     return addresses;
   }
@@ -64,16 +52,11 @@ final class Addresses {
       boolean ownIsLocal = own.get(link).getAddress().isLoopbackAddress();
       if (ownIsLocal != theirs.get(link).getAddress().isLoopbackAddress()) {
         InetSocketAddress local = ownIsLocal ? own.get(link) : theirs.get(link);
+        String name = ownIsLocal ? node : peer;
         throw new LinkException(
-            "address of node ["
-                + (ownIsLocal ? node : peer)
-                + "] resolves to ["
-                + text(local)
-                + "], which other hosts cannot reach; specify its IP address, or remove ["
-                + (ownIsLocal ? node : peer)
-                + "] from the ["
-                + local.getAddress().getHostAddress()
-                + "] line in /etc/hosts",
+            ("address of node '%s' resolves to '%s', which other hosts cannot reach; specify its"
+                    + " IP address, or remove '%s' from the '%s' line in /etc/hosts")
+                .formatted(name, text(local), name, local.getAddress().getHostAddress()),
             null);
       }
     }
@@ -83,9 +66,5 @@ final class Addresses {
   static String text(InetSocketAddress address) {
     String host = address.getAddress().getHostAddress();
     return (host.contains(":") ? "[" + host + "]" : host) + ":" + address.getPort();
-  }
-
-  private static LinkException malformed(String what, String text) {
-    return new LinkException(what + " [" + text + "] is not of the form host:port", null);
   }
 }

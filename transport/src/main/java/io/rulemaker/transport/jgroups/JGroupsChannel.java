@@ -10,6 +10,7 @@ import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -43,7 +44,6 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
 
   private static final long LEAVE_TIMEOUT_MS = 2_000;
 
-  /** The interval between checks for missing members, in ms. */
   private static final long POLL_INTERVAL_MS = 2_000;
 
   private final LinkSettings settings;
@@ -66,7 +66,6 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
   private List<PeerLink> connected = List.of();
   private List<PeerLink> reportedLinks = List.of();
 
-  /** Creates a channel that is not open yet. */
   public JGroupsChannel(LinkSettings settings) {
     this.settings = settings;
     this.peers = settings.peers();
@@ -77,8 +76,7 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
   public void open(Consumer<Arrival> arrivalListener) throws LinkException {
     if (settings.lossDetectionMs() < LinkSettings.MIN_FAILURE_TIMEOUT_MS) {
       throw new LinkException(
-          ("loss-detection time [%s ms] is below the minimum of [%s ms]: a busy host"
-                  + " would be declared lost")
+          "loss-detection of %s ms is below the minimum of %s ms: a busy host would be declared lost"
               .formatted(settings.lossDetectionMs(), LinkSettings.MIN_FAILURE_TIMEOUT_MS),
           null);
     }
@@ -86,8 +84,7 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
     Set<InetSocketAddress> peers = new LinkedHashSet<>(Set.of(addresses.get(0)));
     Set<InetAddress> hosts = new HashSet<>();
     for (Map.Entry<String, List<String>> peer : settings.peers().entrySet()) {
-      String what = "address of node [" + peer.getKey() + "]";
-      List<InetSocketAddress> theirs = Addresses.parse(what, peer.getValue());
+      List<InetSocketAddress> theirs = resolve(peer);
       Addresses.requireSameNetwork(settings.node(), addresses, peer.getKey(), theirs);
       directory.learn(peer.getKey(), theirs);
       peers.add(theirs.get(0));
@@ -110,13 +107,13 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
           this::reportLinks, POLL_INTERVAL_MS, POLL_INTERVAL_MS, TimeUnit.MILLISECONDS);
     } catch (Exception e) { // JGroups declares the generic Exception.
       close();
-      throw refused(e);
+      throw joinFailure(e);
     }
   }
 
   @Override
   public void know(Map<String, List<String>> others) {
-    channel.getProtocolStack().getTransport().getTimer().execute(() -> learn(others));
+    channel.getProtocolStack().getTransport().getTimer().execute(() -> updatePeers(others));
   }
 
   @Override
@@ -127,30 +124,34 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
     }
   }
 
-  private synchronized void learn(Map<String, List<String>> others) {
-    Set<InetSocketAddress> firsts = new LinkedHashSet<>(Set.of(addresses.get(0)));
+  private synchronized void updatePeers(Map<String, List<String>> others) {
+    Set<InetSocketAddress> initialHosts = new LinkedHashSet<>(Set.of(addresses.get(0)));
     Set<InetAddress> hosts = new HashSet<>();
     for (Map.Entry<String, List<String>> peer : others.entrySet()) {
       try {
-        String what = "address of node [" + peer.getKey() + "]";
-        List<InetSocketAddress> theirs = Addresses.parse(what, peer.getValue());
+        List<InetSocketAddress> theirs = resolve(peer);
         if (!peer.getValue().equals(peers.get(peer.getKey()))) {
           directory.putAddresses(peer.getKey(), theirs);
         }
-        firsts.add(theirs.get(0));
+        initialHosts.add(theirs.get(0));
         theirs.forEach(address -> hosts.add(address.getAddress()));
       } catch (LinkException e) {
         LOG.warn("Cannot connect to a member because its address is unusable: {}", e.getMessage());
       }
     }
     peers = Map.copyOf(others);
-    authentication.expect(peers.keySet());
-    sockets.expect(hosts);
+    authentication.setMembers(peers.keySet());
+    sockets.setMemberHosts(hosts);
     TCPPING discovery = channel.getProtocolStack().findProtocol(TCPPING.class);
-    discovery.setInitialHosts(firsts);
+    discovery.setInitialHosts(initialHosts);
     AdaptiveMerge merge = channel.getProtocolStack().findProtocol(AdaptiveMerge.class);
-    merge.expect(peers.keySet());
+    merge.setMembers(peers.keySet());
     reportLinks();
+  }
+
+  private static List<InetSocketAddress> resolve(Map.Entry<String, List<String>> peer)
+      throws LinkException {
+    return Addresses.parse("address of node '" + peer.getKey() + "'", peer.getValue());
   }
 
   private BasicTCP transport() {
@@ -199,32 +200,29 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
 
   private List<PeerLink> awaited(String peer) {
     long sinceMs = awaitedSinceMs.computeIfAbsent(peer, name -> System.currentTimeMillis());
-    List<String> written = peers.get(peer);
+    List<String> configured = peers.get(peer);
     Address known = directory.identity(peer);
-    return IntStream.range(0, written.size())
+    return IntStream.range(0, configured.size())
         .mapToObj(
             link ->
                 new PeerLink(
-                    peer, link, written.get(link), false, sinceMs, failures.text(known, link)))
+                    peer, link, configured.get(link), false, sinceMs, failures.text(known, link)))
         .toList();
   }
 
-  private LinkException refused(Exception thrown) {
+  private LinkException joinFailure(Exception thrown) {
+    String own = String.join(", ", settings.addresses());
     for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
       if (cause instanceof BindException) {
         return new LinkException(
-            "cannot listen on ["
-                + addresses()
-                + "]: the address is in use, or does not belong to this host",
+            "cannot listen on '"
+                + own
+                + "': the address is in use, or does not belong to this host",
             thrown);
       }
     }
     return new LinkException(
-        "cannot join the cluster from [" + addresses() + "]: " + thrown.getMessage(), thrown);
-  }
-
-  private String addresses() {
-    return String.join(", ", settings.addresses());
+        "cannot join the cluster from '" + own + "': " + thrown.getMessage(), thrown);
   }
 
   @Override
@@ -239,33 +237,26 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
   @Override
   public void receive(Message message) {
     String sender = NodeAddress.name(message.getSrc());
-    Optional<byte[]> body = authentication.check(sender, payload(message));
+    int offset = message.getOffset();
+    byte[] signed = Arrays.copyOfRange(message.getArray(), offset, offset + message.getLength());
+    Optional<byte[]> body = authentication.verify(sender, signed);
     if (body.isPresent()) {
       arrivalListener.accept(new Arrival.Bytes(sender, body.get()));
     } else if (forgedSenders.add(sender)) {
       LOG.warn(
-          "Dropping messages that claim to come from [{}] but fail sender authentication:"
+          "Dropping messages that claim to come from '{}' but fail sender authentication:"
               + " a node is using another node's key",
           sender);
     }
   }
 
-  private static byte[] payload(Message message) {
-    byte[] body = new byte[message.getLength()];
-    System.arraycopy(message.getArray(), message.getOffset(), body, 0, body.length);
-    return body;
-  }
-
   @Override
   public void send(String member, byte[] body) {
-    members
-        .addresses()
-        .forEach(
-            (name, address) -> {
-              if (member == null || member.equals(name)) {
-                sendTo(name, address, body);
-              }
-            });
+    for (Map.Entry<String, Address> each : members.addresses().entrySet()) {
+      if (member == null || member.equals(each.getKey())) {
+        sendTo(each.getKey(), each.getValue(), body);
+      }
+    }
   }
 
   private void sendTo(String name, Address address, byte[] body) {
@@ -276,7 +267,7 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
     try {
       channel.send(new BytesMessage(address, authentication.sign(name, body)));
     } catch (Exception e) { // JGroups declares the generic Exception; delivery is best effort.
-      LOG.warn("Failed to send a message to member [{}]: {}", name, e.getMessage());
+      LOG.warn("Failed to send a message to member '{}': {}", name, e.getMessage());
     }
   }
 
@@ -285,14 +276,11 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
     if (channel == null) {
       return;
     }
-    // JGroups sends a leave message on each connection, which blocks if a frozen peer's buffers are
-    // full.
+    // Sending the leave message blocks if the buffers of a frozen peer are full.
     DaemonThread leaving = DaemonThread.begin(channel::close, "link-leaving");
     leaving.await(lossDetectionMs + LEAVE_TIMEOUT_MS);
     if (leaving.isAlive()) {
-      LOG.warn(
-          "Timed out leaving the cluster gracefully: a member is not accepting the leave"
-              + " message");
+      LOG.warn("Timed out leaving the cluster: a member is not accepting the leave message");
     }
   }
 }

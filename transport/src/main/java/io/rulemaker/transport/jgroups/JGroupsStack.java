@@ -27,9 +27,7 @@ import org.jgroups.util.SocketFactory;
  * to 20% of that timeout.
  */
 final class JGroupsStack {
-  /**
-   * The connect timeout, in ms; the kernel of a running host accepts a connection within this time.
-   */
+  /** The kernel of a running host accepts a connection within this time. */
   static final int CONNECT_TIMEOUT_MS = 1_000;
 
   private static final int MAX_FRAME_BYTES = 1 << 20;
@@ -85,16 +83,13 @@ final class JGroupsStack {
                     .setMergeTimeout(MERGE_TIMEOUT_MS)
                     .printLocalAddress(false),
                 new FRAG4()));
-    // Use one sender thread per destination, so that an unresponsive member delays no other (see
-    // FanOut).
+    // One sender thread per destination: an unresponsive member delays no other (see FanOut).
     ((BaseBundler) transport.getBundler()).useSingleSenderThread(false);
     setFailureTimeout(channel, lossDetectionMs);
     return channel;
   }
 
-  /**
-   * Sets all timeouts that derive from the failure timeout. May be called on a connected channel.
-   */
+  /** Sets all timeouts that derive from the failure timeout, even on a connected channel. */
   static void setFailureTimeout(JChannel channel, int lossDetectionMs) {
     ProtocolStack stack = channel.getProtocolStack();
     AdjustableFailureDetector detector = stack.findProtocol(AdjustableFailureDetector.class);
@@ -136,8 +131,7 @@ final class JGroupsStack {
     BasicTCP transport =
         new RedundantTransport(
             addresses, directory, failures, silenceMs(lossDetectionMs), statusListener);
-    // LinkServers does the actual listening, but JGroups still requires a bind address that exists
-    // on this host.
+    // LinkServers does the listening, but JGroups still requires a valid bind address.
     transport
         .setBindAddress(InetAddress.getLoopbackAddress())
         .setBindPort(addresses.get(0).getPort());

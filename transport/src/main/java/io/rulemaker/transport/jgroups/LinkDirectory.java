@@ -16,11 +16,7 @@ final class LinkDirectory {
   private final Map<Address, Entry> entries = new ConcurrentHashMap<>();
 
   /** A node and its addresses in the order of the links. */
-  record Entry(String node, List<InetSocketAddress> addresses) {
-    Entry {
-      addresses = List.copyOf(addresses);
-    }
-  }
+  record Entry(String node, List<InetSocketAddress> addresses) {}
 
   /** Returns the address that identifies a node. */
   static IpAddress identity(List<InetSocketAddress> addresses) {
@@ -29,7 +25,7 @@ final class LinkDirectory {
 
   /** Adds a node unless it is already known, so that configured addresses are not overwritten. */
   void learn(String node, List<InetSocketAddress> addresses) {
-    entries.putIfAbsent(identity(addresses), new Entry(node, addresses));
+    entries.putIfAbsent(identity(addresses), new Entry(node, List.copyOf(addresses)));
   }
 
   /** Adds a node, or replaces its addresses. */

@@ -1,10 +1,10 @@
 package io.rulemaker.transport.jgroups;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jgroups.Address;
 
 /**
@@ -17,11 +17,7 @@ final class LinkFailureDetector {
   private final Map<Address, State[]> members = new ConcurrentHashMap<>();
   private long lastCheckMs = Long.MIN_VALUE;
 
-  /**
-   * A link to a member.
-   *
-   * @param changedMs when the link went down or up
-   */
+  /** A link to a member, and when it last went down or came up. */
   record Link(Address member, int number, boolean up, long changedMs) {}
 
   private static final class State {
@@ -35,12 +31,6 @@ final class LinkFailureDetector {
     }
   }
 
-  /**
-   * Creates a monitor with no members.
-   *
-   * @param silenceMs how long a link may be silent, while another link to the member is active,
-   *     before it is considered down
-   */
   LinkFailureDetector(long silenceMs) {
     this.silenceMs = silenceMs;
   }
@@ -53,57 +43,35 @@ final class LinkFailureDetector {
     }
   }
 
-  /**
-   * Replaces the members whose links are watched.
-   *
-   * @param counts the number of links to each member
-   */
+  /** Replaces the watched members, given the number of links to each. */
   void watch(Map<Address, Integer> counts, long nowMs) {
     members.keySet().retainAll(counts.keySet());
     counts.forEach((member, count) -> members.computeIfAbsent(member, m -> fresh(count, nowMs)));
   }
 
   private static State[] fresh(int count, long nowMs) {
-    State[] links = new State[count];
-    for (int i = 0; i < count; i++) {
-      links[i] = new State(nowMs);
-    }
-    return links;
+    return Stream.generate(() -> new State(nowMs)).limit(count).toArray(State[]::new);
   }
 
-  /**
-   * Updates the state of all links. Must be called several times per {@code silenceMs}.
-   *
-   * @return all links that are down, including those that already were
-   */
+  /** Updates all links and returns those that are down. Call several times per timeout. */
   List<Link> checkLinks(long nowMs) {
     if (lastCheckMs != Long.MIN_VALUE && nowMs - lastCheckMs > silenceMs / 2) {
       // This process was paused. Packets that arrived meanwhile may be read from one link before
       // another, so silence does not indicate a link failure yet.
-      members
-          .values()
-          .forEach(links -> List.of(links).forEach(state -> state.lastReceivedMs = nowMs));
+      members.values().stream().flatMap(Stream::of).forEach(state -> state.lastReceivedMs = nowMs);
     }
     lastCheckMs = nowMs;
-    List<Link> silent = new ArrayList<>();
-    members.forEach((member, links) -> judge(member, links, nowMs, silent));
-    return silent;
+    members.values().forEach(links -> update(links, nowMs));
+    return links().stream().filter(link -> !link.up()).toList();
   }
 
-  private void judge(Address member, State[] links, long nowMs, List<Link> silent) {
-    long newestMs = Long.MIN_VALUE;
+  private void update(State[] links, long nowMs) {
+    long newestMs = Stream.of(links).mapToLong(state -> state.lastReceivedMs).max().orElse(nowMs);
     for (State state : links) {
-      newestMs = Math.max(newestMs, state.lastReceivedMs);
-    }
-    for (int i = 0; i < links.length; i++) {
-      State state = links[i];
       boolean up = newestMs - state.lastReceivedMs <= silenceMs;
       if (up != state.up) {
         state.up = up;
         state.changedMs = nowMs;
-      }
-      if (!up) {
-        silent.add(new Link(member, i, false, state.changedMs));
       }
     }
   }
@@ -114,21 +82,21 @@ final class LinkFailureDetector {
     return links != null && link < links.length && links[link].up;
   }
 
-  /** Returns all links to these members. */
-  List<Link> links(Collection<Address> of) {
+  /** Returns all links to the watched members. */
+  List<Link> links() {
     List<Link> all = new ArrayList<>();
-    for (Address member : of) {
-      State[] links = members.getOrDefault(member, new State[0]);
-      for (int i = 0; i < links.length; i++) {
-        all.add(new Link(member, i, links[i].up, links[i].changedMs));
-      }
-    }
+    members.forEach(
+        (member, links) -> {
+          for (int i = 0; i < links.length; i++) {
+            all.add(new Link(member, i, links[i].up, links[i].changedMs));
+          }
+        });
     return all;
   }
 
-  /** Returns the watched members. */
-  Collection<Address> watched() {
-    return List.copyOf(members.keySet());
+  /** Returns how long a link may be silent, while another is active, before it is down. */
+  long silenceMs() {
+    return silenceMs;
   }
 
   void setSilence(long ms) {

@@ -12,9 +12,9 @@ import org.jgroups.Address;
 
 /** Records why the last attempt to reach a member on each link failed, for display to operators. */
 final class LinkFailures {
-  private final Map<Way, String> latest = new ConcurrentHashMap<>();
+  private final Map<LinkId, String> latest = new ConcurrentHashMap<>();
 
-  private record Way(Address member, int link) {}
+  private record LinkId(Address member, int link) {}
 
   /** A send attempt, which fails if the other host is unreachable. */
   interface Attempt {
@@ -22,21 +22,21 @@ final class LinkFailures {
   }
 
   /** Runs an attempt and records its outcome. */
-  void watch(Address member, int link, Attempt attempt) throws Exception {
+  void record(Address member, int link, Attempt attempt) throws Exception {
     try {
       attempt.run();
     } catch (Exception e) { // JGroups declares the generic Exception.
-      latest.put(new Way(member, link), text(e));
+      latest.put(new LinkId(member, link), text(e));
       throw e;
     }
     if (!latest.isEmpty()) {
-      latest.remove(new Way(member, link));
+      latest.remove(new LinkId(member, link));
     }
   }
 
   /** Returns why a member cannot be reached on a link. */
   String text(Address member, int link) {
-    return latest.getOrDefault(new Way(member, link), "connected, but no traffic received");
+    return latest.getOrDefault(new LinkId(member, link), "connected, but no traffic received");
   }
 
   private static String text(Exception thrown) {
@@ -59,10 +59,7 @@ final class LinkFailures {
     return "the connection failed: " + thrown.getMessage();
   }
 
-  /**
-   * Returns whether an exception indicates a timeout. A timeout detected by the kernel surfaces as
-   * a ConnectException.
-   */
+  /** A timeout that the kernel detects surfaces as a {@code ConnectException}. */
   private static boolean isTimeoutError(Throwable cause) {
     return String.valueOf(cause.getMessage()).contains("timed out");
   }

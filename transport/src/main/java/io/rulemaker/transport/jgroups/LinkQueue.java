@@ -20,11 +20,11 @@ final class LinkQueue {
   private static final int CAPACITY = 128;
 
   /** The backoff after a send failure, in ns; without it, many callers would retry immediately. */
-  private static final long QUIET_PERIOD_NS = TimeUnit.MILLISECONDS.toNanos(250);
+  private static final long BACKOFF_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
   private static final long IDLE_TIMEOUT_S = 5;
 
-  private final PacketWriter wire;
+  private final PacketWriter writer;
   private final ThreadPoolExecutor sender;
   private volatile boolean backingOff;
   private volatile long backoffUntilNs;
@@ -34,8 +34,8 @@ final class LinkQueue {
     void send(byte[] packet) throws Exception; // JGroups declares the generic Exception.
   }
 
-  LinkQueue(ThreadFactory threads, PacketWriter wire) {
-    this.wire = wire;
+  LinkQueue(ThreadFactory threads, PacketWriter writer) {
+    this.writer = writer;
     this.sender =
         new ThreadPoolExecutor(
             1, 1, IDLE_TIMEOUT_S, TimeUnit.SECONDS, new ArrayBlockingQueue<>(CAPACITY), threads);
@@ -63,11 +63,11 @@ final class LinkQueue {
       return;
     }
     try {
-      wire.send(packet);
+      writer.send(packet);
       backingOff = false;
     } catch (Exception e) { // JGroups declares the generic Exception.
       LOG.debug("Failed to send a packet on a link: {}", e.getMessage());
-      backoffUntilNs = System.nanoTime() + QUIET_PERIOD_NS;
+      backoffUntilNs = System.nanoTime() + BACKOFF_NS;
       backingOff = true;
       sender.getQueue().clear();
     }

@@ -1,16 +1,18 @@
 package io.rulemaker.transport.jgroups;
 
+import java.io.Closeable;
 import java.io.DataInput;
-import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.function.Consumer;
 import org.jgroups.Address;
+import org.jgroups.blocks.cs.BaseServer;
 import org.jgroups.blocks.cs.Connection;
 import org.jgroups.blocks.cs.TcpConnection;
 import org.jgroups.blocks.cs.TcpServer;
 import org.jgroups.stack.IpAddress;
 import org.jgroups.util.SocketFactory;
 import org.jgroups.util.ThreadFactory;
+import org.jgroups.util.Util;
 
 /**
  * The connections of one link. On every link, both ends identify a node by its identity address
@@ -46,10 +48,7 @@ final class LinkServer extends TcpServer {
     clientBindAddress(address.getAddress());
   }
 
-  /**
-   * Returns whether this node is connected to a peer or knows its address on this link. If not, the
-   * peer must initiate the connection.
-   */
+  /** Returns whether this link can send to a peer; if not, the peer must connect first. */
   boolean canReach(Address identity) {
     return connectionEstablishedTo(identity) || directory.address(identity, link).isPresent();
   }
@@ -74,9 +73,17 @@ final class LinkServer extends TcpServer {
     receiveListener.accept(sender);
   }
 
-  /** Releases the listen address, even if {@link #start} was not called. */
-  void release() throws IOException {
-    srv_sock.close();
+  /** Stops the server and releases its address, even if {@link #start} was not called. */
+  void release() {
+    stop();
+    Util.close(srv_sock);
+  }
+
+  /** Closes a connection abruptly, because a graceful close blocks if the peer is frozen. */
+  static void abort(BaseServer server, Address peer, Connection connection) {
+    Closeable abruptly = () -> connection.close(/* graceful= */ false);
+    Util.close(abruptly); // ignores errors
+    server.removeConnectionIfPresent(peer, connection);
   }
 
   /** Returns the connection with a node; null if there is none. */

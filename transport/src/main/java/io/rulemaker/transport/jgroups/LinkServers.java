@@ -1,12 +1,13 @@
 package io.rulemaker.transport.jgroups;
 
-import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jgroups.Address;
 import org.jgroups.blocks.cs.Connection;
 import org.jgroups.blocks.cs.ConnectionListener;
@@ -21,62 +22,57 @@ final class LinkServers {
   private static final Logger LOG = LoggerFactory.getLogger(LinkServers.class);
 
   private final List<InetSocketAddress> own;
-  private final BiConsumer<Integer, Connection> closed;
+  private final BiConsumer<Integer, Connection> closeListener;
   private final AtomicReferenceArray<LinkServer> servers;
-  private final boolean[] complained;
-  private ServerFactory factory;
-  private Consumer<LinkServer> prepare;
+  private final boolean[] failureLogged;
+  private final ServerFactory factory;
   private boolean running;
 
   /** Creates the server for a link, bound but not yet accepting connections. */
   interface ServerFactory {
-    LinkServer make(int link) throws Exception; // JGroups declares the generic Exception.
+    LinkServer create(int link) throws Exception; // JGroups declares the generic Exception.
   }
 
-  /**
-   * Creates the links without opening them.
-   *
-   * @param closed receives the link number and the connection whenever a connection closes
-   */
-  LinkServers(List<InetSocketAddress> own, BiConsumer<Integer, Connection> closed) {
+  /** Creates the links without opening them. The listener receives each closed connection. */
+  LinkServers(
+      List<InetSocketAddress> own,
+      ServerFactory factory,
+      BiConsumer<Integer, Connection> closeListener) {
     this.own = List.copyOf(own);
-    this.closed = closed;
+    this.factory = factory;
+    this.closeListener = closeListener;
     this.servers = new AtomicReferenceArray<>(own.size());
-    this.complained = new boolean[own.size()];
+    this.failureLogged = new boolean[own.size()];
   }
 
-  /**
-   * Binds the addresses of all links.
-   *
-   * @throws Exception as declared by JGroups; a BindException if no address can be used
-   */
-  synchronized void open(ServerFactory factory, Consumer<LinkServer> prepare) throws Exception {
-    this.factory = factory;
-    this.prepare = prepare;
-    BindException obstacle = null;
-    int open = 0;
+  /** Binds all addresses; throws a {@code BindException} only if none of them can be used. */
+  synchronized void open() throws Exception {
+    BindException failure = null;
     for (int link = 0; link < own.size(); link++) {
       try {
         open(link);
-        open++;
       } catch (BindException e) {
-        obstacle = e;
-        reportProblem(link, e);
+        failure = e;
+        logBindFailure(link, e);
       }
     }
-    if (open == 0) {
-      throw obstacle;
+    if (bound().isEmpty()) {
+      throw failure;
     }
   }
 
+  private List<LinkServer> bound() {
+    return IntStream.range(0, own.size()).mapToObj(servers::get).filter(Objects::nonNull).toList();
+  }
+
   private void open(int link) throws Exception {
-    LinkServer server = factory.make(link);
-    prepare.accept(server);
+    LinkServer server = factory.create(link);
+
     server.addConnectionListener(
         new ConnectionListener() {
           @Override
           public void connectionClosed(Connection connection) {
-            closed.accept(link, connection);
+            closeListener.accept(link, connection);
           }
 
           @Override
@@ -85,30 +81,24 @@ final class LinkServers {
     servers.set(link, server);
   }
 
-  private void reportProblem(int link, Exception why) {
-    if (!complained[link]) {
-      complained[link] = true;
+  private void logBindFailure(int link, Exception cause) {
+    if (!failureLogged[link]) {
+      failureLogged[link] = true;
       LOG.warn(
-          "Link {}: cannot listen on [{}] ({}); retrying, and using the other links meanwhile",
+          "Link {}: cannot listen on '{}' ({}); retrying, and using the other links meanwhile",
           link,
-          text(link),
-          why instanceof BindException
+          Addresses.text(own.get(link)),
+          cause instanceof BindException
               ? "the address is in use, or is not currently assigned to this host"
-              : why.getMessage());
+              : cause.getMessage());
     }
-  }
-
-  private String text(int link) {
-    return Addresses.text(own.get(link));
   }
 
   /** Starts accepting connections. */
   synchronized void start() throws Exception { // JGroups declares the generic Exception.
     running = true;
-    for (int link = 0; link < own.size(); link++) {
-      if (servers.get(link) != null) {
-        servers.get(link).start();
-      }
+    for (LinkServer server : bound()) {
+      server.start();
     }
   }
 
@@ -119,10 +109,10 @@ final class LinkServers {
         try {
           open(link);
           servers.get(link).start();
-          complained[link] = false;
-          LOG.info("Link {}: now listening on [{}]", link, text(link));
+          failureLogged[link] = false;
+          LOG.info("Link {}: now listening on '{}'", link, Addresses.text(own.get(link)));
         } catch (Exception e) { // JGroups declares the generic Exception.
-          reportProblem(link, e);
+          logBindFailure(link, e);
         }
       }
     }
@@ -133,18 +123,8 @@ final class LinkServers {
     for (int link = 0; link < own.size(); link++) {
       LinkServer server = servers.getAndSet(link, null);
       if (server != null) {
-        server.stop();
-        close(server);
+        server.release();
       }
-    }
-  }
-
-  /** Releases a server's listen address, even if the server was never started. */
-  private static void close(LinkServer server) {
-    try {
-      server.release();
-    } catch (IOException e) {
-      LOG.debug("Failed to close the listening socket of a link: {}", e.getMessage());
     }
   }
 
@@ -160,8 +140,7 @@ final class LinkServers {
   }
 
   /** Sends a packet on one link; blocks until it is written. */
-  void send(int link, Address peer, byte[] packet)
-      throws Exception { // JGroups declares the generic Exception.
+  void send(int link, Address peer, byte[] packet) throws Exception {
     LinkServer server = servers.get(link);
     if (server != null && server.canReach(peer)) {
       server.send(peer, packet, 0, packet.length);
@@ -178,15 +157,9 @@ final class LinkServers {
   void discard(Address peer, int link) {
     LinkServer server = servers.get(link);
     Connection connection = connection(peer, link);
-    if (connection == null) {
-      return;
+    if (server != null && connection != null) {
+      LinkServer.abort(server, peer, connection);
     }
-    try {
-      connection.close(/* graceful= */ false);
-    } catch (IOException e) {
-      LOG.debug("Failed to close a connection: {}", e.getMessage());
-    }
-    server.removeConnectionIfPresent(peer, connection);
   }
 
   /** Closes all connections to a failed node. */
@@ -197,20 +170,11 @@ final class LinkServers {
   }
 
   void clear(boolean graceful) {
-    for (int link = 0; link < own.size(); link++) {
-      if (servers.get(link) != null) {
-        servers.get(link).clearConnections(graceful);
-      }
-    }
+    bound().forEach(server -> server.clearConnections(graceful));
   }
 
   @Override
   public String toString() {
-    StringBuilder text = new StringBuilder();
-    for (int link = 0; link < own.size(); link++) {
-      LinkServer server = servers.get(link);
-      text.append(server == null ? "closed" : server.printConnections()).append('\n');
-    }
-    return text.toString();
+    return bound().stream().map(LinkServer::printConnections).collect(Collectors.joining("\n"));
   }
 }

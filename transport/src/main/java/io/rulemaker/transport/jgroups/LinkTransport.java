@@ -1,11 +1,8 @@
 package io.rulemaker.transport.jgroups;
 
-import java.io.IOException;
 import java.util.Collection;
 import java.util.HashSet;
-import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jgroups.Address;
 import org.jgroups.blocks.cs.Connection;
 import org.jgroups.protocols.TCP;
@@ -25,7 +22,7 @@ final class LinkTransport extends TCP {
 
   @Override
   public void send(Address to, byte[] data, int offset, int length) throws Exception {
-    failures.watch(to, 0, () -> super.send(to, data, offset, length));
+    failures.record(to, 0, () -> super.send(to, data, offset, length));
   }
 
   /**
@@ -47,36 +44,18 @@ final class LinkTransport extends TCP {
     }
   }
 
-  /**
-   * Closes the connections to members that are not in the new view.
-   *
-   * @param members the addresses of the members in the new view
-   */
+  /** Closes the connections to members that are not in the new view. */
   @Override
   public void retainAll(Collection<Address> members) {
     Set<Address> lost = new HashSet<>(latest);
     lost.removeAll(members);
     latest = Set.copyOf(members);
-    Map<Address, Connection> closing = new ConcurrentHashMap<>();
     srv.forAllConnections(
         (address, connection) -> {
           if (lost.contains(address)) {
-            closing.put(address, connection);
+            Runnable abort = () -> LinkServer.abort(srv, address, connection);
+            getThreadFactory().newThread(abort, "link-closing").start();
           }
         });
-    closing.forEach(
-        (address, connection) ->
-            getThreadFactory()
-                .newThread(() -> discard(address, connection), "link-closing")
-                .start());
-  }
-
-  private void discard(Address address, Connection connection) {
-    try {
-      connection.close(/* graceful= */ false);
-    } catch (IOException e) {
-      log.debug("Failed to close the connection to %s: %s", address, e.getMessage());
-    }
-    srv.removeConnectionIfPresent(address, connection);
   }
 }

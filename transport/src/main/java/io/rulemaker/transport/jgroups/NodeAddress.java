@@ -13,10 +13,7 @@ import org.jgroups.util.ExtendedUUID;
 final class NodeAddress {
   private static final String NAME = "node";
 
-  /**
-   * The key under which a node's addresses are stored. Other nodes need them to reach executors,
-   * whose addresses are not configured.
-   */
+  /** The key of a node's addresses, which others need to reach an executor. */
   private static final String LINKS = "links";
 
   private NodeAddress() {}
@@ -25,10 +22,10 @@ final class NodeAddress {
   static Address of(String node, List<InetSocketAddress> addresses) {
     ExtendedUUID address = ExtendedUUID.randomUUID(node).put(NAME, bytes(node));
     if (addresses.size() > 1) {
-      List<String> texts = new ArrayList<>();
-      for (InetSocketAddress each : addresses) {
-        texts.add(each.getAddress().getHostAddress() + "/" + each.getPort());
-      }
+      List<String> texts =
+          addresses.stream()
+              .map(each -> each.getAddress().getHostAddress() + "/" + each.getPort())
+              .toList();
       address.put(LINKS, bytes(String.join(",", texts)));
     }
     return address;
@@ -58,10 +55,8 @@ final class NodeAddress {
     for (String each : text.split(",")) {
       int slash = each.lastIndexOf('/');
       try {
-        addresses.add(
-            new InetSocketAddress(
-                InetAddress.getByName(each.substring(0, slash)),
-                Integer.parseInt(each.substring(slash + 1))));
+        InetAddress host = InetAddress.getByName(each.substring(0, slash));
+        addresses.add(new InetSocketAddress(host, Integer.parseInt(each.substring(slash + 1))));
       } catch (UnknownHostException | RuntimeException e) {
         return List.of(); // The format is from a different version.
       }

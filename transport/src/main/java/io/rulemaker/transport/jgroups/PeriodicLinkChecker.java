@@ -23,38 +23,31 @@ final class PeriodicLinkChecker {
   private static final Logger LOG = LoggerFactory.getLogger(PeriodicLinkChecker.class);
   private static final int CHECKS_PER_PERIOD = 4;
 
-  private final LinkFailureDetector watch;
+  private final LinkFailureDetector detector;
   private final LinkServers servers;
-  private volatile long silenceMs;
-  private final Runnable before;
+
+  private final Runnable beforeCheck;
   private final Consumer<List<LinkFailureDetector.Link>> statusListener;
 
-  /**
-   * When each connection was first found silent, in ms. Tracked per connection because it may be
-   * newly opened.
-   */
+  /** When each connection was first found silent. A new connection starts from zero. */
   private final Map<Connection, Long> silentSince = new ConcurrentHashMap<>();
 
   private List<LinkFailureDetector.Link> latest = List.of();
   private ScheduledExecutorService timer;
-  private Future<?> rounds;
+  private Future<?> scheduled;
 
   /**
-   * Creates the checker without starting it.
-   *
-   * @param before runs at the start of each check
-   * @param statusListener receives the state of all links whenever it changes
+   * Creates a checker that runs {@code beforeCheck} first in each check, and reports link changes.
    */
   PeriodicLinkChecker(
-      LinkFailureDetector watch,
+      LinkFailureDetector detector,
       LinkServers servers,
-      long silenceMs,
-      Runnable before,
+      Runnable beforeCheck,
       Consumer<List<LinkFailureDetector.Link>> statusListener) {
-    this.watch = watch;
+    this.detector = detector;
     this.servers = servers;
-    this.silenceMs = silenceMs;
-    this.before = before;
+
+    this.beforeCheck = beforeCheck;
     this.statusListener = statusListener;
   }
 
@@ -65,21 +58,22 @@ final class PeriodicLinkChecker {
 
   synchronized void start() {
     timer =
-        Executors.newSingleThreadScheduledExecutor(task -> new DaemonThread(task, "link-rounds"));
+        Executors.newSingleThreadScheduledExecutor(task -> new DaemonThread(task, "link-checker"));
     schedule();
   }
 
   synchronized void setSilence(long ms) {
-    silenceMs = ms;
+    detector.setSilence(ms);
     if (timer != null && !timer.isShutdown()) {
-      rounds.cancel(false);
+      scheduled.cancel(false);
       schedule();
     }
   }
 
   private void schedule() {
-    long pauseMs = silenceMs / CHECKS_PER_PERIOD;
-    rounds = timer.scheduleWithFixedDelay(this::round, pauseMs, pauseMs, TimeUnit.MILLISECONDS);
+    long intervalMs = detector.silenceMs() / CHECKS_PER_PERIOD;
+    scheduled =
+        timer.scheduleWithFixedDelay(this::check, intervalMs, intervalMs, TimeUnit.MILLISECONDS);
   }
 
   synchronized void stop() {
@@ -88,21 +82,20 @@ final class PeriodicLinkChecker {
     }
   }
 
-  private void round() {
+  private void check() {
     try {
-      before.run();
-      List<LinkFailureDetector.Link> silent = watch.checkLinks(nowMs());
-      silent.forEach(link -> giveUp(link, nowMs()));
+      beforeCheck.run();
+      List<LinkFailureDetector.Link> silent = detector.checkLinks(nowMs());
+      silent.forEach(link -> closeIfSilent(link, nowMs()));
       silentSince.keySet().removeIf(Connection::isClosed);
       reportIfChanged();
       servers.retryFailedBinds();
-    } catch (RuntimeException e) {
-      LOG.error(
-          "Periodic link check failed", e); // Catching the exception keeps later checks scheduled.
+    } catch (RuntimeException e) { // An uncaught exception would cancel all later checks.
+      LOG.error("Periodic link check failed", e);
     }
   }
 
-  private void giveUp(LinkFailureDetector.Link link, long nowMs) {
+  private void closeIfSilent(LinkFailureDetector.Link link, long nowMs) {
     Address member = link.member();
     Connection connection = servers.connection(member, link.number());
     if (connection == null) {
@@ -110,7 +103,7 @@ final class PeriodicLinkChecker {
     }
     Long since = silentSince.putIfAbsent(connection, nowMs);
     // Give a new connection one full timeout to deliver data.
-    if (since != null && nowMs - since >= silenceMs) {
+    if (since != null && nowMs - since >= detector.silenceMs()) {
       silentSince.remove(connection);
       servers.discard(member, link.number());
     }
@@ -118,7 +111,7 @@ final class PeriodicLinkChecker {
 
   /** Reports the state of all links if it changed. */
   synchronized void reportIfChanged() {
-    List<LinkFailureDetector.Link> now = watch.links(watch.watched());
+    List<LinkFailureDetector.Link> now = detector.links();
     if (!now.equals(latest)) {
       latest = now;
       statusListener.accept(now);

@@ -33,21 +33,14 @@ class RedundantTransport extends BasicTCP {
   private final List<InetSocketAddress> own;
   private final LinkDirectory directory;
   private final LinkFailures failures;
-  private final LinkFailureDetector watch;
-  private final PeriodicLinkChecker rounds;
-  private volatile long silenceMs;
+  private final LinkFailureDetector detector;
+  private final PeriodicLinkChecker checker;
+
   private final LinkServers servers;
   private final Map<Address, LinkQueue[]> queues = new ConcurrentHashMap<>();
   private volatile Set<Address> latest = Set.of();
 
-  /**
-   * Creates a transport.
-   *
-   * @param own the addresses of this node, two or more
-   * @param silenceMs how long a link may be silent, while another link is active, before it is
-   *     considered down, in ms
-   * @param statusListener receives the state of the links whenever it changes
-   */
+  /** Creates a transport for two or more addresses. The listener receives link state changes. */
   RedundantTransport(
       List<InetSocketAddress> own,
       LinkDirectory directory,
@@ -57,34 +50,22 @@ class RedundantTransport extends BasicTCP {
     this.own = List.copyOf(own);
     this.directory = directory;
     this.failures = failures;
-    this.silenceMs = silenceMs;
-    this.watch = new LinkFailureDetector(silenceMs);
-    this.servers = new LinkServers(own, this::closed);
-    this.rounds =
-        new PeriodicLinkChecker(
-            watch, servers, silenceMs, this::updateWatchedMembers, statusListener);
+
+    this.detector = new LinkFailureDetector(silenceMs);
+    this.servers = new LinkServers(own, this::newServer, this::onConnectionClosed);
+    this.checker =
+        new PeriodicLinkChecker(detector, servers, this::updateWatchedMembers, statusListener);
   }
 
   /** Sets how long a link may be silent before it is considered down, in ms. */
   void setSilence(long ms) {
-    silenceMs = ms;
-    watch.setSilence(ms);
-    rounds.setSilence(ms);
+
+    checker.setSilence(ms);
   }
 
   @Override
   public void start() throws Exception {
-    servers.open(
-        link ->
-            new LinkServer(
-                getThreadFactory(),
-                getSocketFactory(),
-                link,
-                own.get(link),
-                identity(),
-                directory,
-                sender -> watch.recordArrival(sender, link, PeriodicLinkChecker.nowMs())),
-        this::prepare);
+    servers.open();
     super.start();
   }
 
@@ -92,7 +73,18 @@ class RedundantTransport extends BasicTCP {
     return LinkDirectory.identity(own);
   }
 
-  private void prepare(LinkServer server) {
+  private LinkServer newServer(int link) throws Exception {
+    Consumer<Address> onPacket =
+        from -> detector.recordArrival(from, link, PeriodicLinkChecker.nowMs());
+    LinkServer server =
+        new LinkServer(
+            getThreadFactory(),
+            getSocketFactory(),
+            link,
+            own.get(link),
+            identity(),
+            directory,
+            onPacket);
     server
         .peerAddressReadTimeout(peer_addr_read_timeout)
         .usePeerConnections(true)
@@ -103,12 +95,13 @@ class RedundantTransport extends BasicTCP {
         .log(CONNECTIONS)
         .logDetails(log_details)
         .setMaxLength(max_length);
+    return server;
   }
 
   @Override
   protected void handleConnect() throws Exception {
     servers.start();
-    rounds.start();
+    checker.start();
     connected = true;
     super.handleConnect();
   }
@@ -117,17 +110,17 @@ class RedundantTransport extends BasicTCP {
   protected void handleDisconnect() {
     super.handleDisconnect();
     connected = false;
-    end();
+    closeLinks();
   }
 
   @Override
   public void stop() {
     super.stop();
-    end();
+    closeLinks();
   }
 
-  private void end() {
-    rounds.stop();
+  private void closeLinks() {
+    checker.stop();
     servers.stop();
     queues.values().forEach(each -> List.of(each).forEach(LinkQueue::close));
     queues.clear();
@@ -160,18 +153,18 @@ class RedundantTransport extends BasicTCP {
     }
     byte[] packet = Arrays.copyOfRange(data, offset, offset + length);
     LinkQueue[] links = queues.computeIfAbsent(to, this::queuesTo);
-    boolean taken = false;
-    int well = -1;
+    boolean queued = false;
+    int best = -1;
     for (int link = 0; link < links.length; link++) {
       if (servers.canReach(to, link)) {
-        boolean isUp = watch.isUp(to, link);
-        well = well < 0 || isUp && !watch.isUp(to, well) ? link : well;
-        taken |= links[link].offer(packet) && isUp;
+        boolean isUp = detector.isUp(to, link);
+        best = best < 0 || isUp && !detector.isUp(to, best) ? link : best;
+        queued |= links[link].offer(packet) && isUp;
       }
     }
     // Apply backpressure to a sender that outpaces the network, as a single link would.
-    if (!taken && well >= 0 && latest.contains(to)) {
-      links[well].offer(packet, silenceMs);
+    if (!queued && best >= 0 && latest.contains(to)) {
+      links[best].offer(packet, detector.silenceMs());
     }
   }
 
@@ -188,20 +181,19 @@ class RedundantTransport extends BasicTCP {
   }
 
   /** Sends a packet on one link; blocks until it is written. */
-  void transmit(int link, Address to, byte[] packet)
-      throws Exception { // JGroups declares the generic Exception.
-    failures.watch(to, link, () -> servers.send(link, to, packet));
+  void transmit(int link, Address to, byte[] packet) throws Exception {
+    failures.record(to, link, () -> servers.send(link, to, packet));
   }
 
   /** Suspects the node whose connection closed, unless it is still connected on another link. */
-  private void closed(int link, Connection connection) {
+  private void onConnectionClosed(int link, Connection connection) {
     Address peer = connection.peerAddress();
-    Connection instead = peer == null ? null : servers.connection(peer, link);
-    if (instead != null && instead != connection && instead.isConnected()) {
+    Connection replacement = peer == null ? null : servers.connection(peer, link);
+    if (replacement != null && replacement != connection && replacement.isConnected()) {
       return; // Both ends connected at the same time, and the duplicate was closed.
     }
     for (int other = 0; other < own.size(); other++) {
-      if (other != link && watch.isUp(peer, other) && servers.isConnected(peer, other)) {
+      if (other != link && detector.isUp(peer, other) && servers.isConnected(peer, other)) {
         return;
       }
     }
@@ -222,13 +214,10 @@ class RedundantTransport extends BasicTCP {
       // Close on another thread, because closing could block on a frozen node's full buffers.
       getThreadFactory().newThread(() -> servers.discard(each), "link-closing").start();
     }
-    rounds.reportIfChanged();
+    checker.reportIfChanged();
   }
 
-  /**
-   * Updates the set of watched members. Called repeatedly, because a member's addresses may become
-   * known only some time after it joins.
-   */
+  /** Called repeatedly, because a member's addresses may become known only after it has joined. */
   private void updateWatchedMembers() {
     Map<Address, Integer> counts = new HashMap<>();
     for (Address member : members()) {
@@ -237,7 +226,7 @@ class RedundantTransport extends BasicTCP {
         counts.put(known, linksTo(known));
       }
     }
-    watch.watch(counts, PeriodicLinkChecker.nowMs());
+    detector.watch(counts, PeriodicLinkChecker.nowMs());
   }
 
   private List<Address> members() {

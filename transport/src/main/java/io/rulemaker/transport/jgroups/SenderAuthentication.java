@@ -1,9 +1,9 @@
 package io.rulemaker.transport.jgroups;
 
-import io.rulemaker.controller.port.ClusterLink.LinkException;
 import io.rulemaker.transport.ClusterKey;
+import io.rulemaker.transport.Hmac;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.List;
@@ -11,8 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * Authenticates the sender of each message. TLS keeps out hosts without a key; this class prevents
@@ -20,88 +18,63 @@ import javax.crypto.spec.SecretKeySpec;
  */
 final class SenderAuthentication {
   private static final String PURPOSE = "rulemaker messages";
-  private static final String ALGORITHM = "HmacSHA256";
-  private static final int BYTES = 16;
+  private static final int MAC_BYTES = 16;
+
+  /** Identifies the secret that all members share; other secrets have an executor's name. */
+  private static final String MEMBERS = "";
 
   private final ClusterKey key;
   private final String self;
+  private final Map<String, byte[]> secrets = new ConcurrentHashMap<>();
+
+  /** The names that only holders of the members' key may use as sender. */
   private volatile Set<String> members;
 
-  /**
-   * The executors' secrets by name; the members' shared secret is stored under the empty string.
-   */
-  private final Map<String, SecretKeySpec> secrets = new ConcurrentHashMap<>();
-
-  /**
-   * Derives the secrets.
-   *
-   * @param members the member names, which only holders of the members' key may use as sender
-   * @throws LinkException if the key cannot be used
-   */
-  SenderAuthentication(ClusterKey key, String self, Set<String> members) throws LinkException {
+  SenderAuthentication(ClusterKey key, String self, Set<String> members) {
     this.key = key;
     this.self = self;
-    this.members = Set.copyOf(members);
-    secrets.put(self, new SecretKeySpec(key.secret(self, PURPOSE), ALGORITHM));
-    if (key.isMemberKey()) {
-      secrets.put("", new SecretKeySpec(key.secret(PURPOSE), ALGORITHM));
-    }
+    setMembers(members);
   }
 
-  /** Replaces the set of member names. */
-  void expect(Set<String> others) {
-    members = Set.copyOf(others);
+  void setMembers(Set<String> names) {
+    members = Set.copyOf(names);
   }
 
   /** Returns a message body with this node's MAC appended. */
   byte[] sign(String to, byte[] body) {
-    String by = !key.isMemberKey() ? self : members.contains(to) ? "" : to;
-    byte[] signed = Arrays.copyOf(body, body.length + BYTES);
-    System.arraycopy(proof(by, self, to, body, body.length), 0, signed, body.length, BYTES);
-    return signed;
+    String secret = !key.isMemberKey() ? self : members.contains(to) ? MEMBERS : to;
+    byte[] mac = mac(secret, self, to, body);
+    return ByteBuffer.allocate(body.length + MAC_BYTES).put(body).put(mac).array();
   }
 
-  /**
-   * Verifies a message and returns it without its MAC; empty if the MAC does not match the sender.
-   */
-  Optional<byte[]> check(String from, byte[] signed) {
-    int length = signed.length - BYTES;
+  /** Returns a message without its MAC; empty if the MAC does not match the sender. */
+  Optional<byte[]> verify(String from, byte[] signed) {
+    int length = signed.length - MAC_BYTES;
     if (length < 0) {
       return Optional.empty();
     }
-    byte[] proof = Arrays.copyOfRange(signed, length, signed.length);
+    byte[] body = Arrays.copyOf(signed, length);
+    byte[] received = Arrays.copyOfRange(signed, length, signed.length);
     // During a membership change, some nodes already know a new member and others do not. A MAC
     // made with the members' secret is therefore valid for any sender name, and messages from
     // members to an executor use that executor's secret.
-    List<String> possible =
+    List<String> candidates =
         !key.isMemberKey()
             ? List.of(self)
-            : members.contains(from) ? List.of("", self) : List.of(from, "", self);
-    boolean proven = possible.stream().anyMatch(by -> isBy(by, from, signed, length, proof));
-    return proven ? Optional.of(Arrays.copyOf(signed, length)) : Optional.empty();
+            : members.contains(from) ? List.of(MEMBERS, self) : List.of(from, MEMBERS, self);
+    boolean valid =
+        candidates.stream()
+            .anyMatch(secret -> MessageDigest.isEqual(received, mac(secret, from, self, body)));
+    return valid ? Optional.of(body) : Optional.empty();
   }
 
-  private boolean isBy(String by, String from, byte[] signed, int length, byte[] proof) {
-    return MessageDigest.isEqual(proof, proof(by, from, self, signed, length));
+  private byte[] mac(String secretName, String from, String to, byte[] body) {
+    byte[] secret = secrets.computeIfAbsent(secretName, this::derive);
+    byte[] header = (from + "\n" + to + "\n").getBytes(StandardCharsets.UTF_8);
+    return Arrays.copyOf(Hmac.sha256(secret, header, body), MAC_BYTES);
   }
 
-  private byte[] proof(String by, String from, String to, byte[] body, int length) {
-    try {
-      Mac mac = Mac.getInstance(ALGORITHM);
-      mac.init(secrets.computeIfAbsent(by, this::secretOf));
-      mac.update((from + "\n" + to + "\n").getBytes(StandardCharsets.UTF_8));
-      mac.update(body, 0, length);
-      return Arrays.copyOf(mac.doFinal(), BYTES);
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("cannot sign a message", e);
-    }
-  }
-
-  private SecretKeySpec secretOf(String executor) {
-    try {
-      return new SecretKeySpec(key.secret(executor, PURPOSE), ALGORITHM);
-    } catch (LinkException e) {
-      throw new IllegalStateException("cannot derive the message authentication key", e);
-    }
+  private byte[] derive(String name) {
+    return name.equals(MEMBERS) ? key.memberSecret(PURPOSE) : key.executorSecret(name, PURPOSE);
   }
 }

@@ -17,25 +17,21 @@ final class TlsSockets extends DefaultSocketFactory {
   private static final int HANDSHAKE_TIMEOUT_MS = 2_000;
 
   /** The timeout for connecting and completing the handshake, in ms. */
-  private static final int CALL_MS = JGroupsStack.CONNECT_TIMEOUT_MS + HANDSHAKE_TIMEOUT_MS;
+  private static final int OUTGOING_TIMEOUT_MS =
+      JGroupsStack.CONNECT_TIMEOUT_MS + HANDSHAKE_TIMEOUT_MS;
 
   private final SSLContext context;
   private final HandshakeLimiter handshakes;
 
-  /**
-   * Creates a factory.
-   *
-   * @param members the members' hosts, which have reserved handshake slots
-   */
+  /** Creates a factory that reserves handshake slots for the member hosts. */
   TlsSockets(SSLContext context, Set<InetAddress> members) {
     super(context);
     this.context = context;
     this.handshakes = new HandshakeLimiter(members, HANDSHAKE_TIMEOUT_MS);
   }
 
-  /** Replaces the hosts of the members. */
-  void expect(Set<InetAddress> members) {
-    handshakes.expect(members);
+  void setMemberHosts(Set<InetAddress> members) {
+    handshakes.setExpectedHosts(members);
   }
 
   /**
@@ -48,7 +44,7 @@ final class TlsSockets extends DefaultSocketFactory {
     SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket();
     ScheduledFuture<?> limit =
         HandshakeLimiter.after(
-            CALL_MS, () -> new Thread(() -> close(socket), "link-closing").start());
+            OUTGOING_TIMEOUT_MS, () -> new Thread(() -> close(socket), "link-closing").start());
     socket.addHandshakeCompletedListener(event -> limit.cancel(false));
     return socket;
   }

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jgroups.Address;
 import org.jgroups.stack.MembershipChangePolicy;
 
@@ -31,14 +32,13 @@ final class ViewOrder implements MembershipChangePolicy {
 
   @Override
   public List<Address> getNewMembership(Collection<Collection<Address>> parts) {
-    List<List<Address>> ranked = new ArrayList<>();
-    parts.stream().filter(part -> !part.isEmpty()).map(List::copyOf).forEach(ranked::add);
-    ranked.sort(
-        Comparator.<List<Address>>comparingInt(List::size)
-            .reversed()
-            .thenComparing(part -> part.get(0)));
-    Set<Address> ordered = new LinkedHashSet<>();
-    ranked.forEach(ordered::addAll);
-    return new ArrayList<>(ordered);
+    Comparator<List<Address>> largestFirst = Comparator.comparingInt(part -> -part.size());
+    return parts.stream()
+        .filter(part -> !part.isEmpty())
+        .map(List::copyOf)
+        .sorted(largestFirst.thenComparing(part -> part.get(0)))
+        .flatMap(List::stream)
+        .distinct()
+        .collect(Collectors.toCollection(ArrayList::new));
   }
 }

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.jgroups.Address;
 
 /**
@@ -26,16 +25,12 @@ final class ViewTracker {
   synchronized List<Members> next(List<Address> list) {
     Map<String, Address> now = byName(list);
     List<Members> views = new ArrayList<>();
-    Map<String, Address> unchanged =
-        now.entrySet().stream()
-            .filter(entry -> !restarted(entry))
-            .collect(
-                Collectors.toMap(
-                    Map.Entry::getKey, Map.Entry::getValue, (a, b) -> b, LinkedHashMap::new));
+    Map<String, Address> unchanged = new LinkedHashMap<>(now);
+    unchanged.entrySet().removeIf(this::restarted);
     if (unchanged.size() < now.size()) {
-      views.add(show(unchanged));
+      views.add(advance(unchanged));
     }
-    views.add(show(now));
+    views.add(advance(now));
     return views;
   }
 
@@ -55,7 +50,7 @@ final class ViewTracker {
     return names;
   }
 
-  private Members show(Map<String, Address> addresses) {
+  private Members advance(Map<String, Address> addresses) {
     long number = latest.view().number() + 1;
     latest = new Members(new ClusterView(number, List.copyOf(addresses.keySet())), addresses);
     return latest;

@@ -22,49 +22,39 @@ import org.apache.kafka.common.errors.TransactionalIdAuthorizationException;
 final class BrokerErrors {
   private BrokerErrors() {}
 
-  /**
-   * A retriable error: no broker responds, or the brokers deny something that their operators can
-   * permit.
-   */
+  /** A retriable error: no broker responds, or the brokers deny a permission. */
   static final class RetriableBrokerException extends Exception {
     private static final long serialVersionUID = 1L;
 
     RetriableBrokerException(String message, Throwable cause) {
       super(message, cause);
     }
+
+    /** Creates an error whose message continues "brokers 'ADDRESSES' ". */
+    RetriableBrokerException(KafkaSettings settings, String problem, Throwable cause) {
+      super("brokers '" + settings.brokers() + "' " + problem, cause);
+    }
   }
 
-  /**
-   * Converts an error into a fatal exception, or throws if it is retriable.
-   *
-   * @param operation the operation that failed, as named in Kafka ACLs
-   * @throws RetriableBrokerException with the same kind of message, if a retry may succeed
-   */
+  /** Returns the fatal error for a failed operation, or throws if a retry may succeed. */
   static LinkException of(KafkaSettings settings, Throwable thrown, AclOperation operation)
       throws RetriableBrokerException {
     Throwable cause = root(thrown);
-    String message = "brokers [" + settings.brokers() + "] " + describe(settings, cause, operation);
-    if (isRecoverable(cause)) {
+    String message = "brokers '" + settings.brokers() + "' " + describe(settings, cause, operation);
+    if (cause instanceof ApiException || isUnresolved(cause)) {
       throw new RetriableBrokerException(message, cause);
     }
     return new LinkException(message, cause);
   }
 
   static String text(KafkaSettings settings, Throwable thrown, AclOperation operation) {
-    return "Brokers [" + settings.brokers() + "] " + describe(settings, root(thrown), operation);
+    return "Brokers '" + settings.brokers() + "' " + describe(settings, root(thrown), operation);
   }
 
-  /**
-   * Returns whether an error is an authentication or authorization failure, after which the Kafka
-   * clients must be recreated.
-   */
+  /** Returns whether the brokers denied access, after which the clients must be recreated. */
   static boolean isAuthFailure(Throwable thrown) {
     Throwable cause = root(thrown);
     return cause instanceof AuthenticationException || cause instanceof AuthorizationException;
-  }
-
-  private static boolean isRecoverable(Throwable cause) {
-    return cause instanceof ApiException || isUnresolved(cause);
   }
 
   private static boolean isUnresolved(Throwable cause) {
@@ -83,45 +73,27 @@ final class BrokerErrors {
 
   private static String describe(KafkaSettings settings, Throwable cause, AclOperation operation) {
     String message = firstLine(cause);
+    String detail = firstLine(last(cause));
     if (cause instanceof TimeoutException) {
-      return new BrokerProbe(settings)
-          .diagnose()
-          .orElse(
-              "are not responding; check bootstrap and security.protocol in node.yaml,"
-                  + " and the broker logs");
-    }
-    if (isUnresolved(cause)) {
+      return new BrokerProbe(settings).diagnose();
+    } else if (isUnresolved(cause)) {
       return "cannot be resolved; check bootstrap in node.yaml, and name resolution";
-    }
-    if (cause instanceof SslAuthenticationException) {
-      return "failed the TLS handshake: "
-          + message
-          + " ("
-          + firstLine(last(cause))
-          + "); check security.protocol, ssl.truststore.* and ssl.keystore.* of the bus in"
-          + " node.yaml, and the broker certificates";
-    }
-    if (cause instanceof AuthenticationException) {
-      return "failed to authenticate this node: "
-          + message
-          + "; check sasl.mechanism and sasl.jaas.config of the bus in node.yaml, and the"
-          + " user's credentials on the brokers";
-    }
-    if (cause instanceof AuthorizationException) {
+    } else if (cause instanceof SslAuthenticationException) {
+      return ("failed the TLS handshake: %s (%s); check security.protocol, ssl.truststore.* and"
+              + " ssl.keystore.* of the bus in node.yaml, and the broker certificates")
+          .formatted(message, detail);
+    } else if (cause instanceof AuthenticationException) {
+      return ("failed to authenticate this node: %s; check sasl.mechanism and sasl.jaas.config of"
+              + " the bus in node.yaml, and the user's credentials on the brokers")
+          .formatted(message);
+    } else if (cause instanceof AuthorizationException) {
       return forbidden(settings, cause, operation);
+    } else if (cause instanceof InvalidReplicationFactorException) {
+      return "cannot provide replication factor %s: %s; start more brokers, or lower replication in node.yaml"
+          .formatted(settings.replication(), message);
     }
-    if (cause instanceof InvalidReplicationFactorException) {
-      return "cannot provide replication factor ["
-          + settings.replication()
-          + "]: "
-          + message
-          + "; start more brokers, or lower replication in node.yaml";
-    }
-    String why = firstLine(last(cause));
-    return "cannot be used: "
-        + message
-        + (message.contains(why) ? "" : " (" + why + ")")
-        + "; check bootstrap and properties of the bus in node.yaml";
+    return "cannot be used: %s; check bootstrap and properties of the bus in node.yaml"
+        .formatted(message.contains(detail) ? message : message + " (" + detail + ")");
   }
 
   private static String forbidden(KafkaSettings settings, Throwable cause, AclOperation operation) {

@@ -4,14 +4,13 @@ import io.rulemaker.transport.kafka.BrokerErrors.RetriableBrokerException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.util.Optional;
 
 /**
  * Diagnoses what the Kafka client does not report: whether a server listens at the brokers'
  * addresses, and whether it expects TLS. Sends an ApiVersions request, the first request of every
  * Kafka client, which needs no authentication.
  */
-final class BrokerProbe {
+record BrokerProbe(KafkaSettings settings) {
   private static final int TIMEOUT_MS = 2_000;
 
   /** An ApiVersions request: length, API key, version 0, correlation id, no client id. */
@@ -20,18 +19,11 @@ final class BrokerProbe {
   /** The first byte of a TLS alert, with which a TLS server rejects a plaintext request. */
   private static final int TLS_ALERT = 0x15;
 
-  /**
-   * The first byte of a Kafka response's length prefix, which is zero because the response is
-   * small.
-   */
+  /** The first byte of the length prefix of a small Kafka response. */
   private static final int RESPONSE_FIRST_BYTE = 0;
 
-  private final KafkaSettings settings;
-  private final boolean usesTls;
-
-  BrokerProbe(KafkaSettings settings) {
-    this.settings = settings;
-    this.usesTls = protocol().endsWith("SSL");
+  private boolean usesTls() {
+    return protocol().endsWith("SSL");
   }
 
   private String protocol() {
@@ -42,72 +34,48 @@ final class BrokerProbe {
    * Checks for a TLS mismatch before the Kafka client connects. A plaintext client would misread a
    * TLS broker's alert as a response length, allocate 352 MB at once, and possibly lose its thread
    * to an out-of-memory error.
-   *
-   * @throws RetriableBrokerException if this node is configured without TLS but the brokers expect
-   *     it
    */
   void checkTls() throws RetriableBrokerException {
-    if (usesTls) {
-      return;
-    }
     try {
-      if (firstByte() == TLS_ALERT) {
-        throw new RetriableBrokerException(
-            "brokers [" + settings.brokers() + "] " + expectTls(), null);
+      if (!usesTls() && firstByte() == TLS_ALERT) {
+        throw new RetriableBrokerException(settings, mismatch(), null);
       }
     } catch (IOException e) {
       return; // No broker is listening; the Kafka client will keep retrying.
     }
   }
 
-  /**
-   * Returns why the brokers do not respond and how to fix it; empty if no cause can be determined.
-   */
-  Optional<String> diagnose() {
-    int first;
+  /** Returns why the brokers do not respond, and how to fix it. */
+  String diagnose() {
     try {
-      first = firstByte();
+      return firstByte() == (usesTls() ? RESPONSE_FIRST_BYTE : TLS_ALERT)
+          ? mismatch()
+          : "are not responding; check bootstrap and security.protocol in node.yaml, and the broker logs";
     } catch (IOException e) {
-      return Optional.of(
-          "are unreachable ("
-              + e.getMessage()
-              + "); check bootstrap in node.yaml, that the brokers are running, and any"
-              + " firewalls");
+      return "are unreachable (%s); check bootstrap in node.yaml, that the brokers are running, and any firewalls"
+          .formatted(e.getMessage());
     }
-    if (first == TLS_ALERT && !usesTls) {
-      return Optional.of(expectTls());
-    }
-    if (first == RESPONSE_FIRST_BYTE && usesTls) {
-      String plain = protocol().startsWith("SASL_") ? "SASL_PLAINTEXT" : "PLAINTEXT";
-      return Optional.of(
-          "do not use TLS on this port; check bootstrap in node.yaml, or set"
-              + " security.protocol of the bus to ["
-              + plain
-              + "]");
-    }
-    return Optional.empty();
   }
 
-  private String expectTls() {
-    return "require TLS on this port; check bootstrap in node.yaml, or set"
-        + " security.protocol of the bus to ["
-        + (protocol().startsWith("SASL_") ? "SASL_SSL" : "SSL")
-        + "]";
+  private String mismatch() {
+    String sasl = protocol().startsWith("SASL_") ? "SASL_" : "";
+    return "%s TLS on this port; check bootstrap in node.yaml, or set security.protocol of the bus to '%s'"
+        .formatted(usesTls() ? "do not use" : "require", sasl + (usesTls() ? "PLAINTEXT" : "SSL"));
   }
 
   /** Returns the first byte from the first broker that listens; -1 if it sends none. */
   private int firstByte() throws IOException {
-    IOException obstacle = null;
+    IOException failure = null;
     for (String address : settings.brokers().split(",")) {
       try (Socket socket = new Socket()) {
         socket.setSoTimeout(TIMEOUT_MS);
         socket.connect(endpoint(address.strip()), TIMEOUT_MS);
         return firstByte(socket);
       } catch (IOException | IllegalArgumentException e) {
-        obstacle = new IOException(address.strip() + ": " + e.getMessage(), e);
+        failure = new IOException(address.strip() + ": " + e.getMessage(), e);
       }
     }
-    throw obstacle;
+    throw failure;
   }
 
   private static InetSocketAddress endpoint(String address) throws IOException {

@@ -3,12 +3,13 @@ package io.rulemaker.transport.kafka;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.rulemaker.transport.Hmac;
 import io.rulemaker.transport.MemberChannel.Arrival;
 import io.rulemaker.transport.kafka.PresenceTracker.Presence;
 import io.rulemaker.transport.kafka.RecordCipher.Label;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -23,8 +24,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Encodes and decodes the records of the topics, which are encrypted and carry their label in
- * headers. Ignores records that were not sealed by a node of the cluster, are addressed to another
- * node or an earlier instance of this one, or were already read.
+ * headers. Ignores records that were not encrypted by a node of the cluster, are addressed to
+ * another node or an earlier instance of this one, or were already read.
  */
 final class EncryptedRecordCodec {
   private static final Logger LOG = LoggerFactory.getLogger(EncryptedRecordCodec.class);
@@ -33,19 +34,18 @@ final class EncryptedRecordCodec {
   private static final String MESSAGE = "message";
   private static final String ACTION = "order";
   private static final String FORMAT = "2";
-  private static final int PROOF_BYTES = 32;
 
   private final KafkaSettings settings;
   private final String instance;
   private final byte[] node;
-  private final byte[] start;
-  private final RecordCipher seal;
+  private final byte[] instanceBytes;
+  private final RecordCipher cipher;
   private final ObjectMapper json =
       JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
   private final RepeatedWarnings warnings = new RepeatedWarnings(LOG);
 
   /** The highest sequence number read so far, by record type and sender instance. */
-  private final Map<String, Long> taken = new HashMap<>();
+  private final Map<String, Long> highestNumbers = new HashMap<>();
 
   /** The offset at which reading began, by topic. */
   private final Map<String, Long> startOffsets = new HashMap<>();
@@ -55,12 +55,12 @@ final class EncryptedRecordCodec {
   /** The connected executors; used only on members. */
   private volatile Set<String> executors = Set.of();
 
-  EncryptedRecordCodec(KafkaSettings settings, String instance, RecordCipher seal) {
+  EncryptedRecordCodec(KafkaSettings settings, String instance, RecordCipher cipher) {
     this.settings = settings;
     this.instance = instance;
     this.node = settings.node().getBytes(StandardCharsets.UTF_8);
-    this.start = instance.getBytes(StandardCharsets.UTF_8);
-    this.seal = seal;
+    this.instanceBytes = instance.getBytes(StandardCharsets.UTF_8);
+    this.cipher = cipher;
   }
 
   void setPartitions(int partitions) {
@@ -72,7 +72,7 @@ final class EncryptedRecordCodec {
    * records: older ones are rejected by their offset, and later ones by their sequence numbers,
    * even after reading restarts. Lower offsets mean that the topic was recreated.
    */
-  void begin(String topic, long offset) {
+  void setStartOffset(String topic, long offset) {
     startOffsets.merge(topic, offset, Math::min);
   }
 
@@ -80,10 +80,7 @@ final class EncryptedRecordCodec {
     this.executors = Set.copyOf(names);
   }
 
-  /**
-   * Returns the topic partition of a node. Nodes may share a partition; each processes only its own
-   * records.
-   */
+  /** Returns a node's partition, which it may share with other nodes. */
   int partition(String node) {
     return Math.floorMod(node.hashCode(), partitions);
   }
@@ -94,7 +91,7 @@ final class EncryptedRecordCodec {
   }
 
   /** Creates a heartbeat record for the executors' topic. */
-  ProducerRecord<byte[], byte[]> attendance(Presence presence) {
+  ProducerRecord<byte[], byte[]> executorPresence(Presence presence) {
     return record(settings.executorsTopic(), EXECUTOR_PRESENCE, presence);
   }
 
@@ -106,43 +103,32 @@ final class EncryptedRecordCodec {
     }
   }
 
-  /**
-   * Creates a message record. Must be called from one thread, so that sequence numbers increase in
-   * send order.
-   */
+  /** Creates a message record. Call from one thread, so that numbers increase in send order. */
   ProducerRecord<byte[], byte[]> message(String to, String toInstance, byte[] body) {
     return record(settings.messagesTopic(), partition(to), MESSAGE, to, toInstance, body);
   }
 
   /** Creates a message record for the leader to write in a transaction. */
-  ProducerRecord<byte[], byte[]> order(String to, String toInstance, byte[] body) {
+  ProducerRecord<byte[], byte[]> action(String to, String toInstance, byte[] body) {
     return record(settings.actionsTopic(), partition(to), ACTION, to, toInstance, body);
   }
 
-  /**
-   * Creates an empty record that readers ignore. Committing it confirms that this member is still
-   * the leader.
-   */
-  ProducerRecord<byte[], byte[]> proof() {
+  /** Creates an empty record whose commit confirms that this member is still the leader. */
+  ProducerRecord<byte[], byte[]> leadershipCheck() {
     return new ProducerRecord<>(
         settings.actionsTopic(), partition(settings.node()), null, new byte[0]);
   }
 
   private ProducerRecord<byte[], byte[]> record(
       String topic, int partition, String kind, String to, String toInstance, byte[] body) {
-    Label label = new Label(kind, settings.node(), instance, to, toInstance, seal.next());
-    byte[] key = settings.node().getBytes(StandardCharsets.UTF_8);
-    String by =
-        kind.equals(PRESENCE)
-            ? RecordCipher.ALL
-            : settings.executor()
-                ? settings.node()
-                : executors.contains(to) ? to : RecordCipher.MEMBERS;
-    byte[] plain = kind.equals(PRESENCE) ? proven(label, body) : body;
-    ProducerRecord<byte[], byte[]> record =
-        new ProducerRecord<>(topic, partition, key, seal.close(by, label, plain));
+    Label label = new Label(kind, settings.node(), instance, to, toInstance, cipher.nextNumber());
+    boolean memberPresence = kind.equals(PRESENCE);
+    String secretName = memberPresence ? RecordCipher.ALL : secretFor(to);
+    byte[] encrypted =
+        cipher.encrypt(secretName, label, memberPresence ? withMemberMac(label, body) : body);
+    ProducerRecord<byte[], byte[]> record = new ProducerRecord<>(topic, partition, node, encrypted);
     put(record, "format", FORMAT);
-    put(record, "by", by);
+    put(record, "by", secretName);
     put(record, "from", label.from());
     put(record, "from-instance", label.fromInstance());
     put(record, "to", to);
@@ -151,53 +137,46 @@ final class EncryptedRecordCodec {
     return record;
   }
 
-  /**
-   * Appends a MAC that proves that a member wrote the record, because executors can also read and
-   * write this record type.
-   */
-  private byte[] proven(Label label, byte[] body) {
-    try {
-      byte[] proof = seal.proof(label, body);
-      byte[] all = Arrays.copyOf(body, body.length + proof.length);
-      System.arraycopy(proof, 0, all, body.length, proof.length);
-      return all;
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("cannot encrypt a record", e);
+  private String secretFor(String receiver) {
+    if (settings.executor()) {
+      return settings.node();
     }
+    return executors.contains(receiver) ? receiver : RecordCipher.MEMBERS;
   }
 
-  private Optional<byte[]> checked(Label label, byte[] all) {
-    int length = all.length - PROOF_BYTES;
-    if (length < 0) {
-      return Optional.empty();
-    }
-    byte[] body = Arrays.copyOf(all, length);
-    try {
-      boolean proven =
-          settings.executor()
-              || MessageDigest.isEqual(
-                  seal.proof(label, body), Arrays.copyOfRange(all, length, all.length));
-      return proven ? Optional.of(body) : Optional.empty();
-    } catch (GeneralSecurityException e) {
-      return Optional.empty();
-    }
+  /** Appends proof that a member wrote the record, because executors have its secret too. */
+  private byte[] withMemberMac(Label label, byte[] body) {
+    byte[] mac = cipher.memberMac(label, body);
+    return ByteBuffer.allocate(body.length + mac.length).put(body).put(mac).array();
   }
 
-  /**
-   * Decrypts a record, provided that it was sealed with a secret that is valid for its sender and
-   * receiver.
-   */
+  /** Removes the MAC, after verifying it unless this node is an executor and cannot. */
+  private Optional<byte[]> withoutMemberMac(Label label, byte[] signed) {
+    if (signed.length < Hmac.BYTES) {
+      return Optional.empty();
+    }
+    byte[] body = Arrays.copyOf(signed, signed.length - Hmac.BYTES);
+    boolean valid =
+        settings.executor() || MessageDigest.isEqual(withMemberMac(label, body), signed);
+    return valid ? Optional.of(body) : Optional.empty();
+  }
+
+  /** Decrypts a record if its secret is valid for its sender and receiver. */
   private Optional<byte[]> decryptRecord(ConsumerRecord<byte[], byte[]> record, Label label) {
-    String by = header(record, "by");
+    String secretName = header(record, "by");
     if (label.kind().equals(PRESENCE)) {
-      return by.equals(RecordCipher.ALL)
-          ? seal.open(by, label, record.value()).flatMap(all -> checked(label, all))
+      return secretName.equals(RecordCipher.ALL)
+          ? cipher
+              .decrypt(secretName, label, record.value())
+              .flatMap(all -> withoutMemberMac(label, all))
           : Optional.empty();
     }
-    boolean fits =
-        by.equals(RecordCipher.MEMBERS) || by.equals(label.from()) || by.equals(label.to());
-    return fits && !by.equals(RecordCipher.ALL)
-        ? seal.open(by, label, record.value())
+    boolean allowed =
+        secretName.equals(RecordCipher.MEMBERS)
+            || secretName.equals(label.from())
+            || secretName.equals(label.to());
+    return allowed && !secretName.equals(RecordCipher.ALL)
+        ? cipher.decrypt(secretName, label, record.value())
         : Optional.empty();
   }
 
@@ -211,12 +190,12 @@ final class EncryptedRecordCodec {
   }
 
   /** Returns the heartbeat in a record of the executors' topic, if a cluster node wrote it. */
-  Optional<Presence> attendance(ConsumerRecord<byte[], byte[]> record) {
+  Optional<Presence> executorPresence(ConsumerRecord<byte[], byte[]> record) {
     return presence(record, label(record, EXECUTOR_PRESENCE));
   }
 
   private Optional<Presence> presence(ConsumerRecord<byte[], byte[]> record, Label label) {
-    begin(record.topic(), record.offset());
+    setStartOffset(record.topic(), record.offset());
     try {
       Optional<byte[]> body = open(record, label);
       if (body.isPresent()) {
@@ -226,7 +205,7 @@ final class EncryptedRecordCodec {
         }
       }
     } catch (IOException e) {
-      warnings.warn("Malformed record from member [" + label.from() + "]: " + e.getMessage());
+      warnings.warn("Malformed record from member '{}': {}", label.from(), e.getMessage());
     }
     return Optional.empty();
   }
@@ -238,15 +217,13 @@ final class EncryptedRecordCodec {
     return presence.after() >= startOffsets.getOrDefault(topic, 0L);
   }
 
-  /**
-   * Returns the message in a record, if a cluster node wrote it and it is addressed to this node.
-   */
+  /** Returns the message in a record, if a cluster node wrote it to this node. */
   Optional<Arrival> message(ConsumerRecord<byte[], byte[]> record) {
     return message(record, MESSAGE);
   }
 
   /** Returns the message that the leader wrote in a transaction. */
-  Optional<Arrival> order(ConsumerRecord<byte[], byte[]> record) {
+  Optional<Arrival> action(ConsumerRecord<byte[], byte[]> record) {
     return message(record, ACTION);
   }
 
@@ -263,7 +240,7 @@ final class EncryptedRecordCodec {
    * because most records in a partition shared by hundreds of nodes are for other nodes.
    */
   private boolean isAddressedToSelf(ConsumerRecord<byte[], byte[]> record) {
-    return has(record, "to", node) && has(record, "to-instance", start);
+    return has(record, "to", node) && has(record, "to-instance", instanceBytes);
   }
 
   private static boolean has(ConsumerRecord<byte[], byte[]> record, String name, byte[] value) {
@@ -274,28 +251,29 @@ final class EncryptedRecordCodec {
   private Optional<byte[]> open(ConsumerRecord<byte[], byte[]> record, Label label) {
     if (!header(record, "format").equals(FORMAT)) {
       warnings.warn(
-          String.format(
-              "A record in topic [%s] has format [%s], but this version reads [%s];"
-                  + " upgrade this node, or restrict write access to the topic",
-              record.topic(), printable(header(record, "format")), FORMAT));
+          "A record in topic '{}' has format '{}', but this version reads '{}'; upgrade this node,"
+              + " or restrict write access to the topic",
+          record.topic(),
+          printable(header(record, "format")),
+          FORMAT);
       return Optional.empty();
     }
     Optional<byte[]> body =
         record.value() == null ? Optional.empty() : decryptRecord(record, label);
     if (body.isEmpty()) {
       warnings.warn(
-          String.format(
-              "A record from [%s] in topic [%s] was not encrypted with key [%s]: copy"
-                  + " cluster.key from one member to all others, or restrict write access to"
-                  + " the topic",
-              printable(label.from()), record.topic(), settings.key()));
+          "A record from '{}' in topic '{}' was not encrypted with key '{}': copy cluster.key from"
+              + " one member to all others, or restrict write access to the topic",
+          printable(label.from()),
+          record.topic(),
+          settings.key());
       return Optional.empty();
     }
     String sender = label.kind() + " " + label.fromInstance();
-    if (label.number() <= taken.getOrDefault(sender, 0L)) {
+    if (label.number() <= highestNumbers.getOrDefault(sender, 0L)) {
       return Optional.empty(); // A duplicate or replay of a record that was already read.
     }
-    taken.put(sender, label.number());
+    highestNumbers.put(sender, label.number());
     return body;
   }
 

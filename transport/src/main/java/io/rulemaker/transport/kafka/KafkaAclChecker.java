@@ -3,7 +3,7 @@ package io.rulemaker.transport.kafka;
 import io.rulemaker.transport.kafka.BrokerErrors.RetriableBrokerException;
 import java.util.Collection;
 import java.util.EnumSet;
-import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -29,11 +29,7 @@ record KafkaAclChecker(KafkaSettings settings) {
 
   private static final Pattern USER = Pattern.compile("username\\s*=\\s*[\"']?([^\"'\\s;]+)");
 
-  /**
-   * Checks the permissions of this node on existing topics.
-   *
-   * @throws RetriableBrokerException if one is missing
-   */
+  /** Fails if this node lacks a permission on one of the existing topics. */
   void check(Collection<TopicDescription> topics) throws RetriableBrokerException {
     Map<AclOperation, Set<String>> missing = new TreeMap<>();
     for (TopicDescription topic : topics) {
@@ -51,11 +47,7 @@ record KafkaAclChecker(KafkaSettings settings) {
       Set<String> names = new TreeSet<>();
       missing.values().forEach(names::addAll);
       throw new RetriableBrokerException(
-          "brokers ["
-              + settings.brokers()
-              + "] "
-              + describeMissingTopicAcls(missing.keySet(), names),
-          null);
+          settings, describeMissingTopicAcls(missing.keySet(), names), null);
     }
   }
 
@@ -80,55 +72,46 @@ record KafkaAclChecker(KafkaSettings settings) {
   String describeMissingTopicAcls(Set<AclOperation> missing, Set<String> topics) {
     // Without Describe no other permission can be checked, so all are listed.
     Set<AclOperation> add = missing.contains(AclOperation.DESCRIBE) ? ALL : missing;
-    return text(missing, topics.size() == 1 ? "topic" : "topics", topics, add, "--topic");
+    String kind = topics.size() == 1 ? "topic " : "topics ";
+    return text(missing, kind + new TreeSet<>(topics), add, "--topic");
   }
 
   /** Describes the permission missing on a transactional id, and the command that grants it. */
   String describeMissingTransactionAcl(String id) {
     Set<AclOperation> write = Set.of(AclOperation.WRITE);
-    return text(write, "transactional id", Set.of(id), write, "--transactional-id");
+    return text(write, "transactional id '" + id + "'", write, "--transactional-id");
   }
 
   private String text(
-      Set<AclOperation> missing,
-      String kind,
-      Set<String> names,
-      Set<AclOperation> add,
-      String option) {
-    return "deny this node "
-        + missing.stream().sorted().map(KafkaAclChecker::word).collect(Collectors.joining(", "))
-        + " on "
-        + kind
-        + " "
-        + List.copyOf(new TreeSet<>(names))
-        + "; run: kafka-acls.sh --bootstrap-server "
-        + settings.brokers()
-        + " --add --allow-principal "
-        + principal()
-        + add.stream()
-            .sorted()
-            .map(operation -> " --operation " + word(operation))
-            .collect(Collectors.joining())
-        + " "
-        + option
-        + " "
-        + settings.prefix()
-        + " --resource-pattern-type prefixed";
+      Set<AclOperation> missing, String target, Set<AclOperation> add, String option) {
+    String command =
+        "kafka-acls.sh --bootstrap-server %s --add --allow-principal %s --operation %s %s %s --resource-pattern-type prefixed"
+            .formatted(
+                settings.brokers(),
+                principal(),
+                join(add, " --operation "),
+                option,
+                settings.prefix());
+    return "deny this node " + join(missing, ", ") + " on " + target + "; run: " + command;
+  }
+
+  private static String join(Set<AclOperation> operations, String separator) {
+    return operations.stream()
+        .sorted()
+        .map(KafkaAclChecker::toolName)
+        .collect(Collectors.joining(separator));
   }
 
   /** Returns an operation's name as Kafka's tools spell it, such as {@code DescribeConfigs}. */
-  private static String word(AclOperation operation) {
-    StringBuilder word = new StringBuilder();
+  private static String toolName(AclOperation operation) {
+    StringBuilder toolName = new StringBuilder();
     for (String part : operation.name().split("_")) {
-      word.append(part.charAt(0)).append(part.substring(1).toLowerCase(java.util.Locale.ROOT));
+      toolName.append(part.charAt(0)).append(part.substring(1).toLowerCase(Locale.ROOT));
     }
-    return word.toString();
+    return toolName.toString();
   }
 
-  /**
-   * Returns this node's Kafka principal, or a placeholder if the client properties contain no user
-   * name.
-   */
+  /** Returns this node's Kafka principal, or a placeholder if no user name is configured. */
   private String principal() {
     Matcher user = USER.matcher(settings.client().getOrDefault("sasl.jaas.config", ""));
     return user.find() ? "User:" + user.group(1) : "User:NAME-OF-THIS-NODE-AT-THE-BROKERS";

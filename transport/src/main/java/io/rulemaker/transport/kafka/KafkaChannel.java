@@ -6,6 +6,7 @@ import io.rulemaker.controller.port.ClusterView;
 import io.rulemaker.transport.ClusterKey;
 import io.rulemaker.transport.MemberChannel;
 import io.rulemaker.transport.kafka.BrokerErrors.RetriableBrokerException;
+import io.rulemaker.transport.kafka.PresenceTracker.Presence;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -57,32 +58,29 @@ public final class KafkaChannel implements MemberChannel {
 
   private long openedNs;
   private long lastReceivedNs;
-  private long pauseMs;
+  private long backoffMs;
 
-  /**
-   * Whether this node was connected before and the brokers then rejected it, possibly along with
-   * all other nodes.
-   */
+  /** Whether the brokers rejected this node, and possibly all others, after it had connected. */
   private boolean previouslyConnected;
 
   /** Whether the topics are used without validating their settings; see {@link #partitions}. */
-  private boolean trusting;
+  private boolean skipValidation;
 
   /** Creates a channel that is not open yet. */
   public KafkaChannel(KafkaSettings settings) {
     this.settings = settings;
     this.presenceTracker = new PresenceTracker(settings.lossDetectionMs());
     this.executors = new PresenceTracker(settings.lossDetectionMs());
-    this.trusting = settings.executor();
+    this.skipValidation = settings.executor();
   }
 
   @Override
   public void open(Consumer<Arrival> arrivalListener) throws LinkException {
     this.arrivalListener = arrivalListener;
-    RecordCipher seal =
+    RecordCipher cipher =
         new RecordCipher(
             RecordCipher.secretsOf(ClusterKey.read(settings.key())), settings.cluster());
-    records = new EncryptedRecordCodec(settings, instance, seal);
+    records = new EncryptedRecordCodec(settings, instance, cipher);
     try {
       connect();
     } catch (RetriableBrokerException e) {
@@ -111,19 +109,18 @@ public final class KafkaChannel implements MemberChannel {
       consumer.assign(read);
       consumer.seekToEnd(read);
       // Resolve the positions now rather than at the first poll, so that no later record is missed.
-      read.forEach(part -> records.begin(part.topic(), consumer.position(part)));
+      read.forEach(part -> records.setStartOffset(part.topic(), consumer.position(part)));
       presencePublisher =
           new PresencePublisher(settings, instance, records, presenceTracker, executors, warnings);
-      presencePublisher.saw(consumer.position(presence));
-      // Executors are numerous and their messages small, so each uses a single producer for
-      // everything.
+      presencePublisher.setReadOffset(consumer.position(presence));
+      // Executors are numerous and their messages are small, so each has only one producer.
       plainProducer =
           settings.executor()
               ? presencePublisher.producer()
               : MessageSender.producer(settings, Map.of());
       sender = new MessageSender(settings, this::outranked, records, plainProducer, warnings);
     } catch (KafkaException e) {
-      trusting = false;
+      skipValidation = false;
       disconnect();
       throw BrokerErrors.of(settings, e, AclOperation.READ);
     } catch (LinkException | RetriableBrokerException e) {
@@ -132,7 +129,7 @@ public final class KafkaChannel implements MemberChannel {
     }
     openedNs = System.nanoTime();
     lastReceivedNs = openedNs;
-    pauseMs = 0;
+    backoffMs = 0;
     presencePublisher.join();
   }
 
@@ -143,7 +140,7 @@ public final class KafkaChannel implements MemberChannel {
    */
   private int partitions() throws LinkException, RetriableBrokerException {
     int found = 0;
-    if (trusting) {
+    if (skipValidation) {
       new BrokerProbe(settings).checkTls();
       found = KafkaTopics.find(settings, consumer);
     }
@@ -189,18 +186,18 @@ public final class KafkaChannel implements MemberChannel {
     while (!closing) {
       try {
         if (consumer == null) {
-          pause();
+          backOff();
           connect();
         }
         applySettings();
         read();
         long now = System.nanoTime();
-        presencePublisher.stay(now);
+        presencePublisher.heartbeatIfDue(now);
         checkView(now);
-        if (presencePublisher.isRefused()) {
+        if (presencePublisher.isRejected()) {
           disconnectIfRejected();
         } else {
-          pauseMs = 0;
+          backoffMs = 0;
         }
       } catch (RetriableBrokerException e) {
         handleBrokersUnavailable(e);
@@ -211,12 +208,11 @@ public final class KafkaChannel implements MemberChannel {
         warnings.warn(BrokerErrors.text(settings, e, AclOperation.READ));
         checkView(System.nanoTime());
         if (!BrokerErrors.isAuthFailure(e) || !disconnectIfRejected()) {
-          pause();
+          backOff();
         }
-      } catch (
-          RuntimeException e) { // Keep the thread alive: without it the node would stop receiving.
+      } catch (RuntimeException e) { // Without this thread, the node would stop receiving.
         LOG.error("Unexpected error in the Kafka connection loop", e);
-        pause();
+        backOff();
       }
     }
   }
@@ -230,7 +226,7 @@ public final class KafkaChannel implements MemberChannel {
     if (view.cutOff()) {
       disconnect();
       previouslyConnected = true;
-      trusting = false;
+      skipValidation = false;
     }
     return view.cutOff();
   }
@@ -245,10 +241,10 @@ public final class KafkaChannel implements MemberChannel {
     KafkaSettings current = settings;
     presenceTracker.setFailureTimeoutMs(current.lossDetectionMs());
     executors.setFailureTimeoutMs(current.lossDetectionMs());
-    presencePublisher.use(current);
+    presencePublisher.setSettings(current);
     MessageSender open = sender;
     if (open != null) {
-      open.use(current);
+      open.setSettings(current);
     }
   }
 
@@ -256,7 +252,7 @@ public final class KafkaChannel implements MemberChannel {
     var arrived = consumer.poll(Duration.ofMillis(settings.heartbeatMs() / 2));
     arrived.forEach(this::read);
     if (settings.executor()) {
-      polling.after(arrived, System.nanoTime());
+      polling.afterPoll(arrived, System.nanoTime());
     }
   }
 
@@ -264,38 +260,36 @@ public final class KafkaChannel implements MemberChannel {
     if (record.topic().equals(settings.messagesTopic())) {
       records.message(record).ifPresent(arrivalListener);
     } else if (record.topic().equals(settings.actionsTopic())) {
-      records.order(record).ifPresent(arrivalListener);
+      records.action(record).ifPresent(arrivalListener);
     } else if (record.topic().equals(settings.presenceTopic())) {
-      presencePublisher.saw(record.offset());
-      records
-          .presence(record)
-          .ifPresent(
-              presence -> {
-                presenceTracker.recordPresence(presence, record.offset(), record.timestamp());
-                lastReceivedNs = System.nanoTime();
-              });
+      presencePublisher.setReadOffset(record.offset());
+      records.presence(record).ifPresent(presence -> onMemberPresence(presence, record));
     } else {
-      records
-          .attendance(record)
-          .ifPresent(
-              presence -> {
-                if (presence.executor()) {
-                  executors.recordPresence(presence, record.offset(), record.timestamp());
-                } else {
-                  executors.tick(record.timestamp());
-                }
-              });
+      records.executorPresence(record).ifPresent(presence -> onExecutorPresence(presence, record));
+    }
+  }
+
+  private void onMemberPresence(Presence presence, ConsumerRecord<?, ?> record) {
+    presenceTracker.recordPresence(presence, record.offset(), record.timestamp());
+    lastReceivedNs = System.nanoTime();
+  }
+
+  private void onExecutorPresence(Presence presence, ConsumerRecord<?, ?> record) {
+    if (presence.executor()) {
+      executors.recordPresence(presence, record.offset(), record.timestamp());
+    } else {
+      executors.tick(record.timestamp());
     }
   }
 
   /** Logs why the brokers cannot be used yet, and reports this node as isolated. */
   private void handleBrokersUnavailable(RetriableBrokerException e) {
-    warnings.warn(e.getMessage() + "; retrying");
+    warnings.warn("{}; retrying", e.getMessage());
     reportView(List.of(settings.node()), true);
   }
 
-  private void outranked(String why) {
-    arrivalListener.accept(new Arrival.Outranked(why));
+  private void outranked(String reason) {
+    arrivalListener.accept(new Arrival.Outranked(reason));
   }
 
   /** Reports the view if it changed. */
@@ -319,10 +313,7 @@ public final class KafkaChannel implements MemberChannel {
     }
   }
 
-  /**
-   * Returns the members in join order, followed by the executors sorted by name. An executor sees
-   * no other executors.
-   */
+  /** Returns the members in join order, then the executors by name. Executors see no others. */
   private List<String> present() {
     List<String> all = new ArrayList<>(presenceTracker.members());
     List<String> others = settings.executor() ? List.of(settings.node()) : executors.members();
@@ -338,53 +329,43 @@ public final class KafkaChannel implements MemberChannel {
     if (member.equals(settings.node())) {
       return instance;
     }
-    String voting = presenceTracker.instance(member);
-    return voting != null ? voting : executors.instance(member);
+    String known = presenceTracker.instance(member);
+    return known != null ? known : executors.instance(member);
   }
 
   /** Reports a view. If a node has restarted, a view without it is reported first. */
   private void reportView(List<String> members, boolean cutOff) {
-    List<String> unchanged =
-        members.stream()
-            .filter(
-                member ->
-                    !instances.containsKey(member)
-                        || instances.get(member).equals(instanceOf(member)))
-            .toList();
+    List<String> unchanged = new ArrayList<>(members);
+    unchanged.removeIf(
+        name -> instances.containsKey(name) && !instances.get(name).equals(instanceOf(name)));
     if (!unchanged.equals(members)) {
-      show(unchanged, cutOff);
+      publishView(unchanged, cutOff);
     }
-    show(members, cutOff);
+    publishView(members, cutOff);
   }
 
-  private void show(List<String> members, boolean cutOff) {
-    Map<String, String> shown = new HashMap<>();
-    members.forEach(member -> shown.put(member, instanceOf(member)));
-    Set<String> silentMembers = new HashSet<>(members);
-    silentMembers.removeIf(
+  private void publishView(List<String> members, boolean cutOff) {
+    Map<String, String> current = new HashMap<>();
+    members.forEach(member -> current.put(member, instanceOf(member)));
+    Set<String> executorNames = new HashSet<>(members);
+    executorNames.removeIf(
         name -> name.equals(settings.node()) || presenceTracker.instance(name) != null);
-    records.setExecutors(silentMembers);
-    instances = Map.copyOf(shown);
+    records.setExecutors(executorNames);
+    instances = Map.copyOf(current);
     if (members.equals(view.members()) && cutOff == view.cutOff()) {
       return;
     }
-    if (cutOff != view.cutOff()) {
-      reportBrokerConnectivity(cutOff);
+    if (cutOff && !view.cutOff()) {
+      LOG.warn(
+          "Disconnected from brokers '{}': resources keep running, but no decisions are made;"
+              + " no-quorum-policy applies in {} ms. Reconnecting",
+          settings.brokers(),
+          2L * settings.lossDetectionMs());
+    } else if (!cutOff && view.cutOff()) {
+      LOG.info("Connection to brokers '{}' restored", settings.brokers());
     }
     view = new ClusterView(view.number() + 1, members, cutOff);
     arrivalListener.accept(new Arrival.View(view));
-  }
-
-  private void reportBrokerConnectivity(boolean cutOff) {
-    if (cutOff) {
-      LOG.warn(
-          "Disconnected from brokers [{}]: resources keep running, but no decisions"
-              + " are made; no-quorum-policy applies in {} ms. Reconnecting",
-          settings.brokers(),
-          2L * settings.lossDetectionMs());
-    } else {
-      LOG.info("Connection to brokers [{}] restored", settings.brokers());
-    }
   }
 
   @Override
@@ -416,10 +397,10 @@ public final class KafkaChannel implements MemberChannel {
   }
 
   @Override
-  public void confirm(Runnable act) {
+  public void confirm(Runnable action) {
     MessageSender open = sender;
     if (open != null) {
-      open.confirm(act);
+      open.confirm(action);
     }
   }
 
@@ -427,13 +408,13 @@ public final class KafkaChannel implements MemberChannel {
    * Sleeps with exponential backoff, up to 30 s, or up to the failure timeout if other members may
    * be waiting for this one.
    */
-  private void pause() {
+  private void backOff() {
     long longestMs = previouslyConnected ? settings.lossDetectionMs() : MAX_BACKOFF_MS;
-    pauseMs = Math.min(longestMs, Math.max(settings.heartbeatMs(), 2 * pauseMs));
-    long untilNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(pauseMs);
+    backoffMs = Math.min(longestMs, Math.max(settings.heartbeatMs(), 2 * backoffMs));
+    long untilNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(backoffMs);
     try {
       while (!closing && System.nanoTime() < untilNs) {
-        Thread.sleep(Math.min(100, pauseMs));
+        Thread.sleep(Math.min(100, backoffMs));
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

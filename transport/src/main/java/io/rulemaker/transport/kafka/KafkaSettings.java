@@ -1,7 +1,6 @@
 package io.rulemaker.transport.kafka;
 
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -20,8 +19,7 @@ import org.apache.kafka.clients.producer.ProducerConfig;
  * @param client additional Kafka client properties, such as those for TLS and SASL
  * @param replication the replication factor of newly created topics
  * @param key the key file that all members share; see {@link io.rulemaker.transport.ClusterKey}
- * @param lossDetectionMs the failure timeout: how long a member may be unresponsive before the
- *     others consider it failed, in ms
+ * @param lossDetectionMs how long a member may be unresponsive before it is considered failed
  * @param executor whether this node is an executor, which has no vote
  */
 public record KafkaSettings(
@@ -34,22 +32,14 @@ public record KafkaSettings(
     int lossDetectionMs,
     boolean executor) {
 
-  /** Default of {@link #lossDetectionMs}, in ms. */
   public static final int DEFAULT_FAILURE_TIMEOUT_MS = 3_000;
 
-  /**
-   * The minimum {@link #lossDetectionMs}, in ms. With a lower value, a broker pause would look like
-   * a member failure.
-   */
+  /** With a lower timeout, a broker pause would look like a member failure. */
   public static final int MIN_FAILURE_TIMEOUT_MS = 1_000;
 
-  /** The default replication factor of the topics. */
   public static final int DEFAULT_REPLICATION_FACTOR = 3;
 
-  /**
-   * The client properties that operators cannot override, because the safety of the cluster depends
-   * on them.
-   */
+  /** The client properties that operators cannot override, because safety depends on them. */
   private static final Set<String> RESERVED_PROPERTIES =
       Set.of(
           "bootstrap.servers",
@@ -87,8 +77,7 @@ public record KafkaSettings(
     Set<String> known = new HashSet<>(AdminClientConfig.configNames());
     known.addAll(ProducerConfig.configNames());
     known.addAll(ConsumerConfig.configNames());
-    // Kafka does not list all authentication options, because each listener may have its own
-    // prefix.
+    // Kafka does not list all authentication options: each listener may have its own prefix.
     if (known.contains(property) || property.startsWith("sasl.") || property.startsWith("ssl.")) {
       return Optional.empty();
     }
@@ -98,7 +87,7 @@ public record KafkaSettings(
   /** Returns whether the value of a property is secret. */
   public static boolean isSecret(String property) {
     return property.endsWith("password")
-        || Arrays.asList("sasl.jaas.config", "ssl.keystore.key").contains(property);
+        || Set.of("sasl.jaas.config", "ssl.keystore.key").contains(property);
   }
 
   /** Returns the properties that all clients share. */
@@ -154,10 +143,7 @@ public record KafkaSettings(
     return prefix() + "member." + node;
   }
 
-  /**
-   * Returns the leader's transactional id. Only the member that initialized it most recently can
-   * write with it.
-   */
+  /** Returns the leader's transactional ID. Only its most recent initializer can write with it. */
   String leaderTransactionalId() {
     return prefix() + "leader";
   }

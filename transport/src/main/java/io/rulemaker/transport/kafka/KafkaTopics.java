@@ -2,12 +2,14 @@ package io.rulemaker.transport.kafka;
 
 import io.rulemaker.controller.port.ClusterLink.LinkException;
 import io.rulemaker.transport.kafka.BrokerErrors.RetriableBrokerException;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -15,10 +17,13 @@ import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicExistsException;
+import org.apache.kafka.common.errors.TransactionalIdNotFoundException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,19 +32,14 @@ import org.slf4j.LoggerFactory;
 final class KafkaTopics {
   private static final Logger LOG = LoggerFactory.getLogger(KafkaTopics.class);
 
-  /**
-   * The maximum record size in bytes: larger than any Rulemaker message, and below the size that
-   * brokers reject.
-   */
+  /** The maximum record size, which exceeds any message but is still accepted by brokers. */
   static final int MAX_RECORD_BYTES = 64 << 20;
 
   private static final int MESSAGE_PARTITIONS = 16;
   private static final int NEW_TOPIC_MAX_ATTEMPTS = 50;
   private static final int NEW_TOPIC_WAIT_MS = 200;
 
-  /**
-   * Retention is short because old records are not needed: the members persist the configuration.
-   */
+  /** Retention is short, because members persist the configuration and need no old records. */
   private static final String RETENTION_MS = "3600000";
 
   private final KafkaSettings settings;
@@ -48,11 +48,6 @@ final class KafkaTopics {
   /** The operation in progress, as named in Kafka ACLs. */
   private AclOperation operation = AclOperation.DESCRIBE;
 
-  /**
-   * Creates the checker.
-   *
-   * @param timeoutMs the timeout for broker requests, in ms
-   */
   KafkaTopics(KafkaSettings settings, int timeoutMs) {
     this.settings = settings;
     this.timeoutMs = timeoutMs;
@@ -72,21 +67,20 @@ final class KafkaTopics {
     properties.put("default.api.timeout.ms", String.valueOf(timeoutMs));
     new BrokerProbe(settings).checkTls();
     try (Admin admin = Admin.create(properties)) {
-      Map<String, TopicDescription> there = describe(admin, 0);
-      if (there.size() < names().size()) {
-        create(admin, there.keySet());
-        there = describe(admin, NEW_TOPIC_MAX_ATTEMPTS);
+      Map<String, TopicDescription> existing = describe(admin, 0);
+      if (existing.size() < names().size()) {
+        create(admin, existing.keySet());
+        existing = describe(admin, NEW_TOPIC_MAX_ATTEMPTS);
       }
-      new KafkaAclChecker(settings).check(there.values());
+      new KafkaAclChecker(settings).check(existing.values());
       operation = AclOperation.DESCRIBE_CONFIGS;
-      Map<String, Config> configs = configs(admin, there.keySet());
-      check(there, configs, settings.presenceTopic(), 1);
-      check(there, configs, settings.executorsTopic(), 1);
-      int partitions = check(there, configs, settings.messagesTopic(), 0);
-      check(there, configs, settings.actionsTopic(), partitions);
-      warnIfUnderReplicated(there.values());
+      check(admin, existing, settings.presenceTopic(), 1);
+      check(admin, existing, settings.executorsTopic(), 1);
+      int partitions = check(admin, existing, settings.messagesTopic(), 0);
+      check(admin, existing, settings.actionsTopic(), partitions);
+      warnIfUnderReplicated(existing.values());
       if (!settings.executor()) {
-        new TransactionCheck(settings, timeoutMs).check(admin);
+        checkTransactions(admin);
       }
       return partitions;
     } catch (ExecutionException | KafkaException e) {
@@ -98,12 +92,52 @@ final class KafkaTopics {
   }
 
   /**
-   * Looks up the topics with an existing client. Executors, of which there may be hundreds, use
-   * this and leave validation of the settings to members.
-   *
-   * @return the partition count of the message topic; 0 if a topic is missing or has the wrong
-   *     partition count
+   * Checks that this node could use transactions as leader, and makes the brokers create their
+   * transaction state before a failover needs it. Taking the leader's transactional ID would depose
+   * the leader, so the check uses another ID that the same ACL covers.
    */
+  private void checkTransactions(Admin admin)
+      throws RetriableBrokerException, ExecutionException, InterruptedException {
+    try {
+      getUnless(
+          TransactionalIdNotFoundException.class,
+          admin.describeTransactions(List.of(settings.leaderTransactionalId())).all());
+      Map<String, String> properties =
+          Map.of(
+              "transactional.id", settings.nodeTransactionalId(), "max.block.ms", "" + timeoutMs);
+      Producer<byte[], byte[]> producer = MessageSender.producer(settings, properties);
+      try {
+        producer.initTransactions();
+      } finally {
+        producer.close(Duration.ZERO);
+      }
+    } catch (TimeoutException | ExecutionException e) {
+      if (e instanceof ExecutionException && !(e.getCause() instanceof TimeoutException)) {
+        throw e;
+      }
+      throw new RetriableBrokerException(
+          settings,
+          "are reachable, but no transaction coordinator is available; check that topic"
+              + " '__transaction_state' has a leader, and that"
+              + " transaction.state.log.replication.factor does not exceed the number of brokers",
+          e);
+    }
+  }
+
+  /** Returns the result of a request; null if it failed with the expected error. */
+  private static <T> T getUnless(Class<? extends KafkaException> expected, Future<T> request)
+      throws ExecutionException, InterruptedException {
+    try {
+      return request.get();
+    } catch (ExecutionException e) {
+      if (expected.isInstance(e.getCause())) {
+        return null;
+      }
+      throw e;
+    }
+  }
+
+  /** Returns the message topic's partition count; 0 if a topic is missing or has a wrong count. */
   static int find(KafkaSettings settings, Consumer<byte[], byte[]> client) {
     int partitions = client.partitionsFor(settings.messagesTopic()).size();
     boolean complete =
@@ -130,26 +164,21 @@ final class KafkaTopics {
         settings.actionsTopic());
   }
 
-  private void create(Admin admin, Set<String> there)
+  private void create(Admin admin, Set<String> existing)
       throws ExecutionException, InterruptedException {
     operation = AclOperation.CREATE;
     for (String name : names()) {
-      if (there.contains(name)) {
+      if (existing.contains(name)) {
         continue;
       }
-      boolean shared =
+      boolean singlePartition =
           name.equals(settings.presenceTopic()) || name.equals(settings.executorsTopic());
       NewTopic topic =
-          new NewTopic(name, shared ? 1 : MESSAGE_PARTITIONS, (short) settings.replication());
-      try {
-        admin.createTopics(List.of(topic.configs(newTopicSettings()))).all().get();
-      } catch (ExecutionException e) {
-        if (!(e.getCause()
-            instanceof
-            TopicExistsException)) { // Ignore this error: another member created the topic first.
-          throw e;
-        }
-      }
+          new NewTopic(
+              name, singlePartition ? 1 : MESSAGE_PARTITIONS, (short) settings.replication());
+      topic.configs(newTopicSettings());
+      // Another member may create the topic first.
+      getUnless(TopicExistsException.class, admin.createTopics(List.of(topic)).all());
     }
   }
 
@@ -162,104 +191,83 @@ final class KafkaTopics {
     return configs;
   }
 
-  /**
-   * Describes the existing topics, retrying up to {@code tries} times because a new topic takes
-   * time to propagate to all brokers.
-   */
-  private Map<String, TopicDescription> describe(Admin admin, int tries)
+  /** Describes the existing topics. Retries, because a new topic takes time to propagate. */
+  private Map<String, TopicDescription> describe(Admin admin, int retries)
       throws ExecutionException, InterruptedException {
     operation = AclOperation.DESCRIBE;
-    DescribeTopicsOptions andRights = new DescribeTopicsOptions().includeAuthorizedOperations(true);
-    for (int left = tries; ; left--) {
-      Map<String, TopicDescription> there = new TreeMap<>();
-      for (var answer : admin.describeTopics(names(), andRights).topicNameValues().entrySet()) {
-        try {
-          there.put(answer.getKey(), answer.getValue().get());
-        } catch (ExecutionException e) {
-          if (!(e.getCause() instanceof UnknownTopicOrPartitionException)) {
-            throw e;
-          }
+    DescribeTopicsOptions withPermissions =
+        new DescribeTopicsOptions().includeAuthorizedOperations(true);
+    for (int left = retries; ; left--) {
+      Map<String, TopicDescription> existing = new TreeMap<>();
+      for (var response :
+          admin.describeTopics(names(), withPermissions).topicNameValues().entrySet()) {
+        TopicDescription topic =
+            getUnless(UnknownTopicOrPartitionException.class, response.getValue());
+        if (topic != null) {
+          existing.put(response.getKey(), topic);
         }
       }
-      if (there.size() == names().size() || left <= 0) {
-        return there;
+      if (existing.size() == names().size() || left <= 0) {
+        return existing;
       }
       Thread.sleep(NEW_TOPIC_WAIT_MS);
     }
   }
 
-  private static Map<String, Config> configs(Admin admin, Set<String> topics)
-      throws ExecutionException, InterruptedException {
-    Map<String, Config> configs = new TreeMap<>();
-    admin
-        .describeConfigs(
-            topics.stream()
-                .map(topic -> new ConfigResource(ConfigResource.Type.TOPIC, topic))
-                .toList())
-        .all()
-        .get()
-        .forEach((resource, config) -> configs.put(resource.name(), config));
-    return configs;
-  }
-
-  private int check(
-      Map<String, TopicDescription> topics,
-      Map<String, Config> configs,
-      String name,
-      int partitions)
-      throws RetriableBrokerException {
+  /** Validates a topic and returns its partition count, which may be any if 0 is required. */
+  private int check(Admin admin, Map<String, TopicDescription> topics, String name, int partitions)
+      throws RetriableBrokerException, ExecutionException, InterruptedException {
     TopicDescription topic = topics.get(name);
     if (topic == null) {
-      throw wrong(name, "was created, but is not visible", "check the broker logs");
+      throw invalidTopic(name, "was created, but is not visible", "check the broker logs");
     }
-    int there = topic.partitions().size();
-    if (partitions != 0 && there != partitions) {
-      throw wrong(
+    int actual = topic.partitions().size();
+    if (partitions != 0 && actual != partitions) {
+      throw invalidTopic(
           name,
-          "has [" + there + "] partitions, but must have [" + partitions + "]",
+          "has " + actual + " partitions, but must have " + partitions,
           "stop all members and delete the topic; it is recreated automatically");
     }
-    Config config = configs.get(name);
-    for (Map.Entry<String, String> must : required().entrySet()) {
-      if (!must.getValue().equals(value(config, must.getKey()))) {
-        throw wrongSetting(name, config, must.getKey(), must.getValue());
+    ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, name);
+    Config config = admin.describeConfigs(List.of(resource)).all().get().get(resource);
+    for (Map.Entry<String, String> expected : required().entrySet()) {
+      if (!expected.getValue().equals(value(config, expected.getKey()))) {
+        throw invalidSetting(name, config, expected.getKey(), expected.getValue());
       }
     }
-    int copies = copies(topic);
+    int replicas = replicas(topic);
     int inSync = Integer.parseInt(value(config, "min.insync.replicas"));
-    if (copies > 2 && inSync < 2) {
+    if (replicas > 2 && inSync < 2) {
       // Otherwise acknowledged records could be lost.
-      throw wrongSetting(name, config, "min.insync.replicas", "2");
+      throw invalidSetting(name, config, "min.insync.replicas", "2");
     }
-    if (inSync > copies) {
-      throw wrongSetting(name, config, "min.insync.replicas", String.valueOf(copies / 2 + 1));
+    if (inSync > replicas) {
+      throw invalidSetting(name, config, "min.insync.replicas", String.valueOf(replicas / 2 + 1));
     }
     if (Integer.parseInt(value(config, "max.message.bytes")) < MAX_RECORD_BYTES) {
-      throw wrongSetting(name, config, "max.message.bytes", String.valueOf(MAX_RECORD_BYTES));
+      throw invalidSetting(name, config, "max.message.bytes", String.valueOf(MAX_RECORD_BYTES));
     }
-    return there;
+    return actual;
   }
 
-  private static int copies(TopicDescription topic) {
+  private static int replicas(TopicDescription topic) {
     return topic.partitions().stream().mapToInt(each -> each.replicas().size()).min().orElse(0);
   }
 
-  /**
-   * Warns about topics whose replication factor is lower than configured: the cluster works, but is
-   * less fault-tolerant than expected.
-   */
+  /** Warns about topics that work, but have fewer replicas than configured. */
   private void warnIfUnderReplicated(Collection<TopicDescription> topics) {
-    int fewest = topics.stream().mapToInt(KafkaTopics::copies).min().orElse(0);
+    int fewest = topics.stream().mapToInt(KafkaTopics::replicas).min().orElse(0);
     if (fewest < settings.replication()) {
-      LOG.warn(
-          "Topics {} have replication factor [{}], but node.yaml specifies [{}]:"
-              + " losing a broker may stop the cluster; add replicas with"
-              + " kafka-reassign-partitions.sh, or set replication to [{}]",
+      List<String> names =
           topics.stream()
-              .filter(topic -> copies(topic) == fewest)
+              .filter(topic -> replicas(topic) == fewest)
               .map(TopicDescription::name)
-              .sorted()
-              .toList(),
+              .toList();
+      LOG.warn(
+          "Topics {} have replication factor {}, but node.yaml specifies {}: losing a broker may"
+              + " stop the cluster; add replicas with kafka-reassign-partitions.sh, or set"
+              + " replication to {}",
+          names,
           fewest,
           settings.replication(),
           fewest);
@@ -271,18 +279,18 @@ final class KafkaTopics {
     return entry == null ? "" : entry.value();
   }
 
-  private RetriableBrokerException wrongSetting(
-      String topic, Config config, String name, String must) {
-    return wrong(
+  private RetriableBrokerException invalidSetting(
+      String topic, Config config, String name, String expected) {
+    return invalidTopic(
         topic,
-        "has [" + name + "=" + value(config, name) + "], but must have [" + must + "]",
+        "has '" + name + "=" + value(config, name) + "', but must have '" + expected + "'",
         String.format(
             "run: kafka-configs.sh --bootstrap-server %s --alter --entity-type topics"
                 + " --entity-name %s --add-config %s=%s",
-            settings.brokers(), topic, name, must));
+            settings.brokers(), topic, name, expected));
   }
 
-  private static RetriableBrokerException wrong(String topic, String what, String remedy) {
-    return new RetriableBrokerException("topic [" + topic + "] " + what + "; " + remedy, null);
+  private static RetriableBrokerException invalidTopic(String topic, String what, String remedy) {
+    return new RetriableBrokerException("topic '" + topic + "' " + what + "; " + remedy, null);
   }
 }

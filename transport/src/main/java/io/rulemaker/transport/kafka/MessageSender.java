@@ -40,12 +40,10 @@ final class MessageSender implements AutoCloseable {
     record Write(Map<String, String> receivers, byte[] body, long atNs) implements Task {}
 
     /** Runs a local action, unless this member has lost its leadership. */
-    record Confirm(Runnable act, long atNs) implements Task {}
+    record Confirm(Runnable action, long atNs) implements Task {}
 
-    /** Sets whether this member is the leader. */
     record Lead(boolean leads) implements Task {}
 
-    /** Stops the thread. */
     record Stop() implements Task {}
   }
 
@@ -56,16 +54,14 @@ final class MessageSender implements AutoCloseable {
   private final Producer<byte[], byte[]> plainProducer;
   private final RepeatedWarnings warnings;
   private final DaemonThread thread = new DaemonThread(this::run, "kafka-messages");
-  private Producer<byte[], byte[]> leader;
+  private Producer<byte[], byte[]> leaderProducer;
   private boolean leads;
 
   /**
    * Creates the sender and starts its thread.
    *
    * @param outranked called if the brokers did not confirm a write made as leader
-   * @param records seals the outgoing records
    * @param plainProducer the producer for writes not made as leader; not closed by this class
-   * @param warnings logs requests that the brokers reject
    */
   MessageSender(
       KafkaSettings settings,
@@ -81,11 +77,8 @@ final class MessageSender implements AutoCloseable {
     thread.start();
   }
 
-  /**
-   * Creates a producer that delivers each record once and in order, or drops it after the failure
-   * timeout.
-   */
-  static Producer<byte[], byte[]> producer(KafkaSettings settings, Map<String, String> further) {
+  /** Creates a producer that delivers records once and in order, within the failure timeout. */
+  static Producer<byte[], byte[]> producer(KafkaSettings settings, Map<String, String> overrides) {
     Map<String, Object> properties = settings.common();
     properties.put("acks", "all");
     properties.put("enable.idempotence", "true");
@@ -94,30 +87,22 @@ final class MessageSender implements AutoCloseable {
     properties.put("max.block.ms", String.valueOf(settings.lossDetectionMs()));
     properties.put("request.timeout.ms", String.valueOf(settings.lossDetectionMs()));
     properties.put("delivery.timeout.ms", String.valueOf(settings.lossDetectionMs()));
-    properties.putAll(further);
+    properties.putAll(overrides);
     return new KafkaProducer<>(properties, new ByteArraySerializer(), new ByteArraySerializer());
   }
 
-  /**
-   * Sends a message. If this member is the leader, all receivers get it in one transaction.
-   *
-   * @param receivers the instance of each receiver, by name
-   */
+  /** Sends a message to instances by node name; on the leader, in one transaction. */
   void send(Map<String, String> receivers, byte[] body) {
     tasks.add(new Task.Write(receivers, body, System.nanoTime()));
   }
 
-  /** Sets whether this member is the leader. */
   void lead(boolean isLeader) {
     tasks.add(new Task.Lead(isLeader));
   }
 
-  /**
-   * Runs an action. If this member is the leader, waits until the brokers have confirmed its
-   * leadership.
-   */
-  void confirm(Runnable act) {
-    tasks.add(new Task.Confirm(act, System.nanoTime()));
+  /** Runs an action; on the leader, only after the brokers have confirmed its leadership. */
+  void confirm(Runnable action) {
+    tasks.add(new Task.Confirm(action, System.nanoTime()));
   }
 
   private void run() {
@@ -143,7 +128,7 @@ final class MessageSender implements AutoCloseable {
    */
   private boolean perform(List<Task> batch) {
     List<Task.Write> writes = new ArrayList<>();
-    List<Runnable> acts = new ArrayList<>();
+    List<Runnable> actions = new ArrayList<>();
     for (Task task : batch) {
       if (task instanceof Task.Write write) {
         if (!isObsolete(write.atNs())) {
@@ -151,19 +136,19 @@ final class MessageSender implements AutoCloseable {
         }
       } else if (task instanceof Task.Confirm confirm) {
         if (!isObsolete(confirm.atNs())) {
-          acts.add(confirm.act());
+          actions.add(confirm.action());
         }
       } else {
-        write(writes, acts);
+        write(writes, actions);
         writes.clear();
-        acts.clear();
+        actions.clear();
         if (!(task instanceof Task.Lead change)) {
           return false;
         }
-        change(change.leads());
+        setLeader(change.leads());
       }
     }
-    write(writes, acts);
+    write(writes, actions);
     return true;
   }
 
@@ -173,8 +158,8 @@ final class MessageSender implements AutoCloseable {
    */
   private boolean isObsolete(long atNs) {
     boolean late = isStale(atNs);
-    if (late && leader != null) {
-      lost(new KafkaException("the messages expired in the send queue"));
+    if (late && leaderProducer != null) {
+      onWriteFailure(new KafkaException("the messages expired in the send queue"));
     }
     return late;
   }
@@ -183,77 +168,71 @@ final class MessageSender implements AutoCloseable {
     return System.nanoTime() - atNs > TimeUnit.MILLISECONDS.toNanos(settings.lossDetectionMs());
   }
 
-  private void change(boolean isLeader) {
+  private void setLeader(boolean isLeader) {
     leads = isLeader;
     discardLeaderProducer();
     if (!isLeader) {
       return;
     }
     plainProducer.flush();
+    String id = settings.leaderTransactionalId();
+    String timeoutMs = String.valueOf(2 * settings.lossDetectionMs());
     try {
-      leader =
-          producer(
-              settings,
-              Map.of(
-                  "transactional.id",
-                  settings.leaderTransactionalId(),
-                  "transaction.timeout.ms",
-                  String.valueOf(2 * settings.lossDetectionMs())));
-      leader.initTransactions();
+      leaderProducer =
+          producer(settings, Map.of("transactional.id", id, "transaction.timeout.ms", timeoutMs));
+      leaderProducer.initTransactions();
     } catch (KafkaException e) {
-      lost(e);
+      onWriteFailure(e);
     }
   }
 
-  private void write(List<Task.Write> writes, List<Runnable> acts) {
-    if (writes.isEmpty() && acts.isEmpty()) {
+  private void write(List<Task.Write> writes, List<Runnable> actions) {
+    if (writes.isEmpty() && actions.isEmpty()) {
       return;
     }
     try {
-      if (leads && leader == null) {
+      if (leads && leaderProducer == null) {
         return; // This member has lost its leadership but has not stepped down yet.
       }
       if (!leads) {
-        forEach(
-            writes,
-            (to, instance, body) ->
-                plainProducer.send(records.message(to, instance, body), this::done));
-        acts.forEach(Runnable::run);
+        writes.forEach(this::produce);
+        actions.forEach(Runnable::run);
         return;
       }
       long startNs = System.nanoTime();
-      leader.beginTransaction();
-      forEach(writes, (to, instance, body) -> leader.send(records.order(to, instance, body)));
-      if (!acts.isEmpty()) {
-        leader.send(records.proof());
+      leaderProducer.beginTransaction();
+      writes.forEach(this::produce);
+      if (!actions.isEmpty()) {
+        leaderProducer.send(records.leadershipCheck());
       }
-      leader.commitTransaction();
+      leaderProducer.commitTransaction();
       if (isStale(startNs)) {
-        lost(new KafkaException("the brokers did not acknowledge in time"));
+        onWriteFailure(new KafkaException("the brokers did not acknowledge in time"));
         return;
       }
-      acts.forEach(Runnable::run);
+      actions.forEach(Runnable::run);
     } catch (KafkaException e) {
-      lost(e);
+      onWriteFailure(e);
     } catch (RuntimeException e) {
       LOG.error("Unexpected error while sending messages", e);
-      lost(new KafkaException("an internal error occurred", e));
+      onWriteFailure(new KafkaException("an internal error occurred", e));
     }
   }
 
-  /** Writes one message to one receiver. */
-  @FunctionalInterface
-  private interface RecordWriter {
-    void write(String to, String toInstance, byte[] body);
+  private void produce(Task.Write write) {
+    write
+        .receivers()
+        .forEach(
+            (to, instance) -> {
+              if (leads) {
+                leaderProducer.send(records.action(to, instance, write.body()));
+              } else {
+                plainProducer.send(records.message(to, instance, write.body()), this::onCompletion);
+              }
+            });
   }
 
-  private static void forEach(List<Task.Write> writes, RecordWriter writer) {
-    for (Task.Write write : writes) {
-      write.receivers().forEach((to, instance) -> writer.write(to, instance, write.body()));
-    }
-  }
-
-  private void done(Object metadata, Exception failure) {
+  private void onCompletion(Object metadata, Exception failure) {
     if (failure == null) {
       return;
     }
@@ -264,12 +243,9 @@ final class MessageSender implements AutoCloseable {
     }
   }
 
-  /**
-   * Handles a failed write. Losing messages is acceptable, but a leader whose write is unconfirmed
-   * steps down.
-   */
-  private void lost(KafkaException e) {
-    if (leader == null) {
+  /** Losing messages is acceptable, but a leader whose write is unconfirmed steps down. */
+  private void onWriteFailure(KafkaException e) {
+    if (leaderProducer == null) {
       LOG.debug("Failed to deliver messages: {}", e.getMessage());
       return;
     }
@@ -283,9 +259,9 @@ final class MessageSender implements AutoCloseable {
   }
 
   private void discardLeaderProducer() {
-    if (leader != null) {
-      leader.close(Duration.ZERO);
-      leader = null;
+    if (leaderProducer != null) {
+      leaderProducer.close(Duration.ZERO);
+      leaderProducer = null;
     }
   }
 
@@ -296,10 +272,8 @@ final class MessageSender implements AutoCloseable {
     thread.interrupt();
   }
 
-  /**
-   * Applies settings with a different failure timeout. Open producers keep their request timeouts.
-   */
-  void use(KafkaSettings changed) {
+  /** Applies a new failure timeout. Open producers keep their request timeouts. */
+  void setSettings(KafkaSettings changed) {
     settings = changed;
   }
 }

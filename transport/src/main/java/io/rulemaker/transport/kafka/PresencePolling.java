@@ -19,32 +19,21 @@ final class PresencePolling {
   private boolean pollingPaused;
   private long lastPollNs;
 
-  /**
-   * Creates the poller in the reading state.
-   *
-   * @param presence the topic partition with the members' heartbeats
-   * @param intervalMs the time between two reads, in ms
-   */
   PresencePolling(Consumer<byte[], byte[]> consumer, TopicPartition presence, int intervalMs) {
     this.consumer = consumer;
     this.presence = List.of(presence);
     this.intervalNs = TimeUnit.MILLISECONDS.toNanos(intervalMs);
   }
 
-  /**
-   * Pauses reading once records have arrived, and resumes it after the interval.
-   *
-   * @param arrived the records of the last poll
-   * @param now the current {@link System#nanoTime} value
-   */
-  void after(ConsumerRecords<byte[], byte[]> arrived, long now) {
-    if (pollingPaused && now - lastPollNs >= intervalNs) {
+  /** Pauses reading once a poll has returned heartbeats, and resumes it after the interval. */
+  void afterPoll(ConsumerRecords<byte[], byte[]> arrived, long nowNs) {
+    if (pollingPaused && nowNs - lastPollNs >= intervalNs) {
       consumer.resume(presence);
       pollingPaused = false;
     } else if (!pollingPaused && !arrived.records(presence.get(0)).isEmpty()) {
       consumer.pause(presence);
       pollingPaused = true;
-      lastPollNs = now;
+      lastPollNs = nowNs;
     }
   }
 }

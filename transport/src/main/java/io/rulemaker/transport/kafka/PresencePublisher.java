@@ -30,12 +30,12 @@ final class PresencePublisher implements AutoCloseable {
   private long lastHeartbeatNs;
   private boolean joining;
 
-  private volatile boolean refused;
+  private volatile boolean rejected;
   private volatile boolean closed;
   private volatile long rank = -1;
 
   /** The offset up to which the presence topic was read. */
-  private volatile long seen;
+  private volatile long readOffset;
 
   /** The offset of the last record that this executor wrote. */
   private volatile long lastWrittenOffset;
@@ -61,14 +61,12 @@ final class PresencePublisher implements AutoCloseable {
             settings, Map.of("max.block.ms", String.valueOf(settings.heartbeatMs())));
   }
 
-  /** Returns the producer of the heartbeats. */
   Producer<byte[], byte[]> producer() {
     return producer;
   }
 
-  /** Records the offset up to which the presence topic has been read. */
-  void saw(long offset) {
-    seen = offset;
+  void setReadOffset(long offset) {
+    readOffset = offset;
   }
 
   /** Joins the cluster as the newest member. */
@@ -80,10 +78,7 @@ final class PresencePublisher implements AutoCloseable {
     write(-1, false);
   }
 
-  /**
-   * Returns whether this node is still joining, so that the others may not have read its join
-   * record yet.
-   */
+  /** Returns whether the others may not have read this node's join record yet. */
   boolean isJoining() {
     return joining;
   }
@@ -103,7 +98,7 @@ final class PresencePublisher implements AutoCloseable {
   }
 
   /** Writes a heartbeat when one is due, and rejoins if the others consider this node failed. */
-  void stay(long now) {
+  void heartbeatIfDue(long now) {
     if (now - lastHeartbeatNs < TimeUnit.MILLISECONDS.toNanos(settings.heartbeatMs())) {
       return;
     }
@@ -119,18 +114,17 @@ final class PresencePublisher implements AutoCloseable {
   }
 
   private void write(long ownRank, boolean leaving) {
-    long after = settings.executor() && ownRank >= 0 ? lastWrittenOffset : seen;
+    long after = settings.executor() && ownRank >= 0 ? lastWrittenOffset : readOffset;
     Presence presence =
         new Presence(settings.node(), instance, ownRank, leaving, settings.executor(), after);
     if (settings.executor()) {
-      write(records.attendance(presence), ownRank < 0);
+      write(records.executorPresence(presence), ownRank < 0);
       return;
     }
     write(records.presence(presence), false);
     if (executors.hasKnownNodes()) {
-      // Shows readers of the executors' topic that the brokers are working while executors are
-      // silent.
-      write(records.attendance(presence), false);
+      // Shows readers of the executors' topic that silence is not caused by a broker outage.
+      write(records.executorPresence(presence), false);
     }
   }
 
@@ -143,9 +137,9 @@ final class PresencePublisher implements AutoCloseable {
               logWriteFailure(failure);
               return;
             }
-            refused = false;
+            rejected = false;
             if (settings.executor()) {
-              written(metadata, joins);
+              onAcknowledged(metadata, joins);
             }
           });
     } catch (KafkaException e) {
@@ -154,7 +148,7 @@ final class PresencePublisher implements AutoCloseable {
   }
 
   /** Handles an acknowledged record; called in record order. */
-  private void written(RecordMetadata metadata, boolean joins) {
+  private void onAcknowledged(RecordMetadata metadata, boolean joins) {
     lastAckNs = System.nanoTime();
     lastWrittenOffset = metadata.hasOffset() ? metadata.offset() : lastWrittenOffset;
     if (joins) {
@@ -167,24 +161,20 @@ final class PresencePublisher implements AutoCloseable {
 
   /** Logs a rejected record. Unresponsive brokers are reported by {@link KafkaChannel} instead. */
   private void logWriteFailure(Exception failure) {
-    // After a broker failure, records may be out of sequence; the producer recovers from that by
-    // itself.
-    boolean passes =
+    // The producer recovers by itself from records that a broker failure put out of sequence.
+    boolean temporary =
         failure instanceof RetriableException || failure instanceof OutOfOrderSequenceException;
-    if (!passes && !closed) {
+    if (!temporary && !closed) {
       if (BrokerErrors.isAuthFailure(failure)) {
-        refused = true;
+        rejected = true;
       }
       warnings.warn(BrokerErrors.text(settings, failure, AclOperation.WRITE));
     }
   }
 
-  /**
-   * Returns whether the brokers rejected a heartbeat, in which case the producer may need to be
-   * recreated.
-   */
-  boolean isRefused() {
-    return refused;
+  /** Returns whether the brokers rejected a heartbeat, so that a new producer may be needed. */
+  boolean isRejected() {
+    return rejected;
   }
 
   /** Writes a leave record for this node and closes the producer. */
@@ -199,10 +189,8 @@ final class PresencePublisher implements AutoCloseable {
     producer.close(Duration.ZERO);
   }
 
-  /**
-   * Applies settings with a different failure timeout. Open producers keep their request timeouts.
-   */
-  void use(KafkaSettings changed) {
+  /** Applies a new failure timeout. The producer keeps its request timeouts. */
+  void setSettings(KafkaSettings changed) {
     settings = changed;
   }
 }

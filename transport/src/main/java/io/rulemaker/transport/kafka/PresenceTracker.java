@@ -16,12 +16,9 @@ final class PresenceTracker {
   /**
    * A heartbeat.
    *
-   * @param node name of the sender
    * @param instance distinguishes this instance of the node from others
    * @param rank its position in the join order, lowest first: the offset of its join record, so
    *     that all nodes agree; negative in the join record itself
-   * @param leaving whether the node is leaving
-   * @param executor whether the node is an executor, which has no vote
    * @param after the latest offset that the node had seen when it wrote this, which lets readers
    *     detect a replay of a record from before they started. It refers to the presence topic, or
    *     to the executors' topic for an executor that has joined.
@@ -41,10 +38,7 @@ final class PresenceTracker {
     this.lossDetectionMs = lossDetectionMs;
   }
 
-  /**
-   * Changes the failure timeout. Raising it does not revive nodes that are already considered
-   * failed.
-   */
+  /** Changes the failure timeout. Raising it does not revive nodes that have already failed. */
   void setFailureTimeoutMs(int ms) {
     if (ms > lossDetectionMs) {
       long lostAtMs = newestMs - lossDetectionMs;
@@ -57,13 +51,9 @@ final class PresenceTracker {
     lossDetectionMs = ms;
   }
 
-  /**
-   * Processes a heartbeat.
-   *
-   * @param brokerMs when the broker received it, in ms since the epoch
-   */
+  /** Processes a heartbeat with its broker timestamp. */
   void recordPresence(Presence presence, long offset, long brokerMs) {
-    long atMs = count(brokerMs);
+    long atMs = advanceClock(brokerMs);
     Seen before = seen.get(presence.node());
     if (presence.leaving()) {
       if (before != null && before.instance().equals(presence.instance())) {
@@ -82,13 +72,9 @@ final class PresenceTracker {
     }
   }
 
-  /**
-   * Advances the clock with the timestamp of a record whose sender is not tracked here.
-   *
-   * @param brokerMs when the broker received it, in ms since the epoch
-   */
+  /** Advances the clock with the broker timestamp of a record from an untracked sender. */
   void tick(long brokerMs) {
-    count(brokerMs);
+    advanceClock(brokerMs);
   }
 
   /** Returns whether any node has been seen that has not left gracefully. */
@@ -100,7 +86,7 @@ final class PresenceTracker {
    * Converts a broker timestamp to a clock that stands still while no node writes, and for the
    * first {@code lossDetectionMs} after each such period.
    */
-  private long count(long brokerMs) {
+  private long advanceClock(long brokerMs) {
     long atMs = brokerMs - excludedTimeMs;
     boolean noWrites = newestMs != 0 && atMs - newestMs > lossDetectionMs / 2;
     if (noWrites) {

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
+import org.slf4j.helpers.MessageFormatter;
 
 /** Logs warnings, suppressing repeats of the same text for 30 seconds. */
 final class RepeatedWarnings {
@@ -17,16 +18,18 @@ final class RepeatedWarnings {
     this.log = log;
   }
 
-  synchronized void warn(String what) {
+  /** Logs a warning with SLF4J placeholders. */
+  synchronized void warn(String format, Object... arguments) {
+    String text = MessageFormatter.basicArrayFormat(format, arguments);
     long now = System.nanoTime();
-    Long last = lastLoggedNs.get(what);
+    Long last = lastLoggedNs.get(text);
     if (last != null && now - last < INTERVAL_NS) {
       return;
     }
     if (lastLoggedNs.size() >= MAX_WARNINGS) {
       lastLoggedNs.clear();
     }
-    lastLoggedNs.put(what, now);
-    log.warn("{}", what);
+    lastLoggedNs.put(text, now);
+    log.warn("{}", text);
   }
 }

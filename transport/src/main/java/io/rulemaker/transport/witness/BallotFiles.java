@@ -20,11 +20,7 @@ public final class BallotFiles {
   private final ObjectMapper json = new ObjectMapper();
   private final Path directory;
 
-  /**
-   * Opens the ballot directory, creating it if necessary.
-   *
-   * @throws IOException if that fails; the message is one line for the operator
-   */
+  /** Opens the ballot directory, creating it if necessary. */
   public BallotFiles(Path directory) throws IOException {
     this.directory = DurableFile.createDirectories(directory);
   }
@@ -37,10 +33,7 @@ public final class BallotFiles {
       return WitnessState.blank(UUID.randomUUID().toString().substring(0, 8));
     } catch (JsonProcessingException e) {
       throw new IOException(
-          "["
-              + file
-              + "] is corrupt; remove it, after which the cluster treats this witness as a"
-              + " new one",
+          "'" + file + "' is corrupt; remove it, and the cluster will treat this witness as new",
           e);
     }
   }
@@ -51,8 +44,7 @@ public final class BallotFiles {
     try (DurableFile durable = DurableFile.begin(file, cluster + ".part", Access.PRIVATE)) {
       durable.write(json.writeValueAsBytes(ballot)).commit();
     } catch (IOException e) {
-      throw new UncheckedIOException(
-          new IOException("cannot write [" + file + "]: " + e.getMessage(), e));
+      throw new UncheckedIOException("cannot write '" + file + "': " + e.getMessage(), e);
     }
   }
 

@@ -4,6 +4,7 @@ import io.rulemaker.membership.WitnessMessage;
 import io.rulemaker.transport.Envelope;
 import io.rulemaker.transport.WireFormat;
 import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,7 +15,7 @@ import java.net.Socket;
 final class MessageLines {
   private static final int LIMIT_BYTES = 1 << 14;
 
-  private final WireFormat wire;
+  private final WireFormat wire = new WireFormat();
   private final String name;
   private final InputStream in;
   private final OutputStream out;
@@ -22,43 +23,31 @@ final class MessageLines {
 
   /** Called for each keepalive received from the peer. */
   interface KeepaliveListener {
-    void onKeepalive(MessageLines on) throws IOException;
+    void onKeepalive(MessageLines connection) throws IOException;
   }
 
-  /**
-   * Wraps a connected socket.
-   *
-   * @param name the sender name of this side
-   * @param keepaliveListener called for each keepalive received from the peer
-   */
-  MessageLines(WireFormat wire, String name, Socket socket, KeepaliveListener keepaliveListener)
-      throws IOException {
+  /** Wraps a connected socket; the name identifies this side as the sender. */
+  MessageLines(String name, Socket socket, KeepaliveListener keepaliveListener) throws IOException {
     this.keepaliveListener = keepaliveListener;
-    this.wire = wire;
+
     this.name = name;
     this.in = new BufferedInputStream(socket.getInputStream());
-    this.out = socket.getOutputStream();
+    this.out = new BufferedOutputStream(socket.getOutputStream());
   }
 
   /** Sends a keepalive: an empty line. */
-  void sign() throws IOException {
+  void sendKeepalive() throws IOException {
     out.write('\n');
     out.flush();
   }
 
   void send(WitnessMessage message) throws IOException {
-    ByteArrayOutputStream line = new ByteArrayOutputStream();
-    line.writeBytes(wire.write(new Envelope(name, 0, message)));
-    line.write('\n');
-    out.write(line.toByteArray());
+    out.write(wire.write(new Envelope(name, 0, message)));
+    out.write('\n');
     out.flush();
   }
 
-  /**
-   * Waits for a message of the given type, skipping all others.
-   *
-   * @return the message; null if the connection was closed
-   */
+  /** Waits for a message of a type, skipping all others; null if the connection was closed. */
   <T extends WitnessMessage> T next(Class<T> kind) throws IOException {
     for (byte[] line = line(); line != null; line = line()) {
       if (line.length == 0) {
@@ -84,7 +73,7 @@ final class MessageLines {
         return line.toByteArray();
       }
       if (line.size() == LIMIT_BYTES) {
-        throw new IOException("message longer than [" + LIMIT_BYTES + "] bytes");
+        throw new IOException("message longer than " + LIMIT_BYTES + " bytes");
       }
       line.write(next);
     }

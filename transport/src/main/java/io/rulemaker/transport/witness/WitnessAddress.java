@@ -1,7 +1,5 @@
 package io.rulemaker.transport.witness;
 
-import io.rulemaker.controller.port.ClusterLink.LinkException;
-import io.rulemaker.transport.ClusterKey;
 import io.rulemaker.transport.PeerTls;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -36,21 +34,16 @@ public record WitnessAddress(String host, int port, String fingerprint) {
   private static final Pattern ADDRESS_PATTERN =
       Pattern.compile("(\\[[^\\]]+]|[^:/\\s]+)(?::(\\d{1,5}))?(?:/([0-9a-f]{32}))?");
 
-  /**
-   * Parses an address. The port and fingerprint are optional.
-   *
-   * @throws IllegalArgumentException if the text is not a valid address; the message is one line
-   *     for the operator
-   */
+  /** Parses an address with optional port and fingerprint; throws if it is invalid. */
   public static WitnessAddress parse(String text) {
     Matcher parts = ADDRESS_PATTERN.matcher(text);
     if (!parts.matches()) {
       throw new IllegalArgumentException(
-          "invalid witness address [" + text + "]; expected HOST or HOST:PORT");
+          "invalid witness address '" + text + "'; expected HOST or HOST:PORT");
     }
     int port = parts.group(2) == null ? PORT : Integer.parseInt(parts.group(2));
     if (port < 1 || port > 65_535) {
-      throw new IllegalArgumentException("invalid port [" + port + "]; expected 1 to 65535");
+      throw new IllegalArgumentException("invalid port " + port + "; expected 1 to 65535");
     }
     return new WitnessAddress(parts.group(1).replaceAll("[\\[\\]]", ""), port, parts.group(3));
   }
@@ -65,44 +58,22 @@ public record WitnessAddress(String host, int port, String fingerprint) {
     }
   }
 
-  /**
-   * Connects to the witness and authenticates with the cluster key.
-   *
-   * @param key the cluster key
-   * @param limitMs the timeout for connecting, and for each read during the handshake, in ms
-   * @throws IOException if that fails; {@link #obstacle} describes the cause
-   */
-  SSLSocket connect(ClusterKey key, int limitMs) throws IOException {
-    try {
-      return connect(key.tls(this::check), limitMs);
-    } catch (LinkException e) {
-      throw new IOException(e.getMessage(), e);
-    }
-  }
-
-  /**
-   * Fetches the certificate of a witness.
-   *
-   * @param limitMs the timeout for connecting, and for each read during the handshake, in ms
-   * @return this address with the fingerprint of that certificate
-   * @throws IOException if the certificate cannot be fetched; {@link #obstacle} describes the cause
-   */
-  public WitnessAddress lookUp(int limitMs) throws IOException {
-    try {
-      try (SSLSocket socket = connect(PeerTls.context(this::check), limitMs)) {
-        return new WitnessAddress(host, port, fingerprint(peerCertificate(socket)));
-      }
+  /** Fetches the witness's certificate, and returns this address with its fingerprint. */
+  public WitnessAddress lookUp(int timeoutMs) throws IOException {
+    try (SSLSocket socket = connect(PeerTls.context(this::check), timeoutMs)) {
+      return new WitnessAddress(host, port, fingerprint(peerCertificate(socket)));
     } catch (GeneralSecurityException e) {
       throw new IOException("cannot initialize TLS: " + e.getMessage(), e);
     }
   }
 
-  private SSLSocket connect(SSLContext context, int limitMs) throws IOException {
+  /** Connects; the timeout also applies to each read during the handshake. */
+  SSLSocket connect(SSLContext context, int timeoutMs) throws IOException {
     SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket();
     try {
-      socket.connect(new InetSocketAddress(host, port), limitMs);
+      socket.connect(new InetSocketAddress(host, port), timeoutMs);
       socket.setTcpNoDelay(true);
-      socket.setSoTimeout(limitMs);
+      socket.setSoTimeout(timeoutMs);
       socket.startHandshake();
       socket.setSoTimeout(0);
       return socket;
@@ -137,7 +108,7 @@ public record WitnessAddress(String host, int port, String fingerprint) {
   }
 
   /** Accepts the certificate with the known fingerprint, or any if none is known. */
-  private void check(X509Certificate[] chain) throws CertificateException {
+  void check(X509Certificate[] chain) throws CertificateException {
     if (fingerprint != null && !fingerprint.equals(fingerprint(chain[0]))) {
       throw new CertificateException(
           "the certificate does not match the pinned witness certificate");

@@ -7,7 +7,6 @@ import io.rulemaker.membership.WitnessMessage.WitnessVoteRequest;
 import io.rulemaker.membership.WitnessMessage.WitnessVoteResponse;
 import io.rulemaker.transport.ClusterKey;
 import io.rulemaker.transport.HandshakeLimiter;
-import io.rulemaker.transport.WireFormat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -26,17 +25,18 @@ import org.slf4j.LoggerFactory;
 public final class WitnessLink implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(WitnessLink.class);
 
-  private static final int WAITING = 64;
+  private static final int MAX_QUEUE_SIZE = 64;
   private static final int CONNECT_TIMEOUT_MS = 4_000;
   private static final long RETRY_DELAY_MS = 500;
   private static final long CLOSE_TIMEOUT_MS = 500;
 
   private final Path keyFile;
   private final String node;
-  private volatile long silenceMs;
-  private final Consumer<WitnessVoteResponse> answers;
-  private final WireFormat wire = new WireFormat();
-  private final BlockingQueue<QueuedRequest> pendingRequests = new ArrayBlockingQueue<>(WAITING);
+  private volatile long responseTimeoutMs;
+  private final Consumer<WitnessVoteResponse> responses;
+
+  private final BlockingQueue<QueuedRequest> pendingRequests =
+      new ArrayBlockingQueue<>(MAX_QUEUE_SIZE);
   private DaemonThread writer;
   private ClusterKey key;
   private Connection connection;
@@ -44,15 +44,15 @@ public final class WitnessLink implements AutoCloseable {
   private volatile PeerLink state;
   private volatile boolean closing;
 
-  /** A queued vote request; {@code question} is null for a keepalive. */
-  private record QueuedRequest(String address, WitnessVoteRequest question) {}
+  /** A queued vote request; {@code vote} is null for a keepalive. */
+  private record QueuedRequest(String address, WitnessVoteRequest vote) {}
 
   /** A single connection, which is closed on the first error. */
   private final class Connection {
     private final String address;
     private final SSLSocket socket;
     private final MessageLines lines;
-    private volatile boolean over;
+    private volatile boolean closed;
 
     /** When the oldest unanswered request was sent, in ms; 0 if there is none. */
     private volatile long oldestPendingRequestMs;
@@ -61,81 +61,69 @@ public final class WitnessLink implements AutoCloseable {
       this.address = address;
       try {
         key = key == null ? ClusterKey.read(keyFile) : key;
+        WitnessAddress witness = WitnessAddress.parse(address);
+        this.socket = witness.connect(key.tls(witness::check), CONNECT_TIMEOUT_MS);
       } catch (LinkException e) {
         throw new IOException(e.getMessage(), e);
       }
-      this.socket = WitnessAddress.parse(address).connect(key, CONNECT_TIMEOUT_MS);
-      this.lines = new MessageLines(wire, node, socket, on -> oldestPendingRequestMs = 0);
-      DaemonThread.begin(this::read, "witness-answers");
+
+      this.lines = new MessageLines(node, socket, on -> oldestPendingRequestMs = 0);
+      DaemonThread.begin(this::read, "witness-responses");
     }
 
-    /** Sends a vote request, or a keepalive if {@code question} is null. */
-    void ask(WitnessVoteRequest question) throws IOException {
+    /** Sends a vote request, or a keepalive if {@code vote} is null. */
+    void ask(WitnessVoteRequest vote) throws IOException {
       if (oldestPendingRequestMs == 0) {
         oldestPendingRequestMs = nowMs();
       }
-      if (question == null) {
-        lines.sign();
+      if (vote == null) {
+        lines.sendKeepalive();
       } else {
-        lines.send(question);
+        lines.send(vote);
       }
     }
 
-    /**
-     * Returns whether a response is overdue. This is needed because a host that loses power does
-     * not close its connections.
-     */
+    /** Detects a host that has lost power, and therefore does not close its connections. */
     boolean isResponseOverdue() {
       long since = oldestPendingRequestMs;
-      return since > 0 && nowMs() - since > silenceMs;
+      return since > 0 && nowMs() - since > responseTimeoutMs;
     }
 
     private void read() {
       try {
-        for (WitnessVoteResponse answer = lines.next(WitnessVoteResponse.class);
-            answer != null;
-            answer = lines.next(WitnessVoteResponse.class)) {
+        WitnessVoteResponse response;
+        while ((response = lines.next(WitnessVoteResponse.class)) != null) {
           oldestPendingRequestMs = 0;
-          answers.accept(answer);
+          responses.accept(response);
         }
       } catch (IOException e) {
         LOG.debug("Lost the connection to the witness: {}", e.getMessage());
       }
-      end();
+      abort();
     }
 
-    void end() {
-      over = true;
+    void abort() {
+      closed = true;
       HandshakeLimiter.close(socket);
     }
   }
 
-  /**
-   * Creates a link that connects on first use.
-   *
-   * @param keyFile the cluster key file
-   * @param silenceMs how long to wait for a response before reconnecting, in ms
-   * @param answers receives the witness's responses
-   */
+  /** Creates a link that connects on first use, and reconnects if a response times out. */
   public WitnessLink(
-      Path keyFile, String node, long silenceMs, Consumer<WitnessVoteResponse> answers) {
+      Path keyFile, String node, long responseTimeoutMs, Consumer<WitnessVoteResponse> responses) {
     this.keyFile = keyFile;
     this.node = node;
-    this.silenceMs = silenceMs;
-    this.answers = answers;
+    this.responseTimeoutMs = responseTimeoutMs;
+    this.responses = responses;
   }
 
-  /**
-   * Sends a vote request to a witness without blocking.
-   *
-   * @param address in the format of {@link WitnessAddress}
-   */
-  public void ask(String address, WitnessVoteRequest question) {
-    enqueue(new QueuedRequest(address, question));
+  /** Sends a vote request to a {@link WitnessAddress} without blocking. */
+  public void ask(String address, WitnessVoteRequest vote) {
+    enqueue(new QueuedRequest(address, vote));
   }
 
   /** Connects if necessary and sends a keepalive, without blocking. */
-  public void keep(String address) {
+  public void keepAlive(String address) {
     enqueue(new QueuedRequest(address, null));
   }
 
@@ -145,59 +133,53 @@ public final class WitnessLink implements AutoCloseable {
   }
 
   /** Clears the reported link state because the cluster no longer has a witness. */
-  public void forget() {
+  public void clearState() {
     state = null;
   }
 
   private synchronized void enqueue(QueuedRequest request) {
     if (writer == null && !closing) {
-      writer = DaemonThread.begin(this::work, "witness");
+      writer = DaemonThread.begin(this::run, "witness");
     }
     if (!pendingRequests.offer(request)) {
-      LOG.debug("Dropped a request to the witness: {} requests are already queued", WAITING);
+      LOG.debug("Dropped a request to the witness: {} requests are already queued", MAX_QUEUE_SIZE);
     }
   }
 
-  private void work() {
+  private void run() {
     try {
       while (!closing || !pendingRequests.isEmpty()) {
         QueuedRequest request = pendingRequests.poll(CLOSE_TIMEOUT_MS, TimeUnit.MILLISECONDS);
         if (request != null) {
-          executeCommand(request);
+          send(request);
         }
       }
     } catch (InterruptedException e) {
       LOG.debug("Interrupted; closing the connection to the witness");
     }
-    if (connection != null) {
-      connection.end();
-    }
+    disconnect();
   }
 
-  private void executeCommand(QueuedRequest request) {
+  private void send(QueuedRequest request) {
     try {
       if (connect(request.address())) {
-        connection.ask(request.question());
+        connection.ask(request.vote());
       }
     } catch (IOException | IllegalArgumentException e) {
-      String why =
+      String reason =
           e instanceof IOException failure ? WitnessAddress.obstacle(failure) : e.getMessage();
-      failed(request.address(), why);
+      onFailure(request.address(), reason);
     }
   }
 
-  /**
-   * Connects if necessary and returns whether a connection exists. After a failure, does not retry
-   * until a short delay has passed.
-   */
+  /** Connects if necessary, unless the last attempt has just failed. Returns whether connected. */
   private boolean connect(String address) throws IOException {
     if (connection != null && connection.isResponseOverdue()) {
-      failed(
+      onFailure(
           address, "no response: check that the host is up and that its firewall allows the port");
     }
-    if (connection != null && (connection.over || !connection.address.equals(address))) {
-      connection.end();
-      connection = null;
+    if (connection != null && (connection.closed || !connection.address.equals(address))) {
+      disconnect();
     }
     if (connection == null) {
       if (nowMs() - lastFailureMs < RETRY_DELAY_MS || closing) {
@@ -205,21 +187,25 @@ public final class WitnessLink implements AutoCloseable {
       }
       connection = new Connection(address);
       pendingRequests.clear(); // Requests queued during the connection attempt are outdated.
-      is(address, null);
+      updateState(address, null);
     }
     return true;
   }
 
-  private void failed(String address, String why) {
+  private void onFailure(String address, String reason) {
     lastFailureMs = nowMs();
-    if (connection != null) {
-      connection.end();
-      connection = null;
-    }
-    is(address, why);
+    disconnect();
+    updateState(address, reason);
   }
 
-  private void is(String address, String obstacle) {
+  private void disconnect() {
+    if (connection != null) {
+      connection.abort();
+      connection = null;
+    }
+  }
+
+  private void updateState(String address, String obstacle) {
     PeerLink before = state;
     String where = address.replaceFirst("/.*", "");
     boolean same = before != null && before.up() == (obstacle == null);
@@ -250,8 +236,7 @@ public final class WitnessLink implements AutoCloseable {
     }
   }
 
-  /** Sets how long to wait for a response before reconnecting, in ms. */
-  public void setSilence(long ms) {
-    silenceMs = ms;
+  public void setResponseTimeout(long ms) {
+    responseTimeoutMs = ms;
   }
 }

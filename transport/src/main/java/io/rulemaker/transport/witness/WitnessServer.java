@@ -8,7 +8,7 @@ import io.rulemaker.membership.voter.Witness;
 import io.rulemaker.transport.AcceptLoop;
 import io.rulemaker.transport.ClusterKey;
 import io.rulemaker.transport.HandshakeLimiter;
-import io.rulemaker.transport.WireFormat;
+import io.rulemaker.transport.PeerTls;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -38,7 +38,7 @@ public final class WitnessServer implements AutoCloseable {
   private static final int HANDSHAKE_TIMEOUT_MS = 10_000;
 
   /** The maximum number of connections, each of which has its own thread. */
-  private static final int CONNECTIONS = 1_000;
+  private static final int MAX_CONNECTIONS = 1_000;
 
   /** The idle timeout after which a connection is closed, in ms. */
   private static final int IDLE_TIMEOUT_MS = 60_000;
@@ -46,18 +46,13 @@ public final class WitnessServer implements AutoCloseable {
   private final SSLContext context;
   private final ServerSocket serverSocket;
   private final BallotFiles files;
-  private final WireFormat wire = new WireFormat();
+
   private final HandshakeLimiter handshakes = new HandshakeLimiter(Set.of(), HANDSHAKE_TIMEOUT_MS);
-  private final Semaphore places = new Semaphore(CONNECTIONS);
+  private final Semaphore permits = new Semaphore(MAX_CONNECTIONS);
   private final Map<String, Witness> witnesses = new HashMap<>();
   private final Set<Socket> open = ConcurrentHashMap.newKeySet();
 
-  /**
-   * Creates a server and binds it to an address.
-   *
-   * @param key the witness's own key
-   * @throws IOException if it cannot listen; the message is one line for the operator
-   */
+  /** Binds a server that presents the witness's own key. Errors are lines for the operator. */
   public WitnessServer(InetSocketAddress listen, ClusterKey key, BallotFiles files)
       throws IOException {
     this.files = files;
@@ -73,11 +68,8 @@ public final class WitnessServer implements AutoCloseable {
     } catch (IOException e) {
       serverSocket.close();
       throw new IOException(
-          "cannot listen on ["
-              + listen
-              + "]: "
-              + e.getMessage()
-              + "; specify another address with --listen",
+          "cannot listen on '%s': %s; specify another address with --listen"
+              .formatted(listen, e.getMessage()),
           e);
     }
   }
@@ -93,71 +85,60 @@ public final class WitnessServer implements AutoCloseable {
   }
 
   private void admit(Socket raw) {
-    if (places.tryAcquire()) {
-      HandshakeLimiter.Place place = handshakes.take(raw);
-      DaemonThread.begin(() -> serve(raw, place), "cluster");
+    if (permits.tryAcquire()) {
+      HandshakeLimiter.Slot slot = handshakes.acquire(raw);
+      DaemonThread.begin(() -> serve(raw, slot), "cluster");
     } else {
       LOG.warn(
-          "Reached the limit of {} connections; rejecting a connection from [{}]",
-          CONNECTIONS,
-          raw.getInetAddress());
+          "Rejected {}: the limit of {} connections is reached",
+          raw.getInetAddress(),
+          MAX_CONNECTIONS);
       HandshakeLimiter.close(raw);
     }
   }
 
-  private void serve(Socket raw, HandshakeLimiter.Place place) {
+  private void serve(Socket raw, HandshakeLimiter.Slot slot) {
     open.add(raw);
-    try (place;
-        SSLSocket socket =
-            (SSLSocket) context.getSocketFactory().createSocket(raw, null, /* autoClose= */ true)) {
-      socket.setUseClientMode(false);
-      socket.setNeedClientAuth(true);
+    try (slot;
+        SSLSocket socket = PeerTls.accept(context, raw)) {
       socket.setTcpNoDelay(true);
-      socket.startHandshake();
-      place.close();
+      slot.close();
+
       socket.setSoTimeout(IDLE_TIMEOUT_MS);
       String cluster = WitnessAddress.fingerprint(WitnessAddress.peerCertificate(socket));
-      MessageLines lines = new MessageLines(wire, "witness", socket, MessageLines::sign);
-      for (WitnessVoteRequest ask = lines.next(WitnessVoteRequest.class);
-          ask != null;
-          ask = lines.next(WitnessVoteRequest.class)) {
-        lines.send(answer(cluster, ask));
+      MessageLines lines = new MessageLines("witness", socket, MessageLines::sendKeepalive);
+      WitnessVoteRequest request;
+      while ((request = lines.next(WitnessVoteRequest.class)) != null) {
+        lines.send(respond(cluster, request));
       }
     } catch (IOException | UncheckedIOException e) {
-      LOG.debug("Lost the connection from [{}]: {}", raw.getInetAddress(), e.getMessage());
+      LOG.debug("Lost the connection from '{}': {}", raw.getInetAddress(), e.getMessage());
     } finally {
+      HandshakeLimiter.close(raw);
       open.remove(raw);
-      places.release();
+      permits.release();
     }
   }
 
-  /**
-   * Handles a vote request. Serializing all requests is acceptable because disk writes, the slowest
-   * part, are rare.
-   */
-  private synchronized WitnessVoteResponse answer(String cluster, WitnessVoteRequest ask)
+  /** Handles a vote request. One lock suffices, because slow disk writes are rare. */
+  private synchronized WitnessVoteResponse respond(String cluster, WitnessVoteRequest request)
       throws IOException {
     long nowMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
-    Witness witness = witnesses.get(cluster);
-    if (witness == null) {
-      try {
-        witness = new Witness(files.read(cluster), nowMs);
-      } catch (IOException e) {
-        LOG.error("Cannot grant the vote for cluster {}: {}", cluster, e.getMessage());
-        throw e;
-      }
-      witnesses.put(cluster, witness);
-    }
-    String before = witness.ballot().holder();
     try {
-      return witness.response(ask, nowMs, ballot -> files.write(cluster, ballot));
-    } catch (UncheckedIOException e) {
-      LOG.error("Cannot grant the vote for cluster {}: {}", cluster, e.getCause().getMessage());
-      throw e;
-    } finally {
+      if (!witnesses.containsKey(cluster)) {
+        witnesses.put(cluster, new Witness(files.read(cluster), nowMs));
+      }
+      Witness witness = witnesses.get(cluster);
+      String before = witness.ballot().holder();
+      WitnessVoteResponse response =
+          witness.response(request, nowMs, ballot -> files.write(cluster, ballot));
       if (!Objects.equals(before, witness.ballot().holder())) {
         LOG.info("Cluster {}: the vote is now held by {}", cluster, witness.ballot().holder());
       }
+      return response;
+    } catch (IOException | UncheckedIOException e) {
+      LOG.error("Cannot grant the vote for cluster {}: {}", cluster, e.getMessage());
+      throw e;
     }
   }
 

@@ -59,7 +59,7 @@ class IntegrationLinkTest {
     }
   }
 
-  private HttpServer web(int answer) throws IOException {
+  private HttpServer webServer(int answer) throws IOException {
     HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
     server.createContext(
         "/",
@@ -87,7 +87,7 @@ class IntegrationLinkTest {
 
   @Test
   void postsEventToWebhook() throws Exception {
-    HttpServer server = web(204);
+    HttpServer server = webServer(204);
     try {
       send(Kind.WEBHOOK, Map.of("url", url(server), "token", "t0p"));
     } finally {
@@ -100,13 +100,13 @@ class IntegrationLinkTest {
 
   @Test
   void reportsWebhookErrorWithoutLeakingSecrets() throws Exception {
-    HttpServer server = web(500);
+    HttpServer server = webServer(500);
     try {
       String url = url(server);
-      IOException refusal =
+      IOException error =
           assertThrows(IOException.class, () -> send(Kind.WEBHOOK, Map.of("url", url)));
-      assertTrue(refusal.getMessage().contains("500"), refusal.getMessage());
-      assertFalse(refusal.getMessage().contains("key="), refusal.getMessage());
+      assertTrue(error.getMessage().contains("500"), error.getMessage());
+      assertFalse(error.getMessage().contains("key="), error.getMessage());
     } finally {
       server.stop(0);
     }
@@ -115,7 +115,7 @@ class IntegrationLinkTest {
   @Test
   void sendsEventByEmail() throws Exception {
     try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      Thread mailServer = new Thread(() -> takeMail(server), "mail");
+      Thread mailServer = new Thread(() -> receiveMail(server), "mail");
       mailServer.start();
       send(
           Kind.MAIL,
@@ -134,7 +134,7 @@ class IntegrationLinkTest {
   }
 
   /** Implements just enough of an SMTP server to accept one email. */
-  private void takeMail(ServerSocket server) {
+  private void receiveMail(ServerSocket server) {
     StringBuilder output = new StringBuilder();
     try (Socket client = server.accept()) {
       BufferedReader in =
@@ -170,7 +170,7 @@ class IntegrationLinkTest {
     }
   }
 
-  private void takesAndGives(Kind kind, Map<String, String> parameters) throws Exception {
+  private void assertRoundTrip(Kind kind, Map<String, String> parameters) throws Exception {
     try (IntegrationLink in = link(kind, true, parameters)) {
       in.open(received::add);
       String reported = null;
@@ -184,7 +184,7 @@ class IntegrationLinkTest {
 
   @Test
   void sendsAndReceivesThroughKafkaTopic() throws Exception {
-    takesAndGives(Kind.KAFKA, Map.of("brokers", SharedBroker.get().address(), "topic", "events"));
+    assertRoundTrip(Kind.KAFKA, Map.of("brokers", SharedBroker.get().address(), "topic", "events"));
   }
 
   @Test
@@ -198,7 +198,7 @@ class IntegrationLinkTest {
             .start();
     try {
       awaitPort(port);
-      takesAndGives(
+      assertRoundTrip(
           Kind.MQTT, Map.of("server", "127.0.0.1:" + port, "topic", "plant/cluster events"));
     } finally {
       broker.destroyForcibly().waitFor();

@@ -40,58 +40,58 @@ class AdaptiveMergeTest {
   @TempDir Path dir;
 
   private final List<JChannel> nodes = new ArrayList<>();
-  private final AtomicInteger calls = new AtomicInteger();
+  private final AtomicInteger probes = new AtomicInteger();
   private final Gate executor = new Gate();
 
   /** A protocol layer that counts discovery and merge messages and can isolate its node. */
   private final class Gate extends Protocol {
     private final short discovery = ClassConfigurator.getProtocolId(TCPPING.class);
     private final short merge = ClassConfigurator.getProtocolId(MERGE3.class);
-    volatile boolean shut;
+    volatile boolean isolated;
 
     @Override
     public Object down(Message message) {
       if (message.getHeader(discovery) != null || message.getHeader(merge) != null) {
-        calls.incrementAndGet();
+        probes.incrementAndGet();
       }
-      return shut ? null : down_prot.down(message);
+      return isolated ? null : down_prot.down(message);
     }
 
     @Override
     public Object up(Message message) {
-      return shut ? null : up_prot.up(message);
+      return isolated ? null : up_prot.up(message);
     }
 
     @Override
     public void up(MessageBatch batch) {
-      if (!shut) {
+      if (!isolated) {
         up_prot.up(batch);
       }
     }
   }
 
   @AfterEach
-  void end() {
+  void tearDown() {
     nodes.forEach(JChannel::close);
   }
 
   @Test
   void suppressesMergeProbesUntilAnotherPartitionIsSeen() throws Exception {
     start();
-    await("view of all", () -> sizes().equals(List.of(3, 3, 3)));
+    await("a complete view", () -> sizes().equals(List.of(3, 3, 3)));
     Thread.sleep(SETTLE_MS);
-    int before = calls.get();
+    int before = probes.get();
     Thread.sleep(WATCH_MS);
-    int made = calls.get() - before;
-    // Each member may announce itself once; a member that is missing others would do so six times.
-    assertTrue(made <= 30, () -> made + " messages to look for others though none is missing");
+    int made = probes.get() - before;
+    // Each member may announce itself once; an incomplete view would cause six announcements.
+    assertTrue(made <= 30, () -> made + "  discovery messages although no member is missing");
 
-    executor.shut = true;
-    await("views apart", () -> sizes().equals(List.of(2, 2, 1)));
-    // The members calm down, because none of their configured peers is missing.
+    executor.isolated = true;
+    await("partitioned views", () -> sizes().equals(List.of(2, 2, 1)));
+    // The members stop announcing frequently, because none of their configured peers is missing.
     Thread.sleep(SETTLE_MS);
-    executor.shut = false;
-    await("view of all", () -> sizes().equals(List.of(3, 3, 3)));
+    executor.isolated = false;
+    await("a complete view", () -> sizes().equals(List.of(3, 3, 3)));
   }
 
   private void start() throws Exception {
@@ -128,7 +128,7 @@ class AdaptiveMergeTest {
   private static void await(String what, BooleanSupplier condition) throws InterruptedException {
     long deadline = System.currentTimeMillis() + TIMEOUT_MS;
     while (!condition.getAsBoolean()) {
-      assertTrue(System.currentTimeMillis() < deadline, () -> "no " + what);
+      assertTrue(System.currentTimeMillis() < deadline, () -> "Timed out waiting for " + what);
       Thread.sleep(20);
     }
   }

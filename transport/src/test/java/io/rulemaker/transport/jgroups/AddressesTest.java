@@ -24,7 +24,7 @@ class AddressesTest {
     LinkException refused =
         assertThrows(LinkException.class, () -> check("127.0.1.1:7800", "10.0.0.2:7800"));
     assertTrue(
-        refused.getMessage().contains("[web1] resolves to [127.0.1.1"), refused.getMessage());
+        refused.getMessage().contains("'web1' resolves to '127.0.1.1"), refused.getMessage());
     assertTrue(refused.getMessage().contains("/etc/hosts"), refused.getMessage());
     assertThrows(LinkException.class, () -> check("10.0.0.1:7800", "127.0.0.1:7800"));
   }

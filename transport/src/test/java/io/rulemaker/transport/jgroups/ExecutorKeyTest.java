@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Verifies that an executor's key authenticates that executor and no other node. */
 class ExecutorKeyTest {
-  private static final byte[] TEXT = "an order".getBytes(StandardCharsets.UTF_8);
+  private static final byte[] TEXT = "an action".getBytes(StandardCharsets.UTF_8);
   private static final Set<String> MEMBERS = Set.of("a", "b");
 
   @TempDir static Path directory;
@@ -42,8 +42,8 @@ class ExecutorKeyTest {
     SenderAuthentication reader =
         new SenderAuthentication(MEMBERS.contains(to) ? member : executor, to, MEMBERS);
     byte[] signed = new SenderAuthentication(key, from, MEMBERS).sign(to, TEXT);
-    reader.check(claimed, signed).ifPresent(body -> assertArrayEquals(TEXT, body));
-    return reader.check(claimed, signed).isPresent();
+    reader.verify(claimed, signed).ifPresent(body -> assertArrayEquals(TEXT, body));
+    return reader.verify(claimed, signed).isPresent();
   }
 
   @Test
@@ -66,12 +66,12 @@ class ExecutorKeyTest {
     SenderAuthentication reader = new SenderAuthentication(member, "b", MEMBERS);
     byte[] signed = new SenderAuthentication(member, "a", MEMBERS).sign("b", TEXT);
     signed[0]++;
-    assertTrue(reader.check("a", signed).isEmpty());
+    assertTrue(reader.verify("a", signed).isEmpty());
     assertTrue(
         reader
-            .check("a", new SenderAuthentication(member, "a", MEMBERS).sign("x", TEXT))
+            .verify("a", new SenderAuthentication(member, "a", MEMBERS).sign("x", TEXT))
             .isEmpty());
-    assertTrue(reader.check("a", new byte[3]).isEmpty());
+    assertTrue(reader.verify("a", new byte[3]).isEmpty());
   }
 
   /** During a membership change, some members already know a new member and others do not. */
@@ -79,13 +79,13 @@ class ExecutorKeyTest {
   void authenticatesBothDirectionsWhileMemberListsDiffer() throws LinkException {
     SenderAuthentication old = new SenderAuthentication(member, "a", Set.of("a"));
     SenderAuthentication added = new SenderAuthentication(member, "b", MEMBERS);
-    assertTrue(old.check("b", added.sign("a", TEXT)).isPresent());
-    assertTrue(added.check("a", old.sign("b", TEXT)).isPresent());
+    assertTrue(old.verify("b", added.sign("a", TEXT)).isPresent());
+    assertTrue(added.verify("a", old.sign("b", TEXT)).isPresent());
   }
 
   @Test
   void executorKeyCannotDeriveMemberSecretsOrIssueKeys() {
-    assertThrows(LinkException.class, () -> executor.secret("anything"));
+    assertThrows(IllegalStateException.class, () -> executor.memberSecret("anything"));
     assertThrows(LinkException.class, () -> executor.issue("y", directory.resolve("y.key")));
   }
 

@@ -48,7 +48,7 @@ class LinkFailureDetectorTest {
         List.of(
             new LinkFailureDetector.Link(s2, 0, true, 10_000),
             new LinkFailureDetector.Link(s2, 1, true, upMs)),
-        watch.links(List.of(s2)));
+        watch.links());
   }
 
   @Test
@@ -73,6 +73,6 @@ class LinkFailureDetectorTest {
     watch.recordArrival(s2, 0, nowMs);
     assertEquals(List.of(), watch.checkLinks(nowMs));
     assertFalse(watch.isUp(s2, 0));
-    assertEquals(List.of(), watch.links(List.of(s2)));
+    assertEquals(List.of(), watch.links());
   }
 }

@@ -48,7 +48,7 @@ class LossyLinksTest {
 
   /** A node whose outgoing links can be cut or made to drop packets. */
   private static final class Node implements Receiver {
-    final List<String> got = new CopyOnWriteArrayList<>();
+    final List<String> received = new CopyOnWriteArrayList<>();
     final List<View> views = new CopyOnWriteArrayList<>();
     private final Random random;
     private final boolean[] cut = new boolean[2];
@@ -109,7 +109,7 @@ class LossyLinksTest {
     @Override
     public void receive(Message message) {
       int number = ByteBuffer.wrap(message.getArray(), message.getOffset(), 4).getInt();
-      got.add(NodeAddress.name(message.getSrc()) + " " + number);
+      received.add(NodeAddress.name(message.getSrc()) + " " + number);
     }
 
     void sendToOthers(int number, int bytes) throws Exception {
@@ -122,12 +122,12 @@ class LossyLinksTest {
     }
 
     List<String> from(String sender) {
-      return got.stream().filter(line -> line.startsWith(sender + " ")).toList();
+      return received.stream().filter(line -> line.startsWith(sender + " ")).toList();
     }
   }
 
   @AfterEach
-  void end() {
+  void tearDown() {
     nodes.forEach(node -> node.channel.close());
   }
 
@@ -142,13 +142,14 @@ class LossyLinksTest {
     for (int i = 0; i < NODES; i++) {
       nodes.add(new Node(i, addresses, key, seed));
     }
-    await("a view of all", () -> nodes.stream().allMatch(n -> n.channel.getView().size() == NODES));
+    await(
+        "a complete view", () -> nodes.stream().allMatch(n -> n.channel.getView().size() == NODES));
   }
 
   private static void await(String what, BooleanSupplier condition) throws InterruptedException {
     long deadline = System.currentTimeMillis() + TIMEOUT_MS;
     while (!condition.getAsBoolean()) {
-      assertTrue(System.currentTimeMillis() < deadline, () -> "no " + what);
+      assertTrue(System.currentTimeMillis() < deadline, () -> "Timed out waiting for " + what);
       Thread.sleep(20);
     }
   }
@@ -184,7 +185,7 @@ class LossyLinksTest {
           Node node = nodes.get(receiver);
           String name = "n" + sender;
           int wanted = expected.size();
-          await("end of what " + name + " sent", () -> node.from(name).size() >= wanted);
+          await("all messages from " + name, () -> node.from(name).size() >= wanted);
           assertEquals(expected, node.from(name));
         }
       }
@@ -198,15 +199,15 @@ class LossyLinksTest {
     List<Integer> views = nodes.stream().map(node -> node.views.size()).toList();
     nodes.get(0).cut(0, true);
     nodes.get(EXECUTOR).cut(1, true);
-    await("word of the dead link", () -> isUp(1, 0, 0) == 0 && isUp(2, 0, 0) == 0);
-    await("word of the executor's", () -> isUp(0, 2, 1) == 0 && isUp(1, 2, 1) == 0);
+    await("the link failure", () -> isUp(1, 0, 0) == 0 && isUp(2, 0, 0) == 0);
+    await("the state of the executor's link", () -> isUp(0, 2, 1) == 0 && isUp(1, 2, 1) == 0);
     assertEquals(1, isUp(0, 2, 0));
     nodes.get(0).sendToOthers(1, 4);
-    await("message", () -> nodes.get(2).got.equals(List.of("n0 1")));
+    await("the message", () -> nodes.get(2).received.equals(List.of("n0 1")));
     nodes.get(0).cut(0, false);
     nodes.get(EXECUTOR).cut(1, false);
-    await("word of the link that is back", () -> isUp(1, 0, 0) == 1 && isUp(2, 0, 0) == 1);
-    await("word of the executor's", () -> isUp(0, 2, 1) == 1 && isUp(1, 2, 1) == 1);
+    await("the link recovery", () -> isUp(1, 0, 0) == 1 && isUp(2, 0, 0) == 1);
+    await("the state of the executor's link", () -> isUp(0, 2, 1) == 1 && isUp(1, 2, 1) == 1);
     assertEquals(views, nodes.stream().map(node -> node.views.size()).toList());
   }
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
  * replaying records.
  */
 class EncryptedRecordCodecTest {
-  private static final byte[] ACTION = "an order".getBytes(StandardCharsets.UTF_8);
+  private static final byte[] ACTION = "an action".getBytes(StandardCharsets.UTF_8);
 
   private final EncryptedRecordCodec a = records("a", "a1", 1);
   private final EncryptedRecordCodec b = records("b", "b1", 1);
@@ -38,8 +38,8 @@ class EncryptedRecordCodecTest {
   }
 
   /**
-   * Returns the records of an executor, which has its own secret and the one shared by all nodes,
-   * but not the members' secret.
+   * Returns the codec of an executor, which has its own secret and the one shared by all nodes, but
+   * not the members' secret.
    */
   private static EncryptedRecordCodec executor(String node, String claimed) {
     KafkaSettings settings =
@@ -71,7 +71,7 @@ class EncryptedRecordCodecTest {
       assertTrue(reader.message(read(forger.message("a", "a1", ACTION))).isEmpty(), other);
       Presence present = new Presence(other, other + "1", -1, false, false, 20);
       assertTrue(reader.presence(read(forger.presence(present))).isEmpty(), other);
-      assertTrue(reader.attendance(read(forger.attendance(present))).isEmpty(), other);
+      assertTrue(reader.executorPresence(read(forger.executorPresence(present))).isEmpty(), other);
     }
     Presence present = new Presence("b", "b1", -1, false, false, 20);
     assertTrue(reader.presence(read(member("b").presence(present))).isPresent());
@@ -101,13 +101,14 @@ class EncryptedRecordCodecTest {
   @Test
   void deliversMessageOnceAndOnlyToAddressedInstance() {
     ProducerRecord<byte[], byte[]> message = a.message("b", "b1", ACTION);
-    assertFalse(new String(message.value(), StandardCharsets.ISO_8859_1).contains("order"));
+    assertFalse(new String(message.value(), StandardCharsets.ISO_8859_1).contains("action"));
     Arrival.Bytes arrival = (Arrival.Bytes) b.message(read(message)).orElseThrow();
     assertEquals("a", arrival.sender());
     assertArrayEquals(ACTION, arrival.body());
-    assertTrue(b.message(read(message)).isEmpty(), "a copy");
+    assertTrue(b.message(read(message)).isEmpty(), "a duplicate is ignored");
     assertTrue(records("c", "c1", 1).message(read(message)).isEmpty(), "another receiver");
-    assertTrue(records("b", "b2", 1).message(read(message)).isEmpty(), "its next start");
+    assertTrue(
+        records("b", "b2", 1).message(read(message)).isEmpty(), "a later instance of the receiver");
   }
 
   @Test
@@ -119,7 +120,7 @@ class EncryptedRecordCodecTest {
   }
 
   @Test
-  void rejectsRecordsSealedWithDifferentKey() {
+  void rejectsRecordsEncryptedWithDifferentKey() {
     EncryptedRecordCodec outsider = records("a", "a1", 2);
     assertTrue(b.message(read(outsider.message("b", "b1", ACTION))).isEmpty());
     assertTrue(
@@ -160,7 +161,7 @@ class EncryptedRecordCodecTest {
     ProducerRecord<byte[], byte[]> joined =
         a.presence(new Presence("a", "a1", -1, false, false, 7));
     ProducerRecord<byte[], byte[]> beat = a.presence(new Presence("a", "a1", 8, false, false, 9));
-    b.begin("rulemaker.demo.presence", 10);
+    b.setStartOffset("rulemaker.demo.presence", 10);
     assertTrue(b.presence(read(joined)).isEmpty());
     assertTrue(b.presence(read(beat)).isEmpty());
     ProducerRecord<byte[], byte[]> alive = a.presence(new Presence("a", "a1", 8, false, false, 10));
@@ -176,6 +177,6 @@ class EncryptedRecordCodecTest {
         new ProducerRecord<>("rulemaker.demo.presence", 0, null, new byte[0]);
     assertTrue(b.presence(read(bare)).isEmpty());
     assertTrue(b.message(read(bare)).isEmpty());
-    assertTrue(b.message(read(a.proof())).isEmpty());
+    assertTrue(b.message(read(a.leadershipCheck())).isEmpty());
   }
 }

@@ -18,16 +18,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * A member on a broker with access lists: the permissions in docs/reference/kafka.md suffice, each
- * of them is needed, and for a missing one the operator is shown a command after which the member
- * works.
+ * Tests a member on a broker with ACLs. The permissions in docs/reference/kafka.md are sufficient
+ * and necessary, and the command that is suggested for a missing one fixes the problem.
  */
 class KafkaPermissionsTest {
   private static SecureBroker broker;
   private static Path key;
 
   @BeforeAll
-  static void begin(@TempDir Path dir) throws Exception {
+  static void setUp(@TempDir Path dir) throws Exception {
     key = dir.resolve("key");
     ClusterKey.generate(key);
     broker = SecureBroker.shared();
@@ -50,7 +49,7 @@ class KafkaPermissionsTest {
   }
 
   /** Runs the command suggested in a log line. */
-  private static void obey(String line) throws Exception {
+  private static void runSuggestedCommand(String line) throws Exception {
     String command = line.replaceFirst("^.*; run: ", "").replaceFirst("; retrying$", "");
     broker.allow(AclCommand.bindings(command));
   }
@@ -70,8 +69,8 @@ class KafkaPermissionsTest {
   private static void lead(WatchedMember member) throws Exception {
     int mark = member.mark();
     member.channel().lead(true);
-    member.channel().confirm(() -> member.handleIncoming("DID"));
-    member.await(mark, "DID"::equals, "what it may do as leader");
+    member.channel().confirm(() -> member.addLine("DID"));
+    member.await(mark, "DID"::equals, "the confirmation of its action");
     member.channel().lead(false);
   }
 
@@ -81,7 +80,7 @@ class KafkaPermissionsTest {
     "TOPIC, DESCRIBE_CONFIGS, 'DescribeConfigs on topics [rulemaker.NAME.executors, '",
     "TOPIC, READ, 'Read on topics [rulemaker.NAME.executors, rulemaker.NAME.messages, '",
     "TOPIC, WRITE, 'Write on topics [rulemaker.NAME.executors, rulemaker.NAME.messages, '",
-    "TRANSACTIONAL_ID, WRITE, 'Write on transactional id [rulemaker.NAME.leader]'",
+    "TRANSACTIONAL_ID, WRITE, 'Write on transactional id ''rulemaker.NAME.leader'''",
   })
   void reportsMissingPermissionWithCommandThatFixesIt(
       ResourceType kind, AclOperation operation, String missing) throws Exception {
@@ -91,10 +90,10 @@ class KafkaPermissionsTest {
     broker.allow(all);
     try (WatchedMember member = member(cluster)) {
       String line = member.awaitLinkError(0);
-      String messagePrefix = "brokers [" + broker.sasl() + "] deny this node ";
+      String messagePrefix = "brokers '" + broker.sasl() + "' deny this node ";
       assertTrue(line.startsWith(messagePrefix + missing.replace("NAME", cluster)), line);
       int mark = member.mark();
-      obey(line);
+      runSuggestedCommand(line);
       member.awaitView(mark);
       lead(member);
     }
@@ -135,11 +134,14 @@ class KafkaPermissionsTest {
   void reportsAllMissingPermissionsInTwoSteps() throws Exception {
     try (WatchedMember member = member("nothing")) {
       String line = member.awaitLinkError(0);
-      obey(line);
+      runSuggestedCommand(line);
       int mark = member.mark();
       line =
-          member.await(mark, text -> text.contains("on transactional id"), "what is missing still");
-      obey(line);
+          member.await(
+              mark,
+              text -> text.contains("on transactional id"),
+              "the remaining missing permission");
+      runSuggestedCommand(line);
       member.awaitView(mark);
     }
   }
@@ -152,13 +154,13 @@ class KafkaPermissionsTest {
     broker.allow(all);
     try (WatchedMember member = member(cluster)) {
       member.awaitView(0);
-      AclBinding taken = binding(all, ResourceType.TOPIC, operation);
+      AclBinding revoked = binding(all, ResourceType.TOPIC, operation);
       int mark = member.mark();
-      broker.forbid(taken);
-      member.await(mark, line -> line.startsWith("CUT OFF"), "that it is cut off");
+      broker.forbid(revoked);
+      member.await(mark, line -> line.startsWith("ISOLATED"), "its isolation");
       String line = member.awaitLinkError(mark);
       mark = member.mark();
-      obey(line);
+      runSuggestedCommand(line);
       member.awaitView(mark);
       lead(member);
     }
@@ -173,9 +175,10 @@ class KafkaPermissionsTest {
       broker.forbid(binding(all, ResourceType.TRANSACTIONAL_ID, AclOperation.WRITE));
       int mark = member.mark();
       member.channel().lead(true);
-      String line = member.await(mark, text -> text.startsWith("OUTRANKED"), "that it is deposed");
+      String line =
+          member.await(mark, text -> text.startsWith("OUTRANKED"), "the loss of its leadership");
       member.channel().lead(false);
-      obey(line);
+      runSuggestedCommand(line);
       lead(member);
     }
   }

@@ -26,7 +26,7 @@ class KafkaSecurityTest {
   private static Path key;
 
   @BeforeAll
-  static void begin(@TempDir Path dir) throws Exception {
+  static void setUp(@TempDir Path dir) throws Exception {
     key = dir.resolve("key");
     ClusterKey.generate(key);
     broker = SecureBroker.shared();
@@ -41,7 +41,7 @@ class KafkaSecurityTest {
       String expected, String cluster, String brokers, Map<String, String> client)
       throws Exception {
     try (WatchedMember member = member(cluster, brokers, client)) {
-      assertEquals("brokers [" + brokers + "] " + expected, member.awaitLinkError(0));
+      assertEquals("brokers '" + brokers + "' " + expected, member.awaitLinkError(0));
     }
   }
 
@@ -56,7 +56,7 @@ class KafkaSecurityTest {
   void reportsPlaintextClientOnTlsPort() throws Exception {
     assertLinkError(
         "require TLS on this port; check bootstrap in node.yaml, or set"
-            + " security.protocol of the bus to [SSL]; retrying",
+            + " security.protocol of the bus to 'SSL'; retrying",
         "plain",
         broker.tls(),
         Map.of());
@@ -66,7 +66,7 @@ class KafkaSecurityTest {
   void reportsTlsClientOnPlaintextPort() throws Exception {
     assertLinkError(
         "do not use TLS on this port; check bootstrap in node.yaml, or set"
-            + " security.protocol of the bus to [PLAINTEXT]; retrying",
+            + " security.protocol of the bus to 'PLAINTEXT'; retrying",
         "over",
         broker.plain(),
         broker.trusting("broker"));
@@ -74,10 +74,10 @@ class KafkaSecurityTest {
 
   @Test
   void reportsUntrustedBrokerCertificate() throws Exception {
-    try (WatchedMember member = member("strange", broker.tls(), broker.trusting("stranger"))) {
+    try (WatchedMember member = member("strange", broker.tls(), broker.trusting("untrusted"))) {
       String line = member.awaitLinkError(0);
       String start =
-          "brokers [" + broker.tls() + "] failed the TLS handshake: SSL handshake failed (";
+          "brokers '" + broker.tls() + "' failed the TLS handshake: SSL handshake failed (";
       assertTrue(line.startsWith(start), line);
       assertTrue(
           line.endsWith(
@@ -107,9 +107,9 @@ class KafkaSecurityTest {
     try (WatchedMember member = member("password", broker.saslTls(), client)) {
       String line = member.awaitLinkError(0);
       assertEquals(
-          "brokers ["
+          "brokers '"
               + broker.saslTls()
-              + "] failed to authenticate this node: Authentication failed during"
+              + "' failed to authenticate this node: Authentication failed during"
               + " authentication due to invalid credentials with SASL mechanism"
               + " SCRAM-SHA-256; check sasl.mechanism and sasl.jaas.config of the bus in"
               + " node.yaml, and the user's credentials on the brokers; retrying",
@@ -133,24 +133,24 @@ class KafkaSecurityTest {
   void backsOffWhenServerClosesConnections() throws Exception {
     AtomicInteger connectionAttempts = new AtomicInteger();
     try (ServerSocket serverSocket = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"))) {
-      Thread doorman =
+      Thread acceptor =
           new Thread(
               () -> {
                 while (!serverSocket.isClosed()) {
-                  try (Socket guest = serverSocket.accept()) {
+                  try (Socket connection = serverSocket.accept()) {
                     connectionAttempts.incrementAndGet();
                   } catch (IOException e) {
                     return; // the test has ended
                   }
                 }
               });
-      doorman.setDaemon(true);
-      doorman.start();
+      acceptor.setDaemon(true);
+      acceptor.start();
       String address = "127.0.0.1:" + serverSocket.getLocalPort();
       long startNs = System.nanoTime();
       try (WatchedMember member = member("closed", address, Map.of())) {
         String line = member.awaitLinkError(0);
-        assertTrue(line.startsWith("brokers [" + address + "] are not responding; check "), line);
+        assertTrue(line.startsWith("brokers '" + address + "' are not responding; check "), line);
         Thread.sleep(2_000); // Leave time to count the connection attempts.
       }
       double seconds = (System.nanoTime() - startNs) / 1e9;

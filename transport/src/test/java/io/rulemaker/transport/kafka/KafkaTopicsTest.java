@@ -36,7 +36,7 @@ class KafkaTopicsTest {
   private static LocalBroker broker;
 
   @BeforeAll
-  static void begin() throws Exception {
+  static void setUp() throws Exception {
     broker = SharedBroker.get();
   }
 
@@ -49,11 +49,11 @@ class KafkaTopicsTest {
     return Admin.create(Map.of("bootstrap.servers", broker.address()));
   }
 
-  private static String refusal(KafkaSettings settings) {
-    return refusal(RetriableBrokerException.class, settings);
+  private static String error(KafkaSettings settings) {
+    return error(RetriableBrokerException.class, settings);
   }
 
-  private static String refusal(Class<? extends Exception> kind, KafkaSettings settings) {
+  private static String error(Class<? extends Exception> kind, KafkaSettings settings) {
     String text =
         assertThrows(kind, () -> new KafkaTopics(settings, TIMEOUT_MS).ensureTopics()).getMessage();
     assertEquals(1, text.lines().count());
@@ -95,26 +95,26 @@ class KafkaTopicsTest {
     String cluster = "wrong-" + topic;
     KafkaSettings settings = settings(cluster, 1);
     new KafkaTopics(settings, TIMEOUT_MS).ensureTopics();
-    String whole = "rulemaker." + cluster + "." + topic;
-    alter(whole, name, wrong);
+    String fullName = "rulemaker." + cluster + "." + topic;
+    alter(fullName, name, wrong);
     assertEquals(
-        "topic ["
-            + whole
-            + "] has ["
+        "topic '"
+            + fullName
+            + "' has '"
             + name
             + "="
             + wrong
-            + "], but must have ["
+            + "', but must have '"
             + right
-            + "]; run: kafka-configs.sh --bootstrap-server "
+            + "'; run: kafka-configs.sh --bootstrap-server "
             + broker.address()
             + " --alter --entity-type topics --entity-name "
-            + whole
+            + fullName
             + " --add-config "
             + name
             + "="
             + right,
-        refusal(settings));
+        error(settings));
   }
 
   private static void alter(String topic, String name, String value) throws Exception {
@@ -141,20 +141,20 @@ class KafkaTopicsTest {
       }
       Thread.sleep(100);
     }
-    throw new AssertionError(name + " of " + topic + " is never " + value);
+    throw new AssertionError(name + " of " + topic + "  did not become  " + value);
   }
 
   @Test
   void recoversAutomaticallyOnceTopicIsFixed(@TempDir Path dir) throws Exception {
     Path key = dir.resolve("key");
     ClusterKey.generate(key);
-    new KafkaTopics(settings("mended", 1), TIMEOUT_MS).ensureTopics();
-    alter("rulemaker.mended.messages", "cleanup.policy", "compact");
+    new KafkaTopics(settings("repaired", 1), TIMEOUT_MS).ensureTopics();
+    alter("rulemaker.repaired.messages", "cleanup.policy", "compact");
     try (WatchedMember member =
-        new WatchedMember("a", "mended", broker.address(), Map.of(), key, 1)) {
-      member.await(0, line -> line.contains("cleanup.policy=compact"), "what is wrong");
+        new WatchedMember("a", "repaired", broker.address(), Map.of(), key, 1)) {
+      member.await(0, line -> line.contains("cleanup.policy=compact"), "the invalid setting");
       int mark = member.mark();
-      alter("rulemaker.mended.messages", "cleanup.policy", "delete");
+      alter("rulemaker.repaired.messages", "cleanup.policy", "delete");
       member.awaitView(mark);
     }
   }
@@ -171,19 +171,19 @@ class KafkaTopicsTest {
           List.of(
               "LOG Topics [rulemaker.copies.executors, rulemaker.copies.messages,"
                   + " rulemaker.copies.orders, rulemaker.copies.presence] have replication"
-                  + " factor [1], but node.yaml specifies [3]: losing a broker may stop the"
+                  + " factor 1, but node.yaml specifies 3: losing a broker may stop the"
                   + " cluster; add replicas with kafka-reassign-partitions.sh, or set"
-                  + " replication to [1]"),
+                  + " replication to 1"),
           member.since(0).stream().filter(line -> line.startsWith("LOG Topics")).toList());
     }
   }
 
   @Test
   void reportsMissingTransactionCoordinator(@TempDir Path dir) throws Exception {
-    BrokerSettings asInstalled =
+    BrokerSettings defaults =
         BrokerSettings.alone().with(Map.of("transaction.state.log.replication.factor", "3"));
     String jars = System.getProperty("java.class.path");
-    try (LocalBroker singleBroker = new LocalBroker(dir, jars, List.of(), asInstalled)) {
+    try (LocalBroker singleBroker = new LocalBroker(dir, jars, List.of(), defaults)) {
       singleBroker.awaitStart();
       KafkaSettings settings =
           new KafkaSettings(
@@ -194,10 +194,10 @@ class KafkaTopicsTest {
                   () -> new KafkaTopics(settings, 3_000).ensureTopics())
               .getMessage();
       assertEquals(
-          "brokers ["
+          "brokers '"
               + singleBroker.address()
-              + "] are reachable, but no transaction coordinator is available; check that"
-              + " topic [__transaction_state] has a leader, and that"
+              + "' are reachable, but no transaction coordinator is available; check that"
+              + " topic '__transaction_state' has a leader, and that"
               + " transaction.state.log.replication.factor does not exceed the number of"
               + " brokers",
           line);
@@ -211,15 +211,15 @@ class KafkaTopicsTest {
       admin.createTopics(List.of(new NewTopic(settings.presenceTopic(), 3, (short) 1))).all().get();
     }
     assertEquals(
-        "topic [rulemaker.third.presence] has [3] partitions, but must have [1]; stop"
+        "topic 'rulemaker.third.presence' has 3 partitions, but must have 1; stop"
             + " all members and delete the topic; it is recreated automatically",
-        refusal(settings));
+        error(settings));
   }
 
   @Test
   void reportsTooFewBrokersForReplicationFactor() {
-    String text = refusal(settings("fourth", 3));
-    assertTrue(text.contains("cannot provide replication factor [3]"), text);
+    String text = error(settings("fourth", 3));
+    assertTrue(text.contains("cannot provide replication factor 3"), text);
     assertTrue(text.endsWith("start more brokers, or lower replication in node.yaml"), text);
   }
 
@@ -228,7 +228,7 @@ class KafkaTopicsTest {
     KafkaSettings nowhere =
         new KafkaSettings("a", "x", "127.0.0.1:1", Map.of(), 1, Path.of("key"), 3_000, false);
     assertEquals(
-        "brokers [127.0.0.1:1] are unreachable (127.0.0.1:1: Connection refused);"
+        "brokers '127.0.0.1:1' are unreachable (127.0.0.1:1: Connection refused);"
             + " check bootstrap in node.yaml, that the brokers are running, and any firewalls",
         assertThrows(
                 RetriableBrokerException.class,
@@ -242,9 +242,9 @@ class KafkaTopicsTest {
         new KafkaSettings(
             "a", "x", "no-such-host.invalid:9092", Map.of(), 1, Path.of("k"), 3_000, false);
     assertEquals(
-        "brokers [no-such-host.invalid:9092] cannot be resolved; check bootstrap in"
+        "brokers 'no-such-host.invalid:9092' cannot be resolved; check bootstrap in"
             + " node.yaml, and name resolution",
-        refusal(unknown));
+        error(unknown));
     KafkaSettings wrong =
         new KafkaSettings(
             "a",
@@ -255,7 +255,7 @@ class KafkaTopicsTest {
             Path.of("k"),
             3_000,
             false);
-    String hopeless = refusal(LinkException.class, wrong);
-    assertTrue(hopeless.contains("TELEPATHY"), hopeless);
+    String fatal = error(LinkException.class, wrong);
+    assertTrue(fatal.contains("TELEPATHY"), fatal);
   }
 }

@@ -29,7 +29,7 @@ class PresencePollingTest {
   }
 
   private void read(long nowMs) {
-    polling.after(consumer.poll(Duration.ZERO), TimeUnit.MILLISECONDS.toNanos(nowMs));
+    polling.afterPoll(consumer.poll(Duration.ZERO), TimeUnit.MILLISECONDS.toNanos(nowMs));
   }
 
   private void write(TopicPartition to) {
@@ -45,11 +45,11 @@ class PresencePollingTest {
     read(100);
     assertEquals(Set.of(PRESENCE), consumer.paused());
     read(100 + INTERVAL_MS - 1);
-    assertEquals(Set.of(PRESENCE), consumer.paused(), "it is not time yet");
+    assertEquals(Set.of(PRESENCE), consumer.paused(), "the interval has not elapsed");
     read(100 + INTERVAL_MS);
     assertEquals(Set.of(), consumer.paused());
     read(100 + 2 * INTERVAL_MS);
-    assertEquals(Set.of(), consumer.paused(), "silence is listened to");
+    assertEquals(Set.of(), consumer.paused(), "reading continues until a heartbeat arrives");
     write(PRESENCE);
     read(100 + 2 * INTERVAL_MS + 1);
     assertEquals(Set.of(PRESENCE), consumer.paused());

@@ -9,100 +9,101 @@ import org.junit.jupiter.api.Test;
 class PresenceTrackerTest {
   private final PresenceTracker presenceTracker = new PresenceTracker(1_000);
 
-  private static Presence joins(String node) {
+  private static Presence join(String node) {
     return new Presence(node, node + "1", -1, false, false, 0);
   }
 
-  private static Presence beats(String node, long rank) {
+  private static Presence heartbeat(String node, long rank) {
     return new Presence(node, node + "1", rank, false, false, 0);
   }
 
   @Test
   void listsMembersInJoinOrder() {
-    presenceTracker.recordPresence(
-        beats("b", 12), 40, 0); // b joined before this member started reading.
-    presenceTracker.recordPresence(joins("a"), 41, 100);
-    presenceTracker.recordPresence(beats("c", 7), 42, 200);
+    // b joined before this member started reading.
+    presenceTracker.recordPresence(heartbeat("b", 12), 40, 0);
+    presenceTracker.recordPresence(join("a"), 41, 100);
+    presenceTracker.recordPresence(heartbeat("c", 7), 42, 200);
     assertEquals(List.of("c", "b", "a"), presenceTracker.members());
   }
 
   @Test
-  void dropsMemberSilentForTimeoutByBrokerClock() {
-    presenceTracker.recordPresence(joins("a"), 1, 10);
-    presenceTracker.recordPresence(joins("b"), 2, 500);
-    presenceTracker.recordPresence(beats("b", 2), 3, 1_000);
+  void dropsMemberAfterTimeoutMeasuredByBrokerClock() {
+    presenceTracker.recordPresence(join("a"), 1, 10);
+    presenceTracker.recordPresence(join("b"), 2, 500);
+    presenceTracker.recordPresence(heartbeat("b", 2), 3, 1_000);
     assertEquals(List.of("a", "b"), presenceTracker.members());
-    presenceTracker.recordPresence(beats("b", 2), 4, 1_010);
+    presenceTracker.recordPresence(heartbeat("b", 2), 4, 1_010);
     assertEquals(List.of("b"), presenceTracker.members());
   }
 
   @Test
-  void appliesLongerTimeoutOnlyToNodesStillPresent() {
-    presenceTracker.recordPresence(joins("a"), 1, 10);
-    presenceTracker.recordPresence(joins("b"), 2, 500);
-    presenceTracker.recordPresence(joins("c"), 3, 1_000);
-    presenceTracker.recordPresence(beats("c", 3), 4, 1_400);
+  void raisingTimeoutDoesNotReviveFailedNode() {
+    presenceTracker.recordPresence(join("a"), 1, 10);
+    presenceTracker.recordPresence(join("b"), 2, 500);
+    presenceTracker.recordPresence(join("c"), 3, 1_000);
+    presenceTracker.recordPresence(heartbeat("c", 3), 4, 1_400);
 
     presenceTracker.setFailureTimeoutMs(10_000);
-    presenceTracker.recordPresence(beats("c", 3), 5, 5_000);
+    presenceTracker.recordPresence(heartbeat("c", 3), 5, 5_000);
 
     assertEquals(List.of("b", "c"), presenceTracker.members());
   }
 
   @Test
   void doesNotCountBrokerOutageAsSilence() {
-    presenceTracker.recordPresence(joins("a"), 1, 10);
-    presenceTracker.recordPresence(joins("b"), 2, 400);
-    presenceTracker.recordPresence(beats("b", 2), 3, 60_000); // The brokers were down for a minute.
+    presenceTracker.recordPresence(join("a"), 1, 10);
+    presenceTracker.recordPresence(join("b"), 2, 400);
+    presenceTracker.recordPresence(
+        heartbeat("b", 2), 3, 60_000); // The brokers were down for a minute.
     assertEquals(List.of("a", "b"), presenceTracker.members());
     // One member reconnects to the brokers sooner than the other.
-    presenceTracker.recordPresence(beats("b", 2), 4, 60_400);
-    presenceTracker.recordPresence(beats("b", 2), 5, 60_800);
+    presenceTracker.recordPresence(heartbeat("b", 2), 4, 60_400);
+    presenceTracker.recordPresence(heartbeat("b", 2), 5, 60_800);
     assertEquals(List.of("a", "b"), presenceTracker.members());
-    presenceTracker.recordPresence(beats("b", 2), 6, 61_200);
-    presenceTracker.recordPresence(beats("b", 2), 7, 61_300);
+    presenceTracker.recordPresence(heartbeat("b", 2), 6, 61_200);
+    presenceTracker.recordPresence(heartbeat("b", 2), 7, 61_300);
     assertEquals(List.of("a", "b"), presenceTracker.members());
     // Counted silence of a: 390 ms before the outage, plus 700 ms after the grace period that
     // follows it.
-    presenceTracker.recordPresence(beats("b", 2), 8, 61_500);
+    presenceTracker.recordPresence(heartbeat("b", 2), 8, 61_500);
     assertEquals(List.of("b"), presenceTracker.members());
   }
 
   @Test
   void keepsMemberThatReconnectsLaterThanOthers() {
-    presenceTracker.recordPresence(joins("a"), 1, 10);
-    presenceTracker.recordPresence(joins("b"), 2, 10);
-    presenceTracker.recordPresence(beats("b", 2), 3, 60_000);
-    presenceTracker.recordPresence(beats("b", 2), 4, 60_400);
-    presenceTracker.recordPresence(beats("b", 2), 5, 60_800);
-    presenceTracker.recordPresence(beats("a", 1), 6, 60_990);
-    presenceTracker.recordPresence(beats("b", 2), 7, 61_200);
+    presenceTracker.recordPresence(join("a"), 1, 10);
+    presenceTracker.recordPresence(join("b"), 2, 10);
+    presenceTracker.recordPresence(heartbeat("b", 2), 3, 60_000);
+    presenceTracker.recordPresence(heartbeat("b", 2), 4, 60_400);
+    presenceTracker.recordPresence(heartbeat("b", 2), 5, 60_800);
+    presenceTracker.recordPresence(heartbeat("a", 1), 6, 60_990);
+    presenceTracker.recordPresence(heartbeat("b", 2), 7, 61_200);
     assertEquals(List.of("a", "b"), presenceTracker.members());
   }
 
   @Test
   void ranksRejoinedMemberLastDespiteInFlightHeartbeat() {
-    presenceTracker.recordPresence(joins("a"), 1, 0);
-    presenceTracker.recordPresence(joins("b"), 2, 0);
-    presenceTracker.recordPresence(joins("a"), 3, 10);
-    presenceTracker.recordPresence(beats("a", 1), 4, 20);
+    presenceTracker.recordPresence(join("a"), 1, 0);
+    presenceTracker.recordPresence(join("b"), 2, 0);
+    presenceTracker.recordPresence(join("a"), 3, 10);
+    presenceTracker.recordPresence(heartbeat("a", 1), 4, 20);
     assertEquals(List.of("b", "a"), presenceTracker.members());
   }
 
   @Test
   void requiresRejoinAfterMemberIsConsideredFailed() {
-    presenceTracker.recordPresence(joins("a"), 1, 10);
-    presenceTracker.recordPresence(joins("b"), 2, 500);
-    presenceTracker.recordPresence(beats("b", 2), 3, 800);
-    presenceTracker.recordPresence(beats("a", 1), 4, 1_010);
+    presenceTracker.recordPresence(join("a"), 1, 10);
+    presenceTracker.recordPresence(join("b"), 2, 500);
+    presenceTracker.recordPresence(heartbeat("b", 2), 3, 800);
+    presenceTracker.recordPresence(heartbeat("a", 1), 4, 1_010);
     assertEquals(List.of("b"), presenceTracker.members());
-    presenceTracker.recordPresence(joins("a"), 5, 1_100);
+    presenceTracker.recordPresence(join("a"), 5, 1_100);
     assertEquals(List.of("b", "a"), presenceTracker.members());
   }
 
   @Test
   void removesMemberOnlyOnLeaveOfCurrentInstance() {
-    presenceTracker.recordPresence(joins("a"), 1, 0);
+    presenceTracker.recordPresence(join("a"), 1, 0);
     presenceTracker.recordPresence(new Presence("a", "a0", 0, true, false, 0), 2, 0);
     assertEquals(List.of("a"), presenceTracker.members());
     presenceTracker.recordPresence(new Presence("a", "a1", 1, true, false, 0), 3, 0);

@@ -59,7 +59,7 @@ final class SecureBroker {
   private SecureBroker(Path dir) throws IOException, InterruptedException {
     this.dir = dir;
     keys("broker");
-    keys("stranger");
+    keys("untrusted");
     int[] ports = FreePorts.some(4);
     BrokerSettings alone = BrokerSettings.alone("127.0.0.1", ports[0], ports[1]);
     plain = alone.address();
@@ -144,7 +144,7 @@ final class SecureBroker {
 
   /**
    * Returns the settings of a TLS client that trusts the named certificate: {@code broker} or
-   * {@code stranger}.
+   * {@code untrusted}.
    */
   Map<String, String> trusting(String name) {
     return Map.of(

@@ -36,7 +36,7 @@ public final class SharedBroker {
         Files.delete(each);
       }
     } catch (IOException e) {
-      System.err.println("cannot remove [" + dir + "]: " + e);
+      System.err.println("cannot remove '" + dir + "': " + e);
     }
   }
 }

@@ -53,13 +53,13 @@ class ThreeBrokersTest {
   }
 
   /** Starts a member after {@code senior} has joined, so that it ranks second. */
-  private WatchedMember afterwards(WatchedMember senior, String name, Path key) throws Exception {
-    senior.await(0, line -> line.startsWith("VIEW"), "itself");
+  private WatchedMember joinAfter(WatchedMember senior, String name, Path key) throws Exception {
+    senior.await(0, line -> line.startsWith("VIEW"), "its first view");
     return member(name, key);
   }
 
   @AfterEach
-  void end() {
+  void tearDown() {
     brokers.forEach(LocalBroker::close);
   }
 
@@ -85,24 +85,24 @@ class ThreeBrokersTest {
   }
 
   @Test
-  void toleratesOneBrokerFailureAndWaitsOutTwo() throws Exception {
+  void toleratesOneBrokerFailureAndRecoversFromTwo() throws Exception {
     start();
     Path key = directory.resolve("key");
     ClusterKey.generate(key);
     try (WatchedMember a = member("a", key);
-        WatchedMember b = afterwards(a, "b", key)) {
-      a.await(0, "VIEW [a, b]"::equals, "both");
-      b.await(0, "VIEW [a, b]"::equals, "both");
-      act(a, "first");
+        WatchedMember b = joinAfter(a, "b", key)) {
+      a.await(0, "VIEW [a, b]"::equals, "a view of both members");
+      b.await(0, "VIEW [a, b]"::equals, "a view of both members");
+      confirmAction(a, "first");
 
       int markA = a.mark();
       int markB = b.mark();
       LocalBroker lost = leaderOf("rulemaker.three.presence");
       lost.close();
       message(a, b, markB, "without one broker");
-      act(a, "second");
-      awaitTogether(a);
-      awaitTogether(b);
+      confirmAction(a, "second");
+      awaitFullView(a);
+      awaitFullView(b);
       assertNoMemberReportedLost(a.since(markA));
 
       markA = a.mark();
@@ -110,26 +110,23 @@ class ThreeBrokersTest {
       a.channel().lead(true);
       LocalBroker next = leaderOf("rulemaker.three.presence");
       next.close();
-      a.await(markA, "CUT OFF [a]"::equals, "that it is cut off");
-      b.await(markB, "CUT OFF [b]"::equals, "that it is cut off");
-      a.await(markA, line -> line.endsWith(" ms. Reconnecting"), "what it waits for");
-      a.channel()
-          .confirm(
-              () ->
-                  a.handleIncoming(
-                      "DID late")); // This action will have expired when the brokers return.
+      a.await(markA, "ISOLATED [a]"::equals, "its isolation");
+      b.await(markB, "ISOLATED [b]"::equals, "its isolation");
+      a.await(markA, line -> line.endsWith(" ms. Reconnecting"), "the reconnection message");
+      // This action will have expired when the brokers return.
+      a.channel().confirm(() -> a.addLine("DID late"));
 
       markA = a.mark();
       markB = b.mark();
       next.begin();
       next.awaitStart();
-      a.await(markA, "VIEW [a, b]"::equals, "both, as senior as before");
-      b.await(markB, "VIEW [a, b]"::equals, "both, as senior as before");
+      a.await(markA, "VIEW [a, b]"::equals, "a view in the original order");
+      b.await(markB, "VIEW [a, b]"::equals, "a view in the original order");
       assertNoMemberReportedLost(a.since(markA));
-      a.channel()
-          .lead(false); // The member lost its leadership because its writes were not confirmed.
+      // The member lost its leadership because its writes were not confirmed.
+      a.channel().lead(false);
       message(a, b, markB, "two of three again");
-      act(a, "third");
+      confirmAction(a, "third");
       assertEquals(
           List.of("DID first", "DID second", "DID third"),
           a.since(0).stream().filter(line -> line.startsWith("DID")).toList());
@@ -140,17 +137,17 @@ class ThreeBrokersTest {
    * Waits until the members see each other again; they may be isolated until another broker takes
    * over.
    */
-  private static void awaitTogether(WatchedMember member) throws InterruptedException {
-    for (int i = 0; i < 600 && !isTogether(member); i++) {
+  private static void awaitFullView(WatchedMember member) throws InterruptedException {
+    for (int i = 0; i < 600 && !hasFullView(member); i++) {
       Thread.sleep(100);
     }
-    assertTrue(isTogether(member), member.since(0)::toString);
+    assertTrue(hasFullView(member), member.since(0)::toString);
   }
 
-  private static boolean isTogether(WatchedMember member) {
+  private static boolean hasFullView(WatchedMember member) {
     List<String> views =
         member.since(0).stream()
-            .filter(line -> line.startsWith("VIEW") || line.startsWith("CUT OFF"))
+            .filter(line -> line.startsWith("VIEW") || line.startsWith("ISOLATED"))
             .toList();
     return !views.isEmpty() && views.get(views.size() - 1).equals("VIEW [a, b]");
   }
@@ -175,21 +172,21 @@ class ThreeBrokersTest {
   }
 
   /** Briefly takes the leadership and runs an action that requires confirmed leadership. */
-  private static void act(WatchedMember member, String what) throws Exception {
+  private static void confirmAction(WatchedMember member, String what) throws Exception {
     for (int i = 0; i < 100; i++) {
       int mark = member.mark();
       member.channel().lead(true);
-      member.channel().confirm(() -> member.handleIncoming("DID " + what));
-      String end =
+      member.channel().confirm(() -> member.addLine("DID " + what));
+      String tearDown =
           member.await(
               mark,
               line -> line.equals("DID " + what) || line.startsWith("OUTRANKED"),
-              "whether it leads");
+              "the confirmation or rejection of its action");
       member.channel().lead(false);
-      if (end.startsWith("DID")) {
+      if (tearDown.startsWith("DID")) {
         return;
       }
     }
-    throw new AssertionError("it never leads");
+    throw new AssertionError("the member never became the leader");
   }
 }

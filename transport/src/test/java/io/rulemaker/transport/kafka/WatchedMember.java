@@ -32,44 +32,49 @@ final class WatchedMember implements AutoCloseable {
   private final Logger library = (Logger) LoggerFactory.getLogger(REFUSED_CLIENT);
   private final Level before = logger.getLevel();
   private final List<String> output = new ArrayList<>();
-  private final AppenderBase<ILoggingEvent> ear =
+  private final AppenderBase<ILoggingEvent> appender =
       new AppenderBase<>() {
         @Override
         protected void append(ILoggingEvent event) {
           boolean ours = event.getLoggerName().startsWith(PACKAGE);
-          handleIncoming((ours ? "LOG " : "REFUSED ") + event.getFormattedMessage());
+          addLine((ours ? "LOG " : "REFUSED ") + event.getFormattedMessage());
         }
       };
   private final KafkaChannel channel;
 
   WatchedMember(
-      String node, String cluster, String brokers, Map<String, String> client, Path key, int copies)
+      String node,
+      String cluster,
+      String brokers,
+      Map<String, String> client,
+      Path key,
+      int replication)
       throws LinkException {
     this(
         new KafkaSettings(
-            node, cluster, brokers, client, copies, key, DEFAULT_FAILURE_TIMEOUT_MS, false));
+            node, cluster, brokers, client, replication, key, DEFAULT_FAILURE_TIMEOUT_MS, false));
   }
 
   /** Starts a member or an executor with the given settings. */
   WatchedMember(KafkaSettings settings) throws LinkException {
     logger.setLevel(Level.INFO);
-    ear.start();
+    appender.start();
     for (Logger each : List.of(logger, library)) {
       each.setAdditive(false);
-      each.addAppender(ear);
+      each.addAppender(appender);
     }
     channel = new KafkaChannel(settings);
     try {
-      channel.open(arrival -> handleIncoming(text(arrival)));
+      channel.open(arrival -> addLine(text(arrival)));
     } catch (LinkException e) {
-      unhook();
+      detachAppender();
       throw e;
     }
   }
 
   private static String text(Arrival arrival) {
     if (arrival instanceof Arrival.View view) {
-      return (view.view().cutOff() ? "CUT OFF " : "VIEW ") + view.view().members();
+      return (view.view().cutOff() ? "ISOLATED " : "VIEW ") + view.view().members();
     }
     return arrival instanceof Arrival.Outranked outranked
         ? "OUTRANKED " + outranked.why()
@@ -79,7 +84,7 @@ final class WatchedMember implements AutoCloseable {
   }
 
   /** Records an event. */
-  void handleIncoming(String line) {
+  void addLine(String line) {
     synchronized (output) {
       output.add(line);
       output.notifyAll();
@@ -103,17 +108,17 @@ final class WatchedMember implements AutoCloseable {
   }
 
   /** Waits for the first matching line after a mark and returns it. */
-  String await(int mark, Predicate<String> fits, String what) throws InterruptedException {
+  String await(int mark, Predicate<String> condition, String what) throws InterruptedException {
     long deadline = System.nanoTime() + TIMEOUT_MS * 1_000_000;
     synchronized (output) {
       for (int next = mark; ; next++) {
         while (next >= output.size()) {
           if (System.nanoTime() > deadline) {
-            fail("never said: " + what + "; but " + output);
+            fail("Timed out waiting for " + what + "; output: " + output);
           }
           output.wait(1_000);
         }
-        if (fits.test(output.get(next))) {
+        if (condition.test(output.get(next))) {
           return output.get(next);
         }
       }
@@ -126,13 +131,13 @@ final class WatchedMember implements AutoCloseable {
 
   /** Waits for the log line that reports a broker problem and returns it. */
   String awaitLinkError(int mark) throws InterruptedException {
-    String line = await(mark, text -> text.startsWith("LOG brokers"), "what is wrong");
+    String line = await(mark, text -> text.startsWith("LOG brokers"), "a broker error");
     return line.substring("LOG ".length());
   }
 
-  private void unhook() {
+  private void detachAppender() {
     for (Logger each : List.of(logger, library)) {
-      each.detachAppender(ear);
+      each.detachAppender(appender);
       each.setAdditive(true);
     }
     logger.setLevel(before);
@@ -141,6 +146,6 @@ final class WatchedMember implements AutoCloseable {
   @Override
   public void close() {
     channel.close();
-    unhook();
+    detachAppender();
   }
 }

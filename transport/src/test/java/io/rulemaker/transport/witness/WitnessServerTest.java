@@ -61,7 +61,7 @@ class WitnessServerTest {
   }
 
   @AfterEach
-  void end() throws Exception {
+  void tearDown() throws Exception {
     server.close();
   }
 
@@ -76,12 +76,12 @@ class WitnessServerTest {
       this.link = new WitnessLink(keys.resolve(cluster), node, 2_000, answers::add);
     }
 
-    WitnessVoteResponse ask(long epoch) throws InterruptedException {
-      ConfigurationVersion order = new ConfigurationVersion(0, 0, 1, 0);
+    WitnessVoteResponse ask(long term) throws InterruptedException {
+      ConfigurationVersion version = new ConfigurationVersion(0, 0, 1, 0);
       WitnessVoteResponse answer = null;
-      while (answer
-          == null) { // Retry, because a request that cannot be sent immediately is dropped.
-        link.ask(address, new WitnessVoteRequest(node, epoch, LEASE_MS, order, null, epoch));
+      // Retry, because a request that cannot be sent immediately is dropped.
+      while (answer == null) {
+        link.ask(address, new WitnessVoteRequest(node, term, LEASE_MS, version, null, term));
         answer = answers.poll(700, TimeUnit.MILLISECONDS);
       }
       return answer;
@@ -115,7 +115,7 @@ class WitnessServerTest {
       server.close();
       start("own", port);
       WitnessVoteResponse after = b.ask(129);
-      assertEquals(Refusal.HELD, after.refusal(), "a may still count on it");
+      assertEquals(Refusal.HELD, after.refusal(), "the lease of a may still be valid");
       assertEquals(given.witness(), after.witness());
       assertTrue(a.link.state().up());
     }
@@ -127,8 +127,8 @@ class WitnessServerTest {
       assertNull(a.ask(64).refusal());
       Path files = directory.resolve("b");
       Files.move(files, directory.resolve("gone"));
-      ConfigurationVersion order = new ConfigurationVersion(0, 0, 1, 0);
-      a.link.ask(address, new WitnessVoteRequest("a", 128, LEASE_MS, order, null, 128));
+      ConfigurationVersion version = new ConfigurationVersion(0, 0, 1, 0);
+      a.link.ask(address, new WitnessVoteRequest("a", 128, LEASE_MS, version, null, 128));
       assertNull(a.answers.poll(1, TimeUnit.SECONDS));
     }
   }
@@ -141,7 +141,7 @@ class WitnessServerTest {
     start("two", port);
     assertNotEquals(before, address);
     try (VoteClient a = new VoteClient("one", "a")) {
-      a.link.keep(before);
+      a.link.keepAlive(before);
       until(() -> a.link.state() != null);
       assertFalse(a.link.state().up());
       assertTrue(a.link.state().obstacle().contains("witness add"), a.link.state().obstacle());

@@ -139,11 +139,11 @@ final class Invitation implements AutoCloseable {
   }
 
   private void admit(Socket raw) {
-    HandshakeLimiter.Place place = handshakes.take(raw);
+    HandshakeLimiter.Slot place = handshakes.acquire(raw);
     DaemonThread.begin(() -> answer(raw, place), "invitation");
   }
 
-  private void answer(Socket raw, HandshakeLimiter.Place place) {
+  private void answer(Socket raw, HandshakeLimiter.Slot place) {
     Offer offer;
     try (place;
         SSLSocket socket =

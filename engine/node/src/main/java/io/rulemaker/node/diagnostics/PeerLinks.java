@@ -29,9 +29,9 @@ public final class PeerLinks {
   public void maintainWitnessConnection() {
     String address = current.witness();
     if (address == null) {
-      witness.forget();
+      witness.clearState();
     } else {
-      witness.keep(address);
+      witness.keepAlive(address);
     }
   }
 

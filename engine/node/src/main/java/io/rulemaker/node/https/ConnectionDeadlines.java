@@ -52,7 +52,7 @@ final class ConnectionDeadlines extends Handler.Wrapper implements SelectorManag
   @Override
   public void onAccepting(SelectableChannel channel) {
     InetAddress client = ((SocketChannel) channel).socket().getInetAddress();
-    cancellations.put(channel, handshakes.take(client, () -> abort(channel))::close);
+    cancellations.put(channel, handshakes.acquire(client, () -> abort(channel))::close);
   }
 
   @Override

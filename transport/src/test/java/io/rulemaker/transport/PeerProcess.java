@@ -17,11 +17,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** A member that runs in its own process; see {@link PeerMain}. */
-final class PeerScheduler implements AutoCloseable {
+final class PeerProcess implements AutoCloseable {
   private static final long TIMEOUT_MS = 120_000;
 
   /** The number of output lines shown when a member does not behave as expected. */
-  private static final int SHOWN = 50;
+  private static final int MAX_LINES_IN_ERROR = 50;
 
   /** Matches a line of a member's output: timestamp and text. */
   private static final Pattern OUTPUT_LINE = Pattern.compile("(\\d+) (.*)");
@@ -39,7 +39,7 @@ final class PeerScheduler implements AutoCloseable {
   private final List<Line> lines = new ArrayList<>();
   private boolean ended;
 
-  PeerScheduler(String name, String bus, int lossDetectionMs, Map<String, String> members)
+  PeerProcess(String name, String bus, int lossDetectionMs, Map<String, String> members)
       throws IOException {
     this.name = name;
     List<String> command =
@@ -65,7 +65,7 @@ final class PeerScheduler implements AutoCloseable {
       for (String line = out.readLine(); line != null; line = out.readLine()) {
         Matcher matcher = OUTPUT_LINE.matcher(line);
         if (!matcher.matches()) {
-          System.err.println(name + ": " + line); // output of a library
+          System.err.println(name + ": " + line); // logged by a library
           continue;
         }
         synchronized (lines) {
@@ -101,25 +101,25 @@ final class PeerScheduler implements AutoCloseable {
    *
    * @param what a description of the expected line, for the error message
    */
-  Line await(int mark, Predicate<String> fits, String what) throws InterruptedException {
+  Line await(int mark, Predicate<String> condition, String what) throws InterruptedException {
     long deadline = System.currentTimeMillis() + TIMEOUT_MS;
     synchronized (lines) {
       int next = mark;
       while (true) {
         for (; next < lines.size(); next++) {
-          if (fits.test(lines.get(next).text())) {
+          if (condition.test(lines.get(next).text())) {
             return lines.get(next);
           }
         }
         long left = deadline - System.currentTimeMillis();
-        assertTrue(left > 0 && !ended, () -> name + " never saw " + what + ": " + end());
+        assertTrue(left > 0 && !ended, () -> name + " never saw " + what + ": " + lastLines());
         lines.wait(left);
       }
     }
   }
 
-  private List<Line> end() {
-    return lines.subList(Math.max(0, lines.size() - SHOWN), lines.size());
+  private List<Line> lastLines() {
+    return lines.subList(Math.max(0, lines.size() - MAX_LINES_IN_ERROR), lines.size());
   }
 
   /** Waits for a view of exactly these members, in any order. */
