@@ -58,7 +58,7 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
-    <!-- Draws the console in the browser; unpacked among our resources, below. -->
+    <!-- Renders the console in the browser. Unpacked into the resources below. -->
     <dependency>
       <groupId>org.webjars.npm</groupId>
       <artifactId>preact</artifactId>

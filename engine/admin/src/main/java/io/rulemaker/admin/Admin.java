@@ -54,6 +54,11 @@ public final class Admin {
     return new ClusterQueries(connection);
   }
 
+  /** Returns the queries that evaluate the current state with the given policies. */
+  public SchedulerQueries scheduler(PolicySet policies) {
+    return new SchedulerQueries(connection, caller, policies);
+  }
+
   /** Returns the queries for the configuration. */
   public ConfigurationQueries configuration() {
     caller.requireOperator();

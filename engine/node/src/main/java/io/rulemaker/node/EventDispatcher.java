@@ -10,23 +10,19 @@ import io.rulemaker.node.integration.Integrations;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/**
- * Forwards events and incidents to integrations. On the leader, incidents also go to alert agents.
- *
- * @param leads whether this member is the leader
- */
-record EventDispatcher(Integrations integrations, AlertRunner alerts, BooleanSupplier leads)
+/** Forwards events and incidents to integrations and, on the leader, incidents to alert agents. */
+record EventDispatcher(Integrations integrations, AlertRunner alerts, BooleanSupplier isLeader)
     implements TimelineRecorder.Listener {
 
   @Override
-  public void happened(long epoch, long step, Recording line, List<TimelineEvent> newEvents) {
-    integrations.happened(epoch, step, line, newEvents);
+  public void onStep(long epoch, long step, Recording line, List<TimelineEvent> newEvents) {
+    integrations.onStep(epoch, step, line, newEvents);
   }
 
   @Override
-  public void ended(Incident incident) {
-    integrations.ended(incident);
-    if (leads.getAsBoolean()) {
+  public void onIncident(Incident incident) {
+    integrations.onIncident(incident);
+    if (isLeader.getAsBoolean()) {
       alerts.dispatch(AlertEvent.of(incident));
     }
   }

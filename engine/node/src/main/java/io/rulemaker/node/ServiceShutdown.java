@@ -30,8 +30,8 @@ final class ServiceShutdown {
 
   private final ServiceManager manager;
   private final NodeWatchdog watchdog;
-  private final AtomicBoolean ending = new AtomicBoolean();
-  private final CompletableFuture<Integer> end = new CompletableFuture<>();
+  private final AtomicBoolean started = new AtomicBoolean();
+  private final CompletableFuture<Integer> result = new CompletableFuture<>();
 
   ServiceShutdown(ServiceManager manager, NodeWatchdog watchdog) {
     this.manager = manager;
@@ -39,18 +39,19 @@ final class ServiceShutdown {
   }
 
   /**
-   * Requests that the cluster move this node's resources away, retrying until the request is
-   * accepted.
+   * Requests that the cluster move this node's resources away, and retries until it accepts.
    *
-   * @param late receives the reason if the resources do not stop in time and the node leaves anyway
+   * @param onTimeout receives the reason if the resources do not stop in time
    */
-  void handOver(String node, MemberLoop loop, NodeTimers timers, Consumer<String> late) {
+  void evacuate(String node, MemberLoop loop, NodeTimers timers, Consumer<String> onTimeout) {
     LOG.info("Shutdown requested; moving resources off this node first");
-    timers.after(ESCALATION_TIMEOUT_MS, () -> late.accept("its resources did not stop in time"));
-    ask(node, loop, timers, 1);
+    timers.after(
+        ESCALATION_TIMEOUT_MS, () -> onTimeout.accept("its resources did not stop in time"));
+    requestShutdown(node, loop, timers, 1);
   }
 
-  private static void ask(String node, MemberLoop loop, NodeTimers timers, int attempt) {
+  private static void requestShutdown(
+      String node, MemberLoop loop, NodeTimers timers, int attempt) {
     loop.ask(
         new Command.Happen(new Event.ShutdownRequested(node)),
         reply -> {
@@ -58,35 +59,30 @@ final class ServiceShutdown {
             if (attempt % REJECTIONS_PER_LOG_LINE == 1) {
               LOG.warn("Cannot leave the cluster yet, retrying: {}", refused.text());
             }
-            timers.after(REQUEST_RETRY_INTERVAL_MS, () -> ask(node, loop, timers, attempt + 1));
+            timers.after(
+                REQUEST_RETRY_INTERVAL_MS, () -> requestShutdown(node, loop, timers, attempt + 1));
           }
         });
   }
 
-  /**
-   * Closes all components on a separate thread. Does nothing if shutdown has already begun.
-   *
-   * @param parts the components, closed in this order
-   */
-  void begin(int exitCode, List<AutoCloseable> parts) {
-    if (!ending.compareAndSet(false, true)) {
+  /** Closes the components in order on a separate thread, unless shutdown has already begun. */
+  void begin(int exitCode, List<AutoCloseable> components) {
+    if (!started.compareAndSet(false, true)) {
       return;
     }
     manager.stopping();
-    Thread closing =
-        new Thread(
-            () -> {
-              parts.forEach(ServiceShutdown::close);
-              watchdog.stop(exitCode == ExitCodes.OK);
-              end.complete(exitCode);
-            },
-            "closing");
-    closing.start();
+    Runnable task =
+        () -> {
+          components.forEach(ServiceShutdown::close);
+          watchdog.stop(exitCode == ExitCodes.OK);
+          result.complete(exitCode);
+        };
+    new Thread(task, "shutdown").start();
   }
 
-  private static void close(AutoCloseable part) {
+  private static void close(AutoCloseable component) {
     try {
-      part.close();
+      component.close();
     } catch (Exception e) { // declared by AutoCloseable
       LOG.warn("Error during shutdown: {}", e.getMessage());
     }
@@ -94,6 +90,6 @@ final class ServiceShutdown {
 
   /** Waits until shutdown is complete and returns the exit code. */
   int await() {
-    return end.join();
+    return result.join();
   }
 }

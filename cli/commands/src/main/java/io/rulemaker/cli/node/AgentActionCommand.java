@@ -2,6 +2,7 @@ package io.rulemaker.cli.node;
 
 import io.rulemaker.admin.Admin;
 import io.rulemaker.admin.change.Caller;
+import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.agents.AgentExecutor;
 import io.rulemaker.agents.AgentSettings;
@@ -18,7 +19,6 @@ import io.rulemaker.node.config.NodeConfig;
 import io.rulemaker.node.config.NodeConfigReader;
 import io.rulemaker.node.runtime.NodeTimers;
 import io.rulemaker.node.tools.AgentTools;
-import io.rulemaker.node.tools.ResourceTool;
 import io.rulemaker.scheduler.config.OperationSettings;
 import io.rulemaker.scheduler.graph.ActionAttributes;
 import io.rulemaker.scheduler.model.Cluster;
@@ -90,8 +90,8 @@ public final class AgentActionCommand implements Callable<Integer> {
   public Integer call() throws CommandFailure {
     output.rejectXml();
     NodeConfig config = NodeConfigReader.read(file);
-    Cluster cluster = ResourceTool.observe(state(config));
-    if (!(ResourceTool.find(cluster, id) instanceof Primitive primitive)) {
+    Cluster cluster = Cibs.observe(state(config).cib());
+    if (!(cluster.named(id) instanceof Primitive primitive)) {
       throw new CommandFailure(
           ExitCodes.NO_SUCH_THING, "primitive resource [" + id + "] not found");
     }

@@ -1,7 +1,7 @@
 package io.rulemaker.cli.node;
 
+import io.rulemaker.admin.Admin;
 import io.rulemaker.admin.change.Caller;
-import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.live.LiveConnector;
@@ -10,13 +10,10 @@ import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
-import io.rulemaker.node.tools.AttributeChanges;
 import io.rulemaker.node.tools.ToolCall;
 import io.rulemaker.node.tools.ToolCommands;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import picocli.CommandLine.Parameters;
 
 /** Runs the tools that agents call, such as {@code crm_attribute}, for operators and scripts. */
@@ -40,40 +37,17 @@ public final class ToolCommand implements Callable<Integer> {
   @Override
   public Integer call() throws CommandFailure {
     ToolCall call = new ToolCall(words.get(0), "", words.subList(1, words.size()));
-    ToolCall.Result[] result = new ToolCall.Result[1];
+    ToolCall.Result result;
     try (LiveConnection live = source.open(new MemberOptions())) {
-      BiConsumer<Command, Consumer<Reply>> member =
-          (command, done) -> done.accept(ask(live, command));
       String node = live.ask(new Command.Query()) instanceof Reply.State state ? state.node() : "";
-      AttributeChanges changes =
-          new AttributeChanges(member, ToolCommand::later, Runnable::run, Caller.local());
-      new ToolCommands(node, changes, member, Runnable::run).perform(call, r -> result[0] = r);
+      result = new ToolCommands(node, new Admin(live, Caller.local()), Runnable::run).run(call);
     }
-    if (result[0].exitCode() != ExitCodes.OK) {
-      throw new CommandFailure(result[0].exitCode(), result[0].output());
+    if (result.exitCode() != ExitCodes.OK) {
+      throw new CommandFailure(result.exitCode(), result.output());
     }
-    if (!result[0].output().isEmpty()) {
-      console.line(result[0].output().stripTrailing());
+    if (!result.output().isEmpty()) {
+      console.line(result.output().stripTrailing());
     }
     return ExitCodes.OK;
-  }
-
-  private static Reply ask(LiveConnection live, Command command) {
-    try {
-      return live.ask(command);
-    } catch (AdminException e) {
-      return new Reply.Refused(Reply.Kind.INVALID, e.getMessage());
-    }
-  }
-
-  /** Implements a timer by sleeping on the calling thread, since this process has no other work. */
-  private static io.rulemaker.controller.port.TaskTimer.Timer later(long delayMs, Runnable task) {
-    try {
-      Thread.sleep(delayMs);
-      task.run();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-    return () -> {};
   }
 }

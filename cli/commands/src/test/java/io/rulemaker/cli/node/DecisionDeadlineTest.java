@@ -46,7 +46,7 @@ class DecisionDeadlineTest {
   }
 
   @AfterEach
-  void end() {
+  void tearDown() {
     decisions.close();
     timers.close();
   }
@@ -55,23 +55,23 @@ class DecisionDeadlineTest {
     decisions = new DecisionRunner(policies, timeoutMs, timers, answers::add);
   }
 
-  private MemberInput answer(long question, String policies) throws InterruptedException {
-    decisions.begin(new MemberOutput.Decide(question, snapshot, policies));
+  private MemberInput answer(long requestId, String policies) throws InterruptedException {
+    decisions.begin(new MemberOutput.Decide(requestId, snapshot, policies));
     return answers.take();
   }
 
-  private String refused(long question, String policies) throws InterruptedException {
-    DecisionFailed answer = assertInstanceOf(DecisionFailed.class, answer(question, policies));
-    assertEquals(question, answer.requestId());
+  private String failureReason(long requestId, String policies) throws InterruptedException {
+    DecisionFailed answer = assertInstanceOf(DecisionFailed.class, answer(requestId, policies));
+    assertEquals(requestId, answer.requestId());
     return answer.reason();
   }
 
-  private void decides(long question) throws InterruptedException {
-    assertEquals(question, assertInstanceOf(Decided.class, answer(question, null)).requestId());
+  private void assertDecides(long requestId) throws InterruptedException {
+    assertEquals(requestId, assertInstanceOf(Decided.class, answer(requestId, null)).requestId());
   }
 
   @Test
-  void reportsExceptionsAndErrorsAsUndecided() throws InterruptedException {
+  void reportsExceptionsAndErrorsAsFailedDecisions() throws InterruptedException {
     begin(
         LONG_MS,
         name -> {
@@ -85,11 +85,11 @@ class DecisionDeadlineTest {
             default -> throw new IllegalStateException("odd");
           }
         });
-    assertEquals("site.drl:7: rule 'r': 7.5G", refused(1, "rule"));
-    assertTrue(refused(2, "recursion").contains("StackOverflowError"));
-    assertTrue(refused(3, "class").contains("site/Gone"));
-    assertTrue(refused(4, "other").contains("odd"));
-    decides(5);
+    assertEquals("site.drl:7: rule 'r': 7.5G", failureReason(1, "rule"));
+    assertTrue(failureReason(2, "recursion").contains("StackOverflowError"));
+    assertTrue(failureReason(3, "class").contains("site/Gone"));
+    assertTrue(failureReason(4, "other").contains("odd"));
+    assertDecides(5);
   }
 
   @Test
@@ -107,11 +107,11 @@ class DecisionDeadlineTest {
           }
           return PolicySet.builtIn();
         });
-    assertTrue(refused(1, "hangs").startsWith("no decision within 1"));
+    assertTrue(failureReason(1, "hangs").startsWith("no decision within 1"));
     MemberInput next = answer(2, null);
     assertEquals(2, next instanceof Decided made ? made.requestId() : -1, next.toString());
     never.countDown();
-    assertEquals(null, answers.poll(300, TimeUnit.MILLISECONDS), "the result is not received");
+    assertEquals(null, answers.poll(300, TimeUnit.MILLISECONDS), "the late result is discarded");
   }
 
   @Test
@@ -130,6 +130,6 @@ class DecisionDeadlineTest {
           return PolicySet.builtIn();
         });
     decisions.begin(new MemberOutput.Decide(1, snapshot, "hangs"));
-    decides(2);
+    assertDecides(2);
   }
 }

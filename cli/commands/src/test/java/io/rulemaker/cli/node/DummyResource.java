@@ -18,29 +18,29 @@ import java.util.stream.Collectors;
  * A test resource for a cluster whose nodes are processes on one host. The agent cannot distinguish
  * the nodes, so each node has its own state file, which shows where the resource runs.
  *
- * @param folder the test directory, with one subdirectory per node
+ * @param directory the test directory, with one subdirectory per node
  * @param nodes the node names
  */
-record DummyResource(Path folder, Collection<String> nodes) {
+record DummyResource(Path directory, Collection<String> nodes) {
   static final Path AGENT = Path.of("/usr/lib/ocf/resource.d/heartbeat/Dummy");
 
   /** Returns the file that exists while the resource runs on a node. */
   Path stateFile(String node) {
-    return folder.resolve(node).resolve("dummy.state");
+    return directory.resolve(node).resolve("dummy.state");
   }
 
   /** Returns the nodes on which the resource runs. */
-  List<String> places() {
+  List<String> activeNodes() {
     return nodes.stream().filter(node -> Files.exists(stateFile(node))).toList();
   }
 
   /**
    * Adds the resource to the configuration and disables fencing.
    *
-   * @param asked the node to send the command to
+   * @param target the node to send the command to
    * @param constraints additional constraints, as XML
    */
-  void configure(TestNode asked, String constraints) throws Exception {
+  void configure(TestNode target, String constraints) throws Exception {
     String states =
         nodes.stream()
             .map(
@@ -61,13 +61,13 @@ record DummyResource(Path folder, Collection<String> nodes) {
         </resources><constraints>%s</constraints></configuration>
         """
             .formatted(states, constraints);
-    Reply.State state = asked.state();
+    Reply.State state = target.state();
     ConfigurationEdit edit = new ConfigurationEdit(state.cib());
     ConfigurationMerger.into(edit.result(), CibReader.parse(added, "test", "configuration"));
     edit.property("stonith-enabled", "false");
     CibVersion version = CibVersion.of(state.cib());
     Reply reply =
-        asked.ask(
+        target.ask(
             new Command.ChangeConfiguration(
                 version.adminEpoch() + "." + version.epoch(),
                 edit.result(),

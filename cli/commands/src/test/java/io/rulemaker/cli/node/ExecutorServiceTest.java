@@ -45,7 +45,7 @@ class ExecutorServiceTest {
 
   private LocalBroker broker;
 
-  private enum CarriedBy {
+  private enum BusType {
     JGROUPS,
     KAFKA
   }
@@ -56,8 +56,8 @@ class ExecutorServiceTest {
     assumeTrue("root".equals(System.getProperty("user.name")), "agents need root");
   }
 
-  private void bootstrap(CarriedBy bus) throws Exception {
-    boolean brokers = bus == CarriedBy.KAFKA;
+  private void bootstrap(BusType bus) throws Exception {
+    boolean brokers = bus == BusType.KAFKA;
     if (brokers) {
       String jars =
           System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
@@ -106,10 +106,10 @@ class ExecutorServiceTest {
   }
 
   @AfterEach
-  void end() throws InterruptedException {
+  void tearDown() throws InterruptedException {
     for (TestNode node : nodes.values()) {
       if (node.runs()) {
-        node.killHard();
+        node.kill();
       }
     }
     if (broker != null) {
@@ -118,13 +118,13 @@ class ExecutorServiceTest {
   }
 
   @Test
-  void executorsRunResourceThroughFailuresOverJGroups() throws Exception {
-    bootstrap(CarriedBy.JGROUPS);
-    TestNode host = runsOnAnExecutor();
-    TestNode member = leaderIsLost(host);
-    TestNode spare = hostIsLost(host);
-    returns(host, member);
-    leaves(spare, host);
+  void resourceOnExecutorSurvivesFailuresOverJGroups() throws Exception {
+    bootstrap(BusType.JGROUPS);
+    TestNode host = startResourceOnExecutor();
+    TestNode member = killLeader(host);
+    TestNode spare = killHost(host);
+    restartExecutor(host, member);
+    shutDownExecutor(spare, host);
   }
 
   /**
@@ -132,24 +132,24 @@ class ExecutorServiceTest {
    */
   @Test
   @Tag("long")
-  void executorsRunResourceThroughFailuresOverKafka() throws Exception {
-    bootstrap(CarriedBy.KAFKA);
-    TestNode host = runsOnAnExecutor();
-    TestNode spare = hostIsLostWhileALeaderIsFrozen(host);
-    TestNode member = leaderIsLost(spare);
-    returns(host, member);
+  void resourceOnExecutorSurvivesFailuresOverKafka() throws Exception {
+    bootstrap(BusType.KAFKA);
+    TestNode host = startResourceOnExecutor();
+    TestNode spare = killHostWhileLeaderIsFrozen(host);
+    TestNode member = killLeader(spare);
+    restartExecutor(host, member);
     simulateBrokerOutage(member);
-    leaves(spare, host);
+    shutDownExecutor(spare, host);
   }
 
   /** Starts the resource and returns the executor on which it runs. */
-  private TestNode runsOnAnExecutor() throws Exception {
+  private TestNode startResourceOnExecutor() throws Exception {
     TestNode v2 = nodes.get("v2");
     await("both executors are known", () -> isConfigured(v2, "x1") && isConfigured(v2, "x2"));
     dummy.configure(v2, CONSTRAINT);
     await("both executors are connected", () -> connected(v2, "x1") && connected(v2, "x2"));
-    await("the resource runs once", () -> dummy.places().size() == 1 && settled(v2));
-    TestNode host = nodes.get(dummy.places().get(0));
+    await("the resource runs on one node", () -> dummy.activeNodes().size() == 1 && settled(v2));
+    TestNode host = nodes.get(dummy.activeNodes().get(0));
     assertTrue(host.name.startsWith("x"), host.name);
     assertEquals(host.name, host.state().node(), "an executor answers clients");
     assertEquals(List.of("v1", "v2"), host.state().members().stream().sorted().toList());
@@ -160,31 +160,31 @@ class ExecutorServiceTest {
    * Kills the leader, verifies that the resource is not restarted, and returns the remaining
    * member.
    */
-  private TestNode leaderIsLost(TestNode host) throws Exception {
+  private TestNode killLeader(TestNode host) throws Exception {
     TestNode leader = nodes.get(host.state().leader());
     TestNode other = nodes.get(leader.name.equals("v1") ? "v2" : "v1");
     String startedBefore = starts(host);
-    leader.killHard();
-    await("the other member leads", () -> leads(other) && settled(other));
+    leader.kill();
+    await("the other member is the leader", () -> leads(other) && settled(other));
     for (TestNode executor : List.of(nodes.get("x1"), nodes.get("x2"))) {
       if (executor.runs()) {
-        await("it holds the connection", () -> connected(other, executor.name));
+        await("the new leader is connected to the executor", () -> connected(other, executor.name));
       }
     }
-    assertEquals(List.of(host.name), dummy.places());
-    assertEquals(startedBefore, starts(host), "a leader's loss restarts nothing");
+    assertEquals(List.of(host.name), dummy.activeNodes());
+    assertEquals(startedBefore, starts(host), "a leader failure restarts no resource");
     return other;
   }
 
   /** Kills the executor that runs the resource and returns the executor to which it fails over. */
-  private TestNode hostIsLost(TestNode host) throws Exception {
+  private TestNode killHost(TestNode host) throws Exception {
     TestNode spare = nodes.get(host.name.equals("x1") ? "x2" : "x1");
-    host.killHard();
-    Files.deleteIfExists(
-        dummy.stateFile(host.name)); // a real host failure would have stopped the resource
+    host.kill();
+    // A real host failure would have stopped the resource.
+    Files.deleteIfExists(dummy.stateFile(host.name));
     await(
-        "the resource runs with the other executor",
-        () -> dummy.places().equals(List.of(spare.name)));
+        "the resource runs on the other executor",
+        () -> dummy.activeNodes().equals(List.of(spare.name)));
     return spare;
   }
 
@@ -192,37 +192,39 @@ class ExecutorServiceTest {
    * Verifies that a leader resumed after a pause dispatches no actions for an executor that failed
    * in the meantime.
    */
-  private TestNode hostIsLostWhileALeaderIsFrozen(TestNode host) throws Exception {
+  private TestNode killHostWhileLeaderIsFrozen(TestNode host) throws Exception {
     TestNode frozen = nodes.get(host.state().leader());
     TestNode next = nodes.get(frozen.name.equals("v1") ? "v2" : "v1");
     frozen.signal("STOP");
-    await("the other member leads", () -> leads(next) && settled(next));
-    TestNode spare = hostIsLost(host);
-    await("all is done", () -> settled(next) && connected(next, spare.name));
+    await("the other member is the leader", () -> leads(next) && settled(next));
+    TestNode spare = killHost(host);
+    await("the cluster is idle", () -> settled(next) && connected(next, spare.name));
     long epoch = next.state().epoch();
     String started = starts(spare);
 
     frozen.signal("CONT");
-    await("it follows", () -> follows(frozen, next, epoch));
-    await("all is done", () -> settled(next) && connected(next, spare.name));
+    await("the resumed member is a follower", () -> follows(frozen, next, epoch));
+    await("the cluster is idle", () -> settled(next) && connected(next, spare.name));
     assertTrue(frozen.logged().contains("Stepped down as leader"), frozen::logged);
-    assertEquals(List.of(spare.name), dummy.places());
+    assertEquals(List.of(spare.name), dummy.activeNodes());
     assertEquals(started, starts(spare), "no resource was restarted");
     return spare;
   }
 
-  private void returns(TestNode executor, TestNode member) throws Exception {
+  private void restartExecutor(TestNode executor, TestNode member) throws Exception {
     executor.start();
-    await("it is back", () -> connected(member, executor.name) && settled(member));
-    assertEquals(1, dummy.places().size(), "it came back without starting anything twice");
+    await("the executor has rejoined", () -> connected(member, executor.name) && settled(member));
+    assertEquals(1, dummy.activeNodes().size(), "the resource runs on only one node");
   }
 
-  private void leaves(TestNode executor, TestNode heir) throws Exception {
-    assertEquals(List.of(executor.name), dummy.places());
-    executor.askToEnd();
+  private void shutDownExecutor(TestNode executor, TestNode successor) throws Exception {
+    assertEquals(List.of(executor.name), dummy.activeNodes());
+    executor.terminate();
     assertEquals(
-        0, executor.awaitShutdown(), () -> "a clean leave is a success\n" + executor.logged());
-    await("its resource moved", () -> dummy.places().equals(List.of(heir.name)));
+        0,
+        executor.awaitShutdown(),
+        () -> "a graceful shutdown exits with 0\n" + executor.logged());
+    await("its resource moved", () -> dummy.activeNodes().equals(List.of(successor.name)));
   }
 
   private static boolean follows(TestNode node, TestNode leader, long epoch) {
@@ -232,25 +234,25 @@ class ExecutorServiceTest {
 
   /** Verifies that during a broker outage resources keep running and no node is considered lost. */
   private void simulateBrokerOutage(TestNode member) throws Exception {
-    List<String> before = dummy.places();
+    List<String> before = dummy.activeNodes();
     String started = starts(nodes.get(before.get(0)));
     broker.close();
-    await("the member is cut off", () -> member.state() != null && !leads(member));
-    assertEquals(before, dummy.places(), "resources keep running without brokers");
+    await("the member is isolated", () -> member.state() != null && !leads(member));
+    assertEquals(before, dummy.activeNodes(), "resources keep running without brokers");
     broker.start();
-    await("the member leads again", () -> leads(member) && settled(member));
+    await("the member is the leader again", () -> leads(member) && settled(member));
     await("both are connected", () -> connected(member, "x1") && connected(member, "x2"));
-    assertEquals(before, dummy.places());
+    assertEquals(before, dummy.activeNodes());
     assertEquals(started, starts(nodes.get(before.get(0))), "no resource was restarted");
   }
 
   private void await(String what, BooleanSupplier condition) throws InterruptedException {
     long deadline = System.nanoTime() + TIMEOUT_MS * 1_000_000;
     while (!condition.getAsBoolean()) {
-      boolean hopeless = nodes.values().stream().noneMatch(TestNode::runs);
-      if (hopeless || System.nanoTime() > deadline) {
+      boolean allExited = nodes.values().stream().noneMatch(TestNode::runs);
+      if (allExited || System.nanoTime() > deadline) {
         fail(
-            "not reached: "
+            "Timed out waiting until "
                 + what
                 + "\n"
                 + nodes.values().stream()
@@ -272,8 +274,8 @@ class ExecutorServiceTest {
   }
 
   /** Returns whether an executor's connection resource is configured. */
-  private static boolean isConfigured(TestNode asked, String executor) {
-    Reply.State state = asked.state();
+  private static boolean isConfigured(TestNode member, String executor) {
+    Reply.State state = member.state();
     return state != null
         && state.settled()
         && state.cib().child("configuration").child("resources").children("primitive").stream()
@@ -281,8 +283,8 @@ class ExecutorServiceTest {
   }
 
   /** Returns whether the CIB shows an executor's connection resource started on a member. */
-  private static boolean connected(TestNode asked, String executor) {
-    Reply.State state = asked.state();
+  private static boolean connected(TestNode member, String executor) {
+    Reply.State state = member.state();
     if (state == null || !state.settled()) {
       return false;
     }

@@ -45,9 +45,9 @@ class FailingPolicyTest {
   }
 
   @AfterEach
-  void end() throws InterruptedException {
+  void tearDown() throws InterruptedException {
     if (node.runs()) {
-      node.killHard();
+      node.kill();
     }
   }
 
@@ -60,36 +60,38 @@ class FailingPolicyTest {
       }
       Thread.sleep(50);
     }
-    throw new AssertionError("not reached: " + what + "\n" + node.logged());
+    throw new AssertionError("Timed out waiting until " + what + "\n" + node.logged());
   }
 
-  private void happens(Event event) throws IOException {
+  private void inject(Event event) throws IOException {
     assertEquals(Reply.Done.class, node.ask(new Command.Happen(event)).getClass());
   }
 
   @Test
   void disablesFailingPolicyAndReportsOffendingValue() throws Exception {
-    String good = await("the policies decide", known -> known.good() != null).good();
-    happens(new Event.AttributeChanged("p1", "free-memory", "7.5G"));
-    PolicyRecord failed = await("they are set aside", known -> !known.setAside().isEmpty());
-    String why = failed.setAside(good).why();
+    String good = await("the policies are active", known -> known.good() != null).good();
+    inject(new Event.AttributeChanged("p1", "free-memory", "7.5G"));
+    PolicyRecord failed = await("the policies are disabled", known -> !known.setAside().isEmpty());
+    String reason = failed.setAside(good).why();
     String file = node.config().resolveSibling("policies").resolve("memory.drl").toString();
-    assertTrue(why.startsWith(file + ":7: rule 'prefer free memory'"), why);
-    assertTrue(why.contains("p1 free-memory=7.5G"), why);
-    assertTrue(node.logged().contains(why), node::logged);
+    assertTrue(reason.startsWith(file + ":7: rule 'prefer free memory'"), reason);
+    assertTrue(reason.contains("p1 free-memory=7.5G"), reason);
+    assertTrue(node.logged().contains(reason), node::logged);
 
-    node.askToEnd();
+    node.terminate();
     assertEquals(0, node.awaitShutdown(), node::logged);
     node.start();
     assertEquals(
-        List.of(why),
-        await("it is back", known -> true).setAside().stream()
+        List.of(reason),
+        await("the node has restarted", known -> true).setAside().stream()
             .map(PolicyRecord.SetAside::why)
             .toList());
 
-    happens(new Event.AttributeChanged("p1", "free-memory", "7500"));
-    happens(new Event.HistoryCleared(null, null, true));
-    await("they decide again", known -> known.setAside().isEmpty() && good.equals(known.good()));
+    inject(new Event.AttributeChanged("p1", "free-memory", "7500"));
+    inject(new Event.HistoryCleared(null, null, true));
+    await(
+        "the policies are active again",
+        known -> known.setAside().isEmpty() && good.equals(known.good()));
   }
 
   private List<String> activePolicies() {
@@ -103,33 +105,33 @@ class FailingPolicyTest {
 
   @Test
   void configuredAndFilePoliciesStayActiveAcrossRestart() throws Exception {
-    String files = await("the policies decide", known -> known.good() != null).good();
+    String files = await("the policies are active", known -> known.good() != null).good();
     Path loaded = directory.resolve("disk.drl");
     Files.writeString(loaded, POLICY.replace("memory", "disk"));
     node.run("policy", "load", loaded.toString(), "--socket", node.socket().toString());
-    String both = await("it decides", known -> !files.equals(known.good())).good();
+    String both = await("the loaded policy is active", known -> !files.equals(known.good())).good();
     assertEquals(List.of("disk.drl", "memory.drl"), activePolicies());
 
-    node.askToEnd();
+    node.terminate();
     assertEquals(0, node.awaitShutdown(), node::logged);
     node.start();
-    await("it is back", known -> both.equals(known.good()));
+    await("the node has restarted", known -> both.equals(known.good()));
     assertEquals(List.of("disk.drl", "memory.drl"), activePolicies());
 
     node.run("policy", "remove", "disk.drl", "--socket", node.socket().toString());
-    await("it is gone", known -> files.equals(known.good()));
+    await("the removed policy is inactive", known -> files.equals(known.good()));
     assertEquals(List.of("memory.drl"), activePolicies());
   }
 
   @Test
   void rejectsWorldWritablePolicyFileAndKeepsLastValid() throws Exception {
-    String good = await("the policies decide", known -> known.good() != null).good();
+    String good = await("the policies are active", known -> known.good() != null).good();
     Path file = node.config().resolveSibling("policies").resolve("memory.drl");
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-rw-rw-"));
     for (int i = 0; i < 400 && !node.logged().contains("writable by other users"); i++) {
       Thread.sleep(50);
     }
-    assertTrue(node.logged().contains("[" + file + "] is owned by ["), node::logged);
+    assertTrue(node.logged().contains("'" + file + "' is owned by '"), node::logged);
     assertEquals(good, PolicyRecord.of(node.state().cib()).good());
     assertEquals(List.of("memory.drl"), activePolicies());
   }

@@ -32,7 +32,7 @@ class FileConfigurationStoreTest {
   private final List<String> warnings = new ArrayList<>();
 
   @BeforeEach
-  void folder() {
+  void setUp() {
     directory = parent.resolve("data").resolve("cib");
   }
 
@@ -119,7 +119,7 @@ class FileConfigurationStoreTest {
     for (int length = 0; length < content.length; length++) {
       Files.write(newest(), Arrays.copyOf(content, length));
       MemberDocument loaded = store().load().orElseThrow();
-      assertEquals("1", epoch(loaded), "cut to " + length);
+      assertEquals("1", epoch(loaded), "truncated to " + length);
       assertEquals(129, loaded.promised(), "the vote must be persisted");
     }
     assertTrue(warnings.get(0).contains(newest().toString()), warnings.get(0));
@@ -168,7 +168,7 @@ class FileConfigurationStoreTest {
   @Test
   void reportsWriteFailureInOneLine() throws Exception {
     Files.createDirectories(directory.getParent());
-    Files.writeString(directory, "a file where the folder should be");
+    Files.writeString(directory, "a file in place of the directory");
     StoreException refused =
         assertThrows(StoreException.class, () -> store().store(document(64, 1)));
     assertEquals(1, refused.getMessage().lines().count());
@@ -192,7 +192,7 @@ class FileConfigurationStoreTest {
   void losesNoAcknowledgedWriteWhenWriterIsKilled() throws Exception {
     long last = 0;
     for (int round = 0; round < 5; round++) {
-      Path output = parent.resolve("said-" + round);
+      Path output = parent.resolve("output-" + round);
       Files.createFile(output);
       Process writer =
           new ProcessBuilder(

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Regression tests with one input of each kind that used to crash or hang the service. */
+/** Tests that malformed commands and endless policies neither crash nor hang the service. */
 @Timeout(300)
 class HostileInputsTest {
   @TempDir Path directory;
@@ -38,17 +38,17 @@ class HostileInputsTest {
     node = new TestNode("node1", directory);
     policies = node.initAlone();
     node.start();
-    settled();
+    awaitIdle();
   }
 
   @AfterEach
-  void end() throws InterruptedException {
+  void tearDown() throws InterruptedException {
     if (node.runs()) {
-      node.killHard();
+      node.kill();
     }
   }
 
-  private Reply.State settled() throws InterruptedException {
+  private Reply.State awaitIdle() throws InterruptedException {
     for (int i = 0; i < 1_200; i++) {
       assertTrue(node.runs(), node::logged);
       Reply.State state = node.state();
@@ -57,7 +57,7 @@ class HostileInputsTest {
       }
       Thread.sleep(50);
     }
-    throw new AssertionError("does not settle\n" + node.logged());
+    throw new AssertionError("the cluster did not converge\n" + node.logged());
   }
 
   private static List<String> commands() throws IOException {
@@ -83,7 +83,7 @@ class HostileInputsTest {
 
   @Test
   void answersEveryHostileCommandWithoutChangingConfiguration() throws Exception {
-    String before = CibWriter.write(settled().cib().child("configuration"));
+    String before = CibWriter.write(awaitIdle().cib().child("configuration"));
     for (String body : commands()) {
       Reply reply = answer(body);
       if (reply instanceof Reply.Refused refused) {
@@ -92,10 +92,10 @@ class HostileInputsTest {
       }
       assertTrue(node.runs(), () -> body + "\n" + node.logged());
     }
-    assertEquals(before, CibWriter.write(settled().cib().child("configuration")));
+    assertEquals(before, CibWriter.write(awaitIdle().cib().child("configuration")));
   }
 
-  private void isRefused(String file, String text) throws Exception {
+  private void assertPolicyRejected(String file, String text) throws Exception {
     Files.writeString(policies.resolve(file), text);
     for (int i = 0; !node.logged().contains(file + ":"); i++) {
       assertTrue(i < 600, node::logged);
@@ -103,10 +103,10 @@ class HostileInputsTest {
     }
   }
 
-  /** Also kills the service, as a power failure would. */
+  /** The service is also killed and restarted while the invalid policy files exist. */
   @Test
   void rejectsNonTerminatingPoliciesAtRuntimeAndStartup() throws Exception {
-    isRefused(
+    assertPolicyRejected(
         "recursion.drl",
         """
         import io.rulemaker.rules.fact.ClusterNode;
@@ -117,18 +117,18 @@ class HostileInputsTest {
         rule "and more" when Stickiness( $r : resource, $n : node, $s : score ) then
         insertLogical( new Stickiness( $r, $n, $s + 1, "more" ) ); end
         """);
-    isRefused(
+    assertPolicyRejected(
         "sleep.drl",
         """
         import io.rulemaker.rules.fact.ConfiguredResource;
         rule "sleeps" when ConfiguredResource( $r : id ) then
         for (int i = 0; i >= 0; i = 0) { synchronized ($r) { $r.wait(1000); } } end
         """);
-    settled();
-    node.killHard();
+    awaitIdle();
+    node.kill();
     node.start();
-    settled();
-    node.askToEnd();
+    awaitIdle();
+    node.terminate();
     assertEquals(0, node.awaitShutdown(), node::logged);
   }
 }

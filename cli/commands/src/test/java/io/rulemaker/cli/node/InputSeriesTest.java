@@ -22,10 +22,10 @@ class InputSeriesTest {
   @TempDir Path directory;
   private int limit = -1;
 
-  private void keep(String series, int... epochs) {
+  private void save(String series, int... epochs) {
     try (InputSeries inputSeries = new InputSeries(directory, (stored, at) -> {})) {
       for (int epoch : epochs) {
-        inputSeries.keep(input(series, epoch));
+        inputSeries.save(input(series, epoch));
       }
     }
   }
@@ -41,34 +41,34 @@ class InputSeriesTest {
 
   @Test
   void numbersInputsSequentially() throws Exception {
-    keep("pe-input", 5, 6);
+    save("pe-input", 5, 6);
     assertEquals("5", epoch("pe-input-0.bz2"));
     assertEquals("6", epoch("pe-input-1.bz2"));
   }
 
   @Test
   void numbersEachSeriesIndependently() throws Exception {
-    keep("pe-input", 5);
-    keep("pe-error", 6);
-    keep("pe-warn", 7);
+    save("pe-input", 5);
+    save("pe-error", 6);
+    save("pe-warn", 7);
     assertEquals("6", epoch("pe-error-0.bz2"));
     assertEquals("7", epoch("pe-warn-0.bz2"));
   }
 
   @Test
   void continuesNumberingAfterRestart() throws Exception {
-    keep("pe-input", 5, 6);
-    keep("pe-input", 7);
+    save("pe-input", 5, 6);
+    save("pe-input", 7);
     assertEquals("7", epoch("pe-input-2.bz2"));
     Files.delete(directory.resolve("pe-input.last")); // simulates a power failure
-    keep("pe-input", 8);
+    save("pe-input", 8);
     assertEquals("8", epoch("pe-input-3.bz2"));
   }
 
   @Test
   void wrapsAroundWhenSeriesIsFull() throws Exception {
     limit = 2;
-    keep("pe-warn", 1, 2, 3);
+    save("pe-warn", 1, 2, 3);
     assertEquals("3", epoch("pe-warn-0.bz2"));
     assertEquals("2", epoch("pe-warn-1.bz2"));
     assertFalse(Files.exists(directory.resolve("pe-warn-2.bz2")));
@@ -77,7 +77,7 @@ class InputSeriesTest {
   @Test
   void savesNothingIfLimitIsZero() {
     limit = 0;
-    keep("pe-input", 1);
+    save("pe-input", 1);
     assertFalse(Files.exists(directory.resolve("pe-input-0.bz2")));
   }
 
@@ -85,7 +85,7 @@ class InputSeriesTest {
   void toleratesUnwritableDirectory() throws Exception {
     Path file = Files.writeString(directory.resolve("occupied"), "");
     try (InputSeries inputSeries = new InputSeries(file, (stored, at) -> {})) {
-      inputSeries.keep(input("pe-input", 1));
+      inputSeries.save(input("pe-input", 1));
     }
     assertTrue(Files.isRegularFile(file));
   }
@@ -110,7 +110,7 @@ class InputSeriesTest {
             </cib>
             """);
     try (InputSeries inputSeries = new InputSeries(directory, (stored, at) -> {})) {
-      inputSeries.keep(new MemberOutput.SaveInput(1, "pe-error", -1, CibReader.read(cib)));
+      inputSeries.save(new MemberOutput.SaveInput(1, "pe-error", -1, CibReader.read(cib)));
     }
     String file = directory.resolve("pe-error-0.bz2").toString();
     String simulated = run("simulate", "-S", "-x", file);

@@ -112,49 +112,49 @@ class NodeServiceTest {
   }
 
   @AfterEach
-  void end() throws InterruptedException {
+  void tearDown() throws InterruptedException {
     for (TestNode node : nodes) {
       if (node.runs()) {
-        node.killHard();
+        node.kill();
       }
     }
   }
 
   @Test
   void survivesLeaderFailure() throws Exception {
-    await("a cluster of three", () -> agreed(nodes));
+    await("all three nodes have joined", () -> agreed(nodes));
     dummy.configure(nodes.get(1), "");
-    await("the resource runs once", () -> dummy.places().size() == 1);
+    await("the resource runs on one node", () -> dummy.activeNodes().size() == 1);
     Reply.State state = assertInstanceOf(Reply.State.class, askOverHttps(new Command.Query()));
     assertEquals(nodes.get(0).name, state.node());
     assertEquals(Set.of("s1", "s2", "s3"), Set.copyOf(state.members()));
 
-    reportsWithoutSecrets(nodes.get(1));
+    assertReportHasNoSecrets(nodes.get(1));
 
     TestNode leader = node(nodes.get(0).state().leader());
     TestNode watcher = without(leader).get(0);
     Path recording = directory.resolve("recording.jsonl.gz");
-    Process recorder = watcher.begin("record", "--out", recording.toString());
-    await("the recording begins", () -> isWritten(recording));
+    Process recorder = watcher.startCommand("record", "--out", recording.toString());
+    await("the recording has begun", () -> isWritten(recording));
     leader.run(
         "property", "set", "tried=yes", "--undo-after", "5s", "--socket", "" + leader.socket());
-    assertTrue(isTried(watcher));
-    leader.killHard();
-    Files.deleteIfExists(
-        dummy.stateFile(leader.name)); // a real host failure would have stopped the resource
+    assertTrue(hasUnconfirmedProperty(watcher));
+    leader.kill();
+    // A real host failure would have stopped the resource.
+    Files.deleteIfExists(dummy.stateFile(leader.name));
     List<TestNode> survivors = without(leader);
-    await("the survivors agree", () -> agreed(survivors));
-    await("the resource runs with a survivor", () -> dummy.places().size() == 1);
+    await("the survivors agree on a leader", () -> agreed(survivors));
+    await("the resource runs on a survivor", () -> dummy.activeNodes().size() == 1);
     for (TestNode survivor : survivors) {
       assertTrue(configured(survivor), "the configuration was lost on " + survivor.name);
     }
 
-    await("an unconfirmed change is reverted", () -> !isTried(watcher));
+    await("an unconfirmed change is reverted", () -> !hasUnconfirmedProperty(watcher));
 
     leader.start();
-    await("the lost node is back", () -> agreed(nodes));
-    await("it has the configuration", () -> configured(leader));
-    assertEquals(1, dummy.places().size(), "it came back without starting anything twice");
+    await("the failed node has rejoined", () -> agreed(nodes));
+    await("the rejoined node has the configuration", () -> configured(leader));
+    assertEquals(1, dummy.activeNodes().size(), "the resource runs on only one node");
 
     recorder.destroy();
     assertTrue(recorder.waitFor(30, TimeUnit.SECONDS), "the recorder terminates");
@@ -162,17 +162,18 @@ class NodeServiceTest {
     watcher.run("replay", recording.toString());
     assertTrue(watcher.logged().contains("match the recording"), watcher::logged);
 
-    TestNode host = node(dummy.places().get(0));
-    host.askToEnd();
-    assertEquals(0, host.awaitShutdown(), () -> "a clean leave is a success\n" + host.logged());
+    TestNode host = node(dummy.activeNodes().get(0));
+    host.terminate();
+    assertEquals(
+        0, host.awaitShutdown(), () -> "a graceful shutdown exits with 0\n" + host.logged());
     await(
         "its resource moved",
-        () -> dummy.places().size() == 1 && !dummy.places().contains(host.name));
+        () -> dummy.activeNodes().size() == 1 && !dummy.activeNodes().contains(host.name));
   }
 
   /** Verifies that the diagnostic report covers all hosts and contains no secrets. */
-  private void reportsWithoutSecrets(TestNode asked) throws IOException {
-    asked.run(
+  private void assertReportHasNoSecrets(TestNode client) throws IOException {
+    client.run(
         "configure",
         "primitive",
         "vault",
@@ -182,9 +183,9 @@ class NodeServiceTest {
         "meta",
         "target-role=Stopped",
         "--socket",
-        "" + asked.socket());
+        "" + client.socket());
     Path archive = directory.resolve("report.tar.gz");
-    asked.run("report", "--socket", "" + asked.socket(), archive.toString());
+    client.run("report", "--socket", "" + client.socket(), archive.toString());
     Set<String> names = new TreeSet<>();
     ArchiveReader.read(
         archive,
@@ -203,7 +204,7 @@ class NodeServiceTest {
     assertTrue(names.stream().anyMatch(name -> name.endsWith("pengine/pe-input.bz2")), "" + names);
   }
 
-  private static boolean isTried(TestNode node) {
+  private static boolean hasUnconfirmedProperty(TestNode node) {
     return CibWriter.write(node.state().cib()).contains("name=\"tried\"");
   }
 
@@ -224,7 +225,7 @@ class NodeServiceTest {
     while (!condition.getAsBoolean()) {
       if (System.nanoTime() > deadline) {
         fail(
-            "not reached: "
+            "Timed out waiting until "
                 + what
                 + "\n"
                 + nodes.stream().map(TestNode::diagnostics).collect(Collectors.joining("\n")));

@@ -46,7 +46,7 @@ class RestartGuardTest {
   void stop() throws InterruptedException {
     for (TestNode each : nodes) {
       if (each.runs()) {
-        each.killHard();
+        each.kill();
       }
     }
   }
@@ -57,7 +57,7 @@ class RestartGuardTest {
     node.start();
     Path port = startResourceOn(node);
 
-    node.killHard();
+    node.kill();
     Files.delete(port); // as if a peer had fenced the node
     node.start();
 
@@ -82,7 +82,7 @@ class RestartGuardTest {
     await(() -> isIdle() && CibWriter.write(node.state().cib()).contains("uname=\"x1\""));
     Path port = startResourceOn(executor);
 
-    executor.killHard();
+    executor.kill();
     await(() -> read(port).equals("off"));
     executor.start();
 
@@ -122,9 +122,9 @@ class RestartGuardTest {
         """;
     await(this::isIdle);
     dummy.configure(node, only.formatted(host.name));
-    await(() -> !dummy.places().isEmpty() && isIdle());
+    await(() -> !dummy.activeNodes().isEmpty() && isIdle());
     enableStorageFencing();
-    await(() -> Files.exists(port) && !dummy.places().isEmpty() && isIdle());
+    await(() -> Files.exists(port) && !dummy.activeNodes().isEmpty() && isIdle());
     return port;
   }
 

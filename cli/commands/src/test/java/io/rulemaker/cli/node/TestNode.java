@@ -85,7 +85,7 @@ final class TestNode {
   }
 
   /** Starts a CLI command against this node in a separate process. */
-  Process begin(String... arguments) throws IOException {
+  Process startCommand(String... arguments) throws IOException {
     List<String> words = new ArrayList<>(List.of(arguments));
     words.addAll(List.of("--socket", socket().toString()));
     return new ProcessBuilder(program(words.toArray(String[]::new)))
@@ -102,7 +102,7 @@ final class TestNode {
             .start();
   }
 
-  void killHard() throws InterruptedException {
+  void kill() throws InterruptedException {
     process.destroyForcibly();
     assertTrue(process.waitFor(60, TimeUnit.SECONDS));
   }
@@ -114,12 +114,13 @@ final class TestNode {
   }
 
   /** Sends SIGTERM. */
-  void askToEnd() {
+  void terminate() {
     process.destroy();
   }
 
   int awaitShutdown() throws InterruptedException {
-    assertTrue(process.waitFor(120, TimeUnit.SECONDS), () -> "does not end:\n" + logged());
+    assertTrue(
+        process.waitFor(120, TimeUnit.SECONDS), () -> "the service did not exit:\n" + logged());
     return process.exitValue();
   }
 
@@ -154,10 +155,10 @@ final class TestNode {
     return logged()
         + "\nnow: "
         + (state == null
-            ? "no answer"
-            : "leader ["
+            ? "no response"
+            : "leader "
                 + state.leader()
-                + "] epoch "
+                + ", term "
                 + state.epoch()
                 + ", quorate "
                 + state.quorate()

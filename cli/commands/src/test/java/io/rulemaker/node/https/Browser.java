@@ -31,12 +31,12 @@ final class Browser implements AutoCloseable {
   private static final int TIMEOUT_MS = 20_000;
 
   /** Script errors and content security policy violations reported by the browser. */
-  final List<String> complaints = new CopyOnWriteArrayList<>();
+  final List<String> errors = new CopyOnWriteArrayList<>();
 
-  private final Map<Integer, CompletableFuture<JsonNode>> answers = new ConcurrentHashMap<>();
+  private final Map<Integer, CompletableFuture<JsonNode>> responses = new ConcurrentHashMap<>();
   private final Process process;
   private final WebSocket socket;
-  private int asked;
+  private int lastRequestId;
 
   /** Returns whether Chromium is installed. */
   static boolean isInstalled() {
@@ -81,7 +81,7 @@ final class Browser implements AutoCloseable {
     for (String line = output.readLine(); line != null; line = output.readLine()) {
       if (line.startsWith("DevTools listening on ws://")) {
         String host = line.split("/")[2];
-        Thread rest = new Thread(() -> output.lines().forEach(more -> {}), "chromium-says");
+        Thread rest = new Thread(() -> output.lines().forEach(more -> {}), "chromium-output");
         rest.setDaemon(true);
         rest.start();
         HttpRequest list = HttpRequest.newBuilder(URI.create("http://" + host + "/json")).build();
@@ -93,17 +93,17 @@ final class Browser implements AutoCloseable {
         }
       }
     }
-    throw new IOException("chromium does not start");
+    throw new IOException("Chromium did not start");
   }
 
   /** Calls a method of the protocol, and returns the result. */
   JsonNode call(String method, Map<String, ?> parameters) throws Exception {
-    int number = ++asked;
+    int number = ++lastRequestId;
     CompletableFuture<JsonNode> answer = new CompletableFuture<>();
-    answers.put(number, answer);
-    ObjectNode question = JSON.createObjectNode().put("id", number).put("method", method);
-    question.set("params", JSON.valueToTree(parameters));
-    socket.sendText(question.toString(), true).get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
+    responses.put(number, answer);
+    ObjectNode request = JSON.createObjectNode().put("id", number).put("method", method);
+    request.set("params", JSON.valueToTree(parameters));
+    socket.sendText(request.toString(), true).get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
     return answer.get(TIMEOUT_MS, TimeUnit.MILLISECONDS);
   }
 
@@ -129,10 +129,10 @@ final class Browser implements AutoCloseable {
       if (System.nanoTime() > deadline) {
         throw new AssertionError(
             condition
-                + " does not come about; the page says "
+                + " did not become true; the page shows "
                 + value("document.body.innerText")
                 + ", and "
-                + complaints);
+                + errors);
       }
       Thread.sleep(50);
     }
@@ -170,7 +170,7 @@ final class Browser implements AutoCloseable {
   }
 
   /** Saves a screenshot of the page. */
-  void picture(Path file) throws Exception {
+  void screenshot(Path file) throws Exception {
     Thread.sleep(800); // let animations finish
     String png = call("Page.captureScreenshot", Map.of("format", "png")).get("data").asText();
     Files.write(file, Base64.getDecoder().decode(png));
@@ -205,12 +205,12 @@ final class Browser implements AutoCloseable {
     private void onMessage(JsonNode message) {
       String method = message.path("method").asText();
       if (message.has("id")) {
-        answers.remove(message.get("id").asInt()).complete(message.path("result"));
+        responses.remove(message.get("id").asInt()).complete(message.path("result"));
       } else if (method.equals("Runtime.exceptionThrown")) {
-        complaints.add(message.at("/params/exceptionDetails").toString());
+        errors.add(message.at("/params/exceptionDetails").toString());
       } else if (method.equals("Log.entryAdded")
           && message.at("/params/entry/level").asText().equals("error")) {
-        complaints.add(message.at("/params/entry").toString());
+        errors.add(message.at("/params/entry").toString());
       }
     }
   }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Generates the web console screenshots for the documentation. This is not a test and runs only
- * when selected explicitly: {@code -Dtest=ConsolePictures -Dpictures=FOLDER}.
+ * when selected explicitly: {@code -Dtest=ConsolePictures -Dpictures=DIRECTORY}.
  */
 class ConsolePictures extends HttpsTest {
   /** Screenshot names and their pages; a dialog is shown on top of the preceding page. */
@@ -52,10 +52,10 @@ class ConsolePictures extends HttpsTest {
         browser.value("document.querySelector('main details')?.setAttribute('open', '')");
         for (boolean dark : new boolean[] {false, true}) {
           browser.setViewport(1280, 800, dark);
-          browser.picture(pictures.resolve(page.get(0) + (dark ? "-dark" : "") + ".png"));
+          browser.screenshot(pictures.resolve(page.get(0) + (dark ? "-dark" : "") + ".png"));
         }
         browser.setViewport(390, 800, false);
-        browser.picture(pictures.resolve(page.get(0) + "-phone.png"));
+        browser.screenshot(pictures.resolve(page.get(0) + "-phone.png"));
       }
     }
   }

@@ -37,7 +37,7 @@ class ConsoleTest extends HttpsTest {
   @BeforeAll
   static void start() throws Exception {
     assumeTrue(Browser.isInstalled(), "chromium is not installed");
-    browser = new Browser(shop.resolve("profile"));
+    browser = new Browser(sharedDirectory.resolve("profile"));
   }
 
   @AfterAll
@@ -50,12 +50,12 @@ class ConsoleTest extends HttpsTest {
   @BeforeEach
   void begin() {
     cluster.carriesOut = true;
-    browser.complaints.clear();
+    browser.errors.clear();
   }
 
   @AfterEach
   void assertNoBrowserErrors() throws Exception {
-    assertEquals(List.of(), browser.complaints);
+    assertEquals(List.of(), browser.errors);
     // Leave the page; otherwise it would report the shutdown of this test's cluster.
     browser.value("location = 'about:blank'");
   }
@@ -128,7 +128,7 @@ class ConsoleTest extends HttpsTest {
   }
 
   @Test
-  void triesRuleBeforeLoadingIt() throws Exception {
+  void comparesRuleWithActivePoliciesBeforeLoadingIt() throws Exception {
     open("alice", alicesToken);
     browser.click("header nav a", "Policies");
     browser.click(".rule button", "Try");
@@ -190,7 +190,7 @@ class ConsoleTest extends HttpsTest {
     browser.value("location.hash = '#/do/resource/stop/missing'");
     browser.await("document.querySelector('dialog .problem.bad')?.innerText.includes('missing')");
     assertTrue(browser.value("document.querySelector('dialog .main').disabled").asBoolean());
-    browser.complaints.removeIf(complaint -> complaint.contains("status of 404"));
+    browser.errors.removeIf(complaint -> complaint.contains("status of 404"));
   }
 
   @Test
@@ -235,7 +235,7 @@ class ConsoleTest extends HttpsTest {
         return;
       }
     }
-    throw new AssertionError("not reachable by keyboard: [" + words + "]");
+    throw new AssertionError("not reachable by keyboard: '" + words + "'");
   }
 
   @Test
@@ -262,7 +262,7 @@ class ConsoleTest extends HttpsTest {
         browser.value("location.hash = '#/" + page + "'");
         browser.await("!/Simulating|Loading/.test(document.body.innerText)");
         int width = browser.value("document.documentElement.scrollWidth").asInt();
-        assertTrue(width <= 390, "page [" + page + "] is [" + width + "] wide");
+        assertTrue(width <= 390, "page '" + page + "' is " + width + " px wide");
       }
     } finally {
       browser.setViewport(1280, 800, false);
@@ -338,7 +338,7 @@ class ConsoleTest extends HttpsTest {
     assertTrue(ms.stream().sorted().toList().get(2) <= 1_000, ms.toString());
   }
 
-  /** 64 nodes with 1000 resources. */
+  /** Uses a cluster of 64 nodes with 1000 resources. */
   @Test
   @Tag("long")
   void staysResponsiveWithLargeCluster(TestReporter reporter) throws Exception {

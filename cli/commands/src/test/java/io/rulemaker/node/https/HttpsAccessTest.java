@@ -41,7 +41,7 @@ class HttpsAccessTest extends HttpsTest {
     assertEquals(
         ExitCodes.DENIED,
         run("vera", verasToken, "status"),
-        "the whole configuration holds parameters");
+        "the CIB contains resource parameters");
     assertTrue(cluster.receivedCommands.isEmpty(), cluster.receivedCommands.toString());
   }
 
@@ -89,12 +89,12 @@ class HttpsAccessTest extends HttpsTest {
     Files.writeString(users(), good);
     assertEquals(200, statusOf("vera", verasToken));
     Files.setPosixFilePermissions(users(), PosixFilePermissions.fromString("rw-r--r--"));
-    assertEquals(401, statusOf("vera", verasToken), "others may have read it, or written");
+    assertEquals(401, statusOf("vera", verasToken), "other users may have read the file");
   }
 
   @Test
   void rejectsCrossSiteRequests() throws Exception {
-    String question =
+    String body =
         "{\"schema\":1,\"sender\":\"x\",\"number\":1,\"body\":"
             + "{\"is\":\"ConfirmDown\",\"node\":\"n3\"}}";
     String operator = basic("alice", alicesToken);
@@ -102,7 +102,7 @@ class HttpsAccessTest extends HttpsTest {
         415,
         send(request("/ask")
                 .headers("Authorization", operator, "Content-Type", "text/plain")
-                .POST(BodyPublishers.ofString(question)))
+                .POST(BodyPublishers.ofString(body)))
             .statusCode());
     assertEquals(
         403,
@@ -114,14 +114,14 @@ class HttpsAccessTest extends HttpsTest {
                     "application/json",
                     "Origin",
                     "https://evil.example")
-                .POST(BodyPublishers.ofString(question)))
+                .POST(BodyPublishers.ofString(body)))
             .statusCode());
     assertTrue(cluster.receivedCommands.isEmpty(), cluster.receivedCommands.toString());
     assertEquals(
         200,
         send(request("/ask")
                 .headers("Authorization", operator, "Content-Type", "application/json")
-                .POST(BodyPublishers.ofString(question)))
+                .POST(BodyPublishers.ofString(body)))
             .statusCode());
     assertEquals(List.of(new Command.ConfirmDown("n3")), cluster.receivedCommands);
   }

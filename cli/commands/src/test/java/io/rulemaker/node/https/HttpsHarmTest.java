@@ -54,7 +54,9 @@ class HttpsHarmTest extends HttpsTest {
     try (Socket socket = plain()) {
       write(socket, "GET /health HTTP/1.1\r\nHost: x\r\n\r\n");
       byte[] response = allOf(socket);
-      assertTrue(!new String(response, StandardCharsets.ISO_8859_1).contains("ok"), "no answer");
+      assertTrue(
+          !new String(response, StandardCharsets.ISO_8859_1).contains("ok"),
+          "a plaintext request was served");
     }
     assertEquals(200, get("/api/v1/status").statusCode());
   }
@@ -98,9 +100,9 @@ class HttpsHarmTest extends HttpsTest {
 
   @Test
   void rejectsOversizedRequestsWithoutReadingThem() throws Exception {
-    try (Socket cable = plain()) { // closed abruptly: a graceful TLS close would wait for the peer
+    try (Socket raw = plain()) { // closed abruptly: a graceful TLS close would wait for the peer
       Socket socket =
-          trust.getSocketFactory().createSocket(cable, "localhost", address().getPort(), false);
+          trust.getSocketFactory().createSocket(raw, "localhost", address().getPort(), false);
       write(
           socket,
           "POST /ask HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\nAuthorization: "
@@ -111,7 +113,9 @@ class HttpsHarmTest extends HttpsTest {
     }
     try (Socket socket = encrypted()) {
       write(socket, "GET / HTTP/1.1\r\nX: " + "x".repeat(100_000));
-      assertTrue(!new String(allOf(socket), StandardCharsets.UTF_8).contains("200"), "refused");
+      assertTrue(
+          !new String(allOf(socket), StandardCharsets.UTF_8).contains("200"),
+          "oversized headers were accepted");
     } catch (IOException e) {
       assertTrue(e.getMessage() != null, "closed while the client was writing");
     }

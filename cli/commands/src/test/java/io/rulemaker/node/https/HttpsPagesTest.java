@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rulemaker.admin.status.StatusView;
 import io.rulemaker.cib.Element;
+import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.rules.PolicySet;
@@ -37,23 +38,23 @@ class HttpsPagesTest extends HttpsTest {
   /** Follows all references from the start page, recursively. */
   @Test
   void consoleIsCompleteAndLoadsNothingExternal() throws Exception {
-    Deque<String> wanted = new ArrayDeque<>(List.of("/"));
-    Set<String> seen = new TreeSet<>(wanted);
-    while (!wanted.isEmpty()) {
-      HttpResponse<String> answer = get(wanted.peek());
-      assertEquals(200, answer.statusCode(), wanted.peek());
+    Deque<String> pending = new ArrayDeque<>(List.of("/"));
+    Set<String> seen = new TreeSet<>(pending);
+    while (!pending.isEmpty()) {
+      HttpResponse<String> answer = get(pending.peek());
+      assertEquals(200, answer.statusCode(), pending.peek());
       String policy = answer.headers().firstValue("Content-Security-Policy").orElse("");
       assertTrue(policy.startsWith("default-src 'none'; script-src 'self'; "), policy);
       assertFalse(policy.contains("unsafe"), policy);
       String text = answer.body().replace("http://www.w3.org/2000/svg", "");
-      if (!wanted.poll().endsWith("preact.module.js")) {
-        assertFalse(text.contains("://"), "an address elsewhere: " + text);
+      if (!pending.poll().endsWith("preact.module.js")) {
+        assertFalse(text.contains("://"), "refers to an external URL: " + text);
       }
       Matcher references = Pattern.compile("[\"'](?:/console|\\.)(/[\\w.]+)[\"']").matcher(text);
       while (references.find()) {
         String path = "/console" + references.group(1);
         if (seen.add(path)) {
-          wanted.add(path);
+          pending.add(path);
         }
       }
     }
@@ -147,7 +148,7 @@ class HttpsPagesTest extends HttpsTest {
             .map(line -> line.substring(0, line.lastIndexOf(' ')))
             .distinct()
             .count(),
-        "no sample twice");
+        "a series is reported twice");
   }
 
   /** The alert rules and the dashboard must refer only to metrics that exist. */
@@ -172,7 +173,7 @@ class HttpsPagesTest extends HttpsTest {
   }
 
   @Test
-  void healthNeedsNoLoginAndRevealsNoDetails() throws Exception {
+  void healthRequiresNoLoginAndRevealsNoDetails() throws Exception {
     assertEquals(
         0, run("alice", alicesToken, "property", "set", "--force", "stonith-enabled=true"));
     Thread.sleep(1_100); // the state is cached for one second
@@ -193,6 +194,19 @@ class HttpsPagesTest extends HttpsTest {
     assertEquals("degraded: fencing-disabled\n", answer.body());
     String sample = "rulemaker_safety_warning{kind=\"fencing-disabled\",node=\"\"} 1";
     assertTrue(get("/metrics").body().contains(sample));
+  }
+
+  @Test
+  void metricsSumFailCountsOfAllOperations() throws Exception {
+    Element node = new StatusDocument(cluster.cib).nodeState("n1");
+    StatusDocument.setTransientAttribute(node, "fail-count-web#start_0", "1");
+    StatusDocument.setTransientAttribute(node, "fail-count-web#monitor_10000", "2");
+    StatusDocument.setTransientAttribute(node, "fail-count-vip#start_0", "INFINITY");
+
+    String metrics = get("/metrics").body();
+
+    assertTrue(metrics.contains("fail_count{node=\"n1\",resource=\"web\"} 3.0\n"), metrics);
+    assertTrue(metrics.contains("fail_count{node=\"n1\",resource=\"vip\"} +Inf\n"), metrics);
   }
 
   @Test

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 abstract class HttpsTest {
 
-  @TempDir static Path shop;
+  @TempDir static Path sharedDirectory;
   static SSLContext trust;
 
   @TempDir Path directory;
@@ -55,14 +55,14 @@ abstract class HttpsTest {
   @BeforeAll
   static void makeCertificate() throws Exception {
 
-    Path certificate = shop.resolve("https.pem");
+    Path certificate = sharedDirectory.resolve("https.pem");
     ServerCertificate.make(certificate, List.of("localhost", "127.0.0.1"));
     Files.writeString(trustFile(), ServerCertificate.read(certificate).certificateChainPem());
     trust = RemoteMember.trusting(trustFile());
   }
 
   static Path trustFile() {
-    return shop.resolve("trust.pem");
+    return sharedDirectory.resolve("trust.pem");
   }
 
   Path certificate() {
@@ -76,7 +76,7 @@ abstract class HttpsTest {
   @BeforeEach
   void listen() throws IOException {
     UsersFile.write(users(), List.of(alice, vera));
-    SecretFile.write(certificate(), Files.readString(shop.resolve("https.pem")));
+    SecretFile.write(certificate(), Files.readString(sharedDirectory.resolve("https.pem")));
     startService(Timeouts.DEFAULT);
   }
 
@@ -85,7 +85,7 @@ abstract class HttpsTest {
         new HttpsService(
             new HttpsSettings(List.of("127.0.0.1:0", "127.0.0.2:0"), certificate(), users()),
             "n1",
-            (who, command, answer) -> answer.accept(cluster.ask(command)),
+            user -> (command, answer) -> answer.accept(cluster.ask(command)),
             PolicySet::builtIn,
             (delayMs, task) -> {
               pendingTimer = task;

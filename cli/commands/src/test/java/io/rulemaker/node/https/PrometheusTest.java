@@ -52,14 +52,14 @@ class PrometheusTest extends HttpsTest {
     Process prometheus = start();
     try {
       while (query("rulemaker_quorate").isEmpty()) {
-        assertTrue(prometheus.isAlive(), () -> "it ended: " + log());
+        assertTrue(prometheus.isAlive(), () -> "Prometheus exited:  " + log());
         Thread.sleep(200);
       }
       JsonNode dashboard =
           new ObjectMapper().readTree(MONITORING.resolve("dashboard.json").toFile());
       for (JsonNode expression : dashboard.findValues("expr")) {
-        String asked = expression.asText().replace("$cluster", "demo");
-        assertFalse(query(asked).isEmpty(), asked);
+        String promQl = expression.asText().replace("$cluster", "demo");
+        assertFalse(query(promQl).isEmpty(), promQl);
       }
       assertEquals(List.of(), rulesThatFail());
     } finally {

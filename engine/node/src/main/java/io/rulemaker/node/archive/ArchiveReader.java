@@ -16,14 +16,8 @@ public final class ArchiveReader {
   /** A callback that receives the files of an archive. */
   @FunctionalInterface
   public interface EntryConsumer {
-    /**
-     * Receives one file.
-     *
-     * @param size the size in bytes
-     * @param changedMs the modification time in milliseconds since the Unix epoch
-     * @param content the file content; readable only during this call
-     */
-    void take(String name, long size, long changedMs, InputStream content) throws IOException;
+    /** Receives a file, whose content is readable only during this call. */
+    void accept(String name, long size, long modifiedMs, InputStream content) throws IOException;
   }
 
   /** Passes each file of an archive to the callback, in archive order. */
@@ -32,7 +26,7 @@ public final class ArchiveReader {
         TarArchiveInputStream tar = new TarArchiveInputStream(new GZIPInputStream(in))) {
       for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
         if (entry.isFile()) {
-          files.take(entry.getName(), entry.getSize(), entry.getModTime().getTime(), tar);
+          files.accept(entry.getName(), entry.getSize(), entry.getModTime().getTime(), tar);
         }
       }
     }

@@ -3,6 +3,7 @@ package io.rulemaker.node.archive;
 import io.rulemaker.common.DurableFile;
 import io.rulemaker.common.DurableFile.Access;
 import java.io.BufferedOutputStream;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -23,11 +24,7 @@ public final class ArchiveWriter implements AutoCloseable {
   private final OutputStream out;
   private final TarArchiveOutputStream tar;
 
-  /**
-   * Starts a new archive.
-   *
-   * @throws java.nio.file.FileAlreadyExistsException if the file already exists
-   */
+  /** Starts a new archive; fails if the file already exists. */
   public ArchiveWriter(Path file) throws IOException {
     if (Files.exists(file)) {
       throw new FileAlreadyExistsException(file.toString());
@@ -39,15 +36,11 @@ public final class ArchiveWriter implements AutoCloseable {
     tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_POSIX);
   }
 
-  /** Adds an entry with the given text. */
   public void add(String name, String text) throws IOException {
     byte[] content = text.getBytes(StandardCharsets.UTF_8);
-    begin(name, content.length, System.currentTimeMillis());
-    tar.write(content);
-    tar.closeArchiveEntry();
+    add(name, content.length, System.currentTimeMillis(), new ByteArrayInputStream(content));
   }
 
-  /** Adds a file. */
   public void add(String name, Path file) throws IOException {
     try (InputStream content = Files.newInputStream(file)) {
       add(name, Files.size(file), Files.getLastModifiedTime(file).toMillis(), content);
@@ -55,34 +48,31 @@ public final class ArchiveWriter implements AutoCloseable {
   }
 
   /** Adds an entry with exactly {@code size} bytes from a stream. */
-  void add(String name, long size, long changedMs, InputStream content) throws IOException {
-    begin(name, size, changedMs);
-    byte[] all = new byte[1 << 16];
-    long left = size;
-    while (left > 0) {
-      int read = content.read(all, 0, (int) Math.min(all.length, left));
-      if (read < 0) {
-        throw new IOException("[" + name + "] was truncated while it was being read");
-      }
-      tar.write(all, 0, read);
-      left -= read;
-    }
-    tar.closeArchiveEntry();
-  }
-
-  private void begin(String name, long size, long changedMs) throws IOException {
+  void add(String name, long size, long modifiedMs, InputStream content) throws IOException {
     TarArchiveEntry entry = new TarArchiveEntry(name);
     entry.setSize(size);
     entry.setMode(0600);
-    entry.setModTime(changedMs);
+    entry.setModTime(modifiedMs);
     tar.putArchiveEntry(entry);
+    byte[] buffer = new byte[1 << 16];
+    long remaining = size;
+    while (remaining > 0) {
+      int read = content.read(buffer, 0, (int) Math.min(buffer.length, remaining));
+      if (read < 0) {
+        throw new IOException("'" + name + "' was truncated while it was being read");
+      }
+      tar.write(buffer, 0, read);
+      remaining -= read;
+    }
+    tar.closeArchiveEntry();
   }
 
   /** Adds all files of another archive under the given directory. */
   public void addAll(String directory, Path archive) throws IOException {
     ArchiveReader.read(
         archive,
-        (name, size, changedMs, content) -> add(directory + "/" + name, size, changedMs, content));
+        (name, size, modifiedMs, content) ->
+            add(directory + "/" + name, size, modifiedMs, content));
   }
 
   /** Finishes the archive and gives it its final name. */

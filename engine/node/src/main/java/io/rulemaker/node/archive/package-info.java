@@ -1,2 +1,2 @@
-/** Reads and writes archives, and redacts secrets from their contents. */
+/** Reads and writes {@code .tar.gz} archives. */
 package io.rulemaker.node.archive;

@@ -1,6 +1,7 @@
 package io.rulemaker.node.channel;
 
 import java.io.IOException;
+import java.net.ProtocolException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
@@ -29,48 +30,41 @@ final class ClientConnection {
   private final String user;
   private final SocketChannel channel;
   private final SelectionKey key;
-  private final BiConsumer<ClientConnection, byte[]> questions;
+  private final BiConsumer<ClientConnection, byte[]> requestHandler;
   private final BooleanSupplier hasBufferCapacity;
-  private final FrameBuffer incoming = new FrameBuffer(LiveClient.FRAME_LIMIT_BYTES);
-  private ByteBuffer answer;
-  private boolean waiting;
-  private boolean last;
+  private final FrameBuffer incoming = new FrameBuffer();
+  private ByteBuffer reply;
+  private boolean awaitingReply;
+  private boolean closeAfterReply;
   private long lastProgressNanos = System.nanoTime();
 
-  /**
-   * The time since which the client has had a frame to finish or a reply to read; meaningless when
-   * it has neither.
-   */
+  /** When the current partial frame or unread reply began. */
   private long pendingSinceNanos;
 
   /**
-   * Creates a connection.
+   * Creates a connection for the system user that the client runs as.
    *
-   * @param user the system user that the client runs as
-   * @param questions receives complete frames; each is answered with {@link #send} or {@link
-   *     #refuse}
-   * @param hasBufferCapacity whether the data buffered for the server's clients is within the limit
+   * @param requestHandler receives each frame, and must call {@link #send} or {@link #reject}
+   * @param hasBufferCapacity whether the data buffered for all clients is within the limit
    */
   ClientConnection(
       String user,
-      SocketChannel channel,
       SelectionKey key,
-      BiConsumer<ClientConnection, byte[]> questions,
+      BiConsumer<ClientConnection, byte[]> requestHandler,
       BooleanSupplier hasBufferCapacity) {
     this.user = user;
-    this.channel = channel;
+    this.channel = (SocketChannel) key.channel();
     this.key = key;
-    this.questions = questions;
+    this.requestHandler = requestHandler;
     this.hasBufferCapacity = hasBufferCapacity;
   }
 
-  /** Returns the system user that the client runs as. */
   String user() {
     return user;
   }
 
   /** Performs any reads and writes that are possible without blocking. */
-  void ready() {
+  void onReady() {
     try {
       if (key.isValid() && key.isReadable()) {
         read();
@@ -78,6 +72,8 @@ final class ClientConnection {
       if (key.isValid() && key.isWritable()) {
         write();
       }
+    } catch (ProtocolException e) {
+      close(e.getMessage());
     } catch (IOException e) {
       LOG.debug("Local client connection failed: {}", e.getMessage());
       close(null);
@@ -93,12 +89,7 @@ final class ClientConnection {
     }
     lastProgressNanos = System.nanoTime();
     pendingSinceNanos = incoming.bufferedBytes() == 0 ? lastProgressNanos : pendingSinceNanos;
-    try {
-      incoming.take(chunk.flip());
-    } catch (FrameBuffer.FrameTooLongException e) {
-      close(e.getMessage());
-      return;
-    }
+    incoming.append(chunk.flip());
     if (hasBufferCapacity.getAsBoolean()) {
       nextRequest();
     } else {
@@ -108,10 +99,10 @@ final class ClientConnection {
 
   private void nextRequest() {
     byte[] frame = incoming.next();
-    waiting = frame != null;
-    key.interestOps(waiting ? 0 : SelectionKey.OP_READ);
-    if (waiting) {
-      questions.accept(this, frame);
+    awaitingReply = frame != null;
+    key.interestOps(awaitingReply ? 0 : SelectionKey.OP_READ);
+    if (awaitingReply) {
+      requestHandler.accept(this, frame);
     }
   }
 
@@ -120,7 +111,7 @@ final class ClientConnection {
     if (!key.isValid()) {
       return; // the client disconnected before the reply was ready
     }
-    answer = ByteBuffer.allocate(frame.length + 1).put(frame).put((byte) '\n').flip();
+    reply = FrameBuffer.terminated(frame);
     lastProgressNanos = System.nanoTime();
     pendingSinceNanos = lastProgressNanos;
     try {
@@ -132,49 +123,45 @@ final class ClientConnection {
   }
 
   /** Sends the reply to the current request and closes the connection. */
-  void refuse(byte[] frame) {
-    last = true;
+  void reject(byte[] frame) {
+    closeAfterReply = true;
     send(frame);
   }
 
   private void write() throws IOException {
-    if (channel.write(answer) > 0) {
+    if (channel.write(reply) > 0) {
       lastProgressNanos = System.nanoTime();
     }
-    if (answer.hasRemaining()) {
+    if (reply.hasRemaining()) {
       key.interestOps(SelectionKey.OP_WRITE);
       return;
     }
-    answer = null;
+    reply = null;
     pendingSinceNanos = System.nanoTime(); // restarts the timeout for any partially received frame
-    if (last) {
+    if (closeAfterReply) {
       close("it sent an invalid request");
     } else {
       nextRequest();
     }
   }
 
-  /** Returns the number of received bytes buffered for this client. */
   long bufferedBytes() {
     return incoming.bufferedBytes();
   }
 
-  /**
-   * Closes the connection if the client has stalled while sending a frame or reading a reply. A
-   * client that is waiting for a reply is not affected.
-   */
+  /** Closes the connection if the client has stalled while sending a frame or reading a reply. */
   void closeIfStalled(long nowNanos) {
-    boolean owes = answer != null || (!waiting && incoming.bufferedBytes() > 0);
-    if (owes
+    boolean transferring = reply != null || (!awaitingReply && incoming.bufferedBytes() > 0);
+    if (transferring
         && (nowNanos - lastProgressNanos > IDLE_TIMEOUT_NANOS
             || nowNanos - pendingSinceNanos > TRANSFER_TIMEOUT_NANOS)) {
       close("it was idle or too slow");
     }
   }
 
-  private void close(String why) {
-    if (why != null) {
-      LOG.warn("Closed the connection of a local client: {}", why);
+  private void close(String reason) {
+    if (reason != null) {
+      LOG.warn("Closed the connection of a local client: {}", reason);
     }
     key.cancel();
     try {

@@ -1,56 +1,47 @@
 package io.rulemaker.node.channel;
 
 import java.io.ByteArrayOutputStream;
+import java.net.ProtocolException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Queue;
 
 /** Splits a byte stream into newline-terminated frames of limited length. Not thread-safe. */
 final class FrameBuffer {
-  private final int limitBytes;
+
   private final Queue<byte[]> frames = new ArrayDeque<>();
   private long bufferedBytes;
-  private ByteArrayOutputStream begun = new ByteArrayOutputStream();
+  private ByteArrayOutputStream partial = new ByteArrayOutputStream();
 
-  /** Thrown when a frame exceeds the length limit; the rest of the stream cannot be parsed. */
-  static final class FrameTooLongException extends Exception {
-    private static final long serialVersionUID = 1L;
-
-    FrameTooLongException(int limitBytes) {
-      super("frame longer than [" + limitBytes + "] bytes");
-    }
+  /** Returns a frame followed by its newline, ready to be written. */
+  static ByteBuffer terminated(byte[] frame) {
+    return ByteBuffer.allocate(frame.length + 1).put(frame).put((byte) '\n').flip();
   }
 
-  FrameBuffer(int limitBytes) {
-    this.limitBytes = limitBytes;
-  }
-
-  /** Consumes all remaining bytes of a buffer. */
-  void take(ByteBuffer bytes) throws FrameTooLongException {
+  /** Consumes a buffer. After an oversized frame, the rest of the stream cannot be parsed. */
+  void append(ByteBuffer bytes) throws ProtocolException {
     while (bytes.hasRemaining()) {
       int end = bytes.position();
       while (end < bytes.limit() && bytes.get(end) != '\n') {
         end++;
       }
       int length = end - bytes.position();
-      if (begun.size() + length > limitBytes) {
-        throw new FrameTooLongException(limitBytes);
+      if (partial.size() + length > LiveClient.FRAME_LIMIT_BYTES) {
+        throw new ProtocolException("frame longer than " + LiveClient.FRAME_LIMIT_BYTES + " bytes");
       }
       byte[] part = new byte[length];
       bytes.get(part);
-      begun.writeBytes(part);
+      partial.writeBytes(part);
       bufferedBytes += length;
       if (bytes.hasRemaining()) {
         bytes.get(); // the line break
-        frames.add(begun.toByteArray());
-        begun = new ByteArrayOutputStream();
+        frames.add(partial.toByteArray());
+        partial = new ByteArrayOutputStream();
       }
     }
   }
 
-  /**
-   * Removes and returns the next complete frame without its newline, or null if there is none yet.
-   */
+  /** Removes and returns the next complete frame without its newline; null if there is none. */
   byte[] next() {
     byte[] frame = frames.poll();
     if (frame != null) {

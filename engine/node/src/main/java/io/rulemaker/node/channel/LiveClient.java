@@ -5,6 +5,7 @@ import io.rulemaker.membership.Reply;
 import io.rulemaker.transport.Envelope;
 import io.rulemaker.transport.WireFormat;
 import java.io.IOException;
+import java.net.ProtocolException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
@@ -14,7 +15,6 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -26,9 +26,7 @@ public final class LiveClient implements AutoCloseable {
   /** The default socket path of the node service. */
   public static final Path SOCKET = Path.of("/run/rulemaker/node.sock");
 
-  /**
-   * The default reply timeout in milliseconds. It allows for a quorum of members writing to disk.
-   */
+  /** The default reply timeout, which allows for a quorum of members writing to disk. */
   public static final long TIMEOUT_MS = 60_000;
 
   /** The maximum size of a command or reply in bytes. */
@@ -40,8 +38,8 @@ public final class LiveClient implements AutoCloseable {
   private final SocketChannel channel;
   private final Selector selector;
   private final WireFormat wire = new WireFormat();
-  private final FrameBuffer frames = new FrameBuffer(FRAME_LIMIT_BYTES);
-  private long asked;
+  private final FrameBuffer frames = new FrameBuffer();
+  private long lastRequestNumber;
 
   private LiveClient(Path socket, SocketChannel channel, Selector selector) {
     this.socket = socket;
@@ -49,12 +47,7 @@ public final class LiveClient implements AutoCloseable {
     this.selector = selector;
   }
 
-  /**
-   * Connects to a node service.
-   *
-   * @param socket the socket of the node service
-   * @throws IOException if the service is unreachable; the message is a single line for the user
-   */
+  /** Connects to a node service. The message of an exception is a single line for the user. */
   public static LiveClient connect(Path socket) throws IOException {
     SocketChannel channel = null;
     try {
@@ -73,7 +66,7 @@ public final class LiveClient implements AutoCloseable {
   }
 
   private static String unreachable(Path socket, Exception cause) {
-    String start = "cannot connect to the node service at [" + socket + "]: ";
+    String start = "cannot connect to the node service at '" + socket + "': ";
     if (!Files.exists(socket)) {
       return start + "no such socket; is it running (systemctl status rulemaker)?";
     }
@@ -91,34 +84,33 @@ public final class LiveClient implements AutoCloseable {
   /**
    * Sends a command and waits for the reply.
    *
-   * @param timeoutMs the timeout in milliseconds
    * @throws IOException if no reply was received, in which case the command may or may not have
    *     been executed; the message is a single line for the user
    */
   public Reply ask(Command command, long timeoutMs) throws IOException {
     long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
-    long number = ++asked;
-    send(wire.write(new Envelope("client", number, command)), deadlineNanos);
-    while (true) {
-      Optional<Envelope> answer = read(receive(deadlineNanos));
-      if (answer.isPresent()
-          && answer.get().number() == number
-          && answer.get().message() instanceof Reply reply) {
-        return reply;
+    long number = ++lastRequestNumber;
+    try {
+      send(wire.write(new Envelope("client", number, command)), deadlineNanos);
+      while (true) {
+        Envelope envelope = wire.read(receive(deadlineNanos)).orElse(null);
+        if (envelope != null
+            && envelope.number() == number
+            && envelope.message() instanceof Reply reply) {
+          return reply;
+        }
       }
+    } catch (WireFormat.WireException | ProtocolException e) {
+      throw failure("sent an invalid reply: " + e.getMessage(), e);
     }
   }
 
-  private Optional<Envelope> read(byte[] frame) throws IOException {
-    try {
-      return wire.read(frame);
-    } catch (WireFormat.WireException e) {
-      throw new IOException("node service at [" + socket + "]: " + e.getMessage(), e);
-    }
+  private IOException failure(String problem, Exception cause) {
+    return new IOException("node service at '" + socket + "' " + problem, cause);
   }
 
   private void send(byte[] frame, long deadlineNanos) throws IOException {
-    ByteBuffer bytes = ByteBuffer.allocate(frame.length + 1).put(frame).put((byte) '\n').flip();
+    ByteBuffer bytes = FrameBuffer.terminated(frame);
     while (bytes.hasRemaining()) {
       if (channel.write(bytes) == 0) {
         await(SelectionKey.OP_WRITE, deadlineNanos);
@@ -131,18 +123,10 @@ public final class LiveClient implements AutoCloseable {
     byte[] frame;
     while ((frame = frames.next()) == null) {
       await(SelectionKey.OP_READ, deadlineNanos);
-      int count = channel.read(chunk);
-      if (count < 0) {
-        throw new IOException(
-            "node service at ["
-                + socket
-                + "] closed the connection; see its log (journalctl -u rulemaker)");
+      if (channel.read(chunk) < 0) {
+        throw failure("closed the connection; see its log (journalctl -u rulemaker)", null);
       }
-      try {
-        frames.take(chunk.flip());
-      } catch (FrameBuffer.FrameTooLongException e) {
-        throw new IOException("node service at [" + socket + "]: " + e.getMessage(), e);
-      }
+      frames.append(chunk.flip());
       chunk.clear();
     }
     return frame;
@@ -152,10 +136,7 @@ public final class LiveClient implements AutoCloseable {
     channel.keyFor(selector).interestOps(operation);
     long leftMs = TimeUnit.NANOSECONDS.toMillis(deadlineNanos - System.nanoTime());
     if (leftMs <= 0 || selector.select(leftMs) == 0) {
-      throw new IOException(
-          "node service at ["
-              + socket
-              + "] did not respond in time; the command may or may not have been executed");
+      throw failure("did not respond in time; the command may or may not have been executed", null);
     }
     selector.selectedKeys().clear();
   }

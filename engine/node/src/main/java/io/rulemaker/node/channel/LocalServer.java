@@ -23,8 +23,6 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
-import java.util.function.Function;
 import jdk.net.ExtendedSocketOptions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,27 +36,21 @@ import org.slf4j.LoggerFactory;
 public final class LocalServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LocalServer.class);
 
-  /**
-   * The maximum number of concurrent connections for root and, separately, for all other users
-   * combined.
-   */
+  /** The connection limit for root and, separately, for all other users together. */
   static final int MAX_CLIENTS = 64;
 
-  /** The maximum number of concurrent connections for one non-root user. */
+  /** The connection limit for each user other than root. */
   static final int MAX_CLIENTS_PER_USER = 16;
 
   private static final String ROOT = "root";
 
   private static final long CHECK_INTERVAL_MS = 1_000;
 
-  /**
-   * The limit on buffered request bytes for root's clients and, separately, for all other clients
-   * combined.
-   */
+  /** The limit on buffered requests for root and, separately, for all other users together. */
   private static final long MAX_BUFFERED_BYTES = LiveClient.FRAME_LIMIT_BYTES;
 
   private final Path path;
-  private final Function<String, ClientCommandHandler> handlerFactory;
+  private final MemberAccess members;
   private final String node;
   private final WireFormat wire = new WireFormat();
   private final Selector selector;
@@ -67,28 +59,14 @@ public final class LocalServer implements AutoCloseable {
   private final DaemonThread thread;
   private volatile boolean closed;
 
-  /** Handles a command and invokes the reply callback once, possibly on another thread. */
-  @FunctionalInterface
-  public interface ClientCommandHandler {
-    void ask(Command command, Consumer<Reply> answer);
-  }
-
-  /**
-   * Opens the socket.
-   *
-   * @param group the group that may connect in addition to root; null for root's own group
-   * @param handlerFactory returns the command handler for a system user name
-   * @throws IOException if the socket cannot be opened; the message is a single line for the
-   *     operator
-   */
-  public LocalServer(
-      Path path, String group, String node, Function<String, ClientCommandHandler> handlerFactory)
+  /** Opens the socket for root and the given group, which may be null. */
+  public LocalServer(Path path, String group, String node, MemberAccess members)
       throws IOException {
     this.path = path;
     this.node = node;
-    this.handlerFactory = handlerFactory;
+    this.members = members;
     try {
-      removeAbandoned(path);
+      removeStaleSocket(path);
       Files.createDirectories(path.toAbsolutePath().getParent());
       this.server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
       server.bind(UnixDomainSocketAddress.of(path));
@@ -102,15 +80,13 @@ public final class LocalServer implements AutoCloseable {
       this.selector = Selector.open();
       server.register(selector, SelectionKey.OP_ACCEPT);
     } catch (IOException | RuntimeException e) { // an overlong path throws a RuntimeException
-      throw new IOException("cannot open socket [" + path + "]: " + e.getMessage(), e);
+      throw new IOException("cannot open socket '" + path + "': " + e.getMessage(), e);
     }
     this.thread = new DaemonThread(this::serve, "local-socket");
   }
 
-  /**
-   * Removes a stale socket file left by a killed service; fails if a service is still listening.
-   */
-  private static void removeAbandoned(Path path) throws IOException {
+  /** Removes the socket file of a killed service; fails if a service is still listening. */
+  private static void removeStaleSocket(Path path) throws IOException {
     if (!Files.exists(path)) {
       return;
     }
@@ -123,7 +99,6 @@ public final class LocalServer implements AutoCloseable {
     throw new IOException("a node service is already running; stop it first");
   }
 
-  /** Starts serving clients. */
   public void start() {
     thread.start();
   }
@@ -141,9 +116,9 @@ public final class LocalServer implements AutoCloseable {
         for (SelectionKey key : ready) {
           serve(key);
         }
-        closeStalledClients();
+        clients().forEach(client -> client.closeIfStalled(System.nanoTime()));
       } catch (IOException e) {
-        LOG.error("I/O error on local socket [{}]: {}", path, e.getMessage());
+        LOG.error("I/O error on local socket '{}': {}", path, e.getMessage());
       } catch (RuntimeException | StackOverflowError e) { // keep serving the other clients
         LOG.error("Internal error in the local socket server", e);
       }
@@ -155,7 +130,7 @@ public final class LocalServer implements AutoCloseable {
       if (key.isValid() && key.isAcceptable()) {
         accept();
       } else if (key.attachment() instanceof ClientConnection client) {
-        client.ready();
+        client.onReady();
       }
     } catch (RuntimeException | StackOverflowError e) {
       LOG.error("Internal error while serving a local client; closing its connection", e);
@@ -174,19 +149,18 @@ public final class LocalServer implements AutoCloseable {
       String user = channel.getOption(ExtendedSocketOptions.SO_PEERCRED).user().getName();
       if (!canAcceptClient(user, clients().stream().map(ClientConnection::user).toList())) {
         LOG.warn(
-            "Rejected a local connection from user [{}]: too many concurrent connections", user);
+            "Rejected a local connection from user '{}': too many concurrent connections", user);
         channel.close();
         return;
       }
       channel.configureBlocking(false);
       SelectionKey key = channel.register(selector, SelectionKey.OP_READ);
-      ClientCommandHandler asking = handlerFactory.apply(user);
+      MemberClient member = members.forUser(user);
       key.attach(
           new ClientConnection(
               user,
-              channel,
               key,
-              (client, frame) -> take(client, frame, asking),
+              (client, frame) -> handle(client, frame, member),
               () -> hasBufferCapacity(user)));
     } catch (IOException | RuntimeException e) {
       channel.close();
@@ -194,12 +168,7 @@ public final class LocalServer implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns whether another client of a user may connect. No user can exhaust root's connection
-   * limit or the limit shared by all other users.
-   *
-   * @param connected the user of each connected client
-   */
+  /** Returns whether a user may open another connection, given the user of each existing one. */
   static boolean canAcceptClient(String user, List<String> connected) {
     long own = connected.stream().filter(user::equals).count();
     if (user.equals(ROOT)) {
@@ -219,29 +188,29 @@ public final class LocalServer implements AutoCloseable {
     return clients;
   }
 
-  private void take(ClientConnection client, byte[] frame, ClientCommandHandler asking) {
+  private void handle(ClientConnection client, byte[] frame, MemberClient member) {
     Optional<Envelope> envelope;
     try {
       envelope = wire.read(frame);
     } catch (WireFormat.WireException e) {
-      client.refuse(bytes(e.number(), invalid(e.getMessage())));
+      client.reject(bytes(e.number(), invalid(e.getMessage())));
       return;
     }
     long number = envelope.map(Envelope::number).orElse(0L);
     if (envelope.isEmpty() || !(envelope.get().message() instanceof Command command)) {
-      client.refuse(
+      client.reject(
           bytes(number, invalid("unexpected message type; the client may be a different version")));
       return;
     }
     try {
-      asking.ask(command, reply -> answer(client, number, reply));
+      member.ask(command, reply -> respond(client, number, reply));
     } catch (RuntimeException e) {
       LOG.error("Internal error while dispatching a local client's command", e);
-      answer(client, number, invalid("internal error, nothing was changed; see the log"));
+      respond(client, number, invalid("internal error, nothing was changed; see the log"));
     }
   }
 
-  private void answer(ClientConnection client, long number, Reply reply) {
+  private void respond(ClientConnection client, long number, Reply reply) {
     byte[] bytes = bytes(number, reply);
     tasks.add(() -> client.send(bytes));
     selector.wakeup();
@@ -263,11 +232,6 @@ public final class LocalServer implements AutoCloseable {
 
   private byte[] bytes(long number, Reply reply) {
     return wire.write(new Envelope(node, number, reply));
-  }
-
-  private void closeStalledClients() {
-    long nowNanos = System.nanoTime();
-    clients().forEach(client -> client.closeIfStalled(nowNanos));
   }
 
   @Override

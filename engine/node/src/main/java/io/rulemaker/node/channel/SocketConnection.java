@@ -41,8 +41,7 @@ public final class SocketConnection implements LiveConnection {
     try {
       client.close();
     } catch (IOException e) {
-      // Safe to ignore: no further responses are needed, and the socket is closed on exit.
-      return;
+      return; // no further replies are needed, and the socket is closed on exit
     }
   }
 }

@@ -9,10 +9,8 @@ import java.util.Map;
 
 /** The bus that carries the messages between members. */
 public sealed interface Bus {
-  /** The name of the bus without brokers. */
   String JGROUPS = "jgroups";
 
-  /** The name of the bus with Kafka brokers. */
   String KAFKA = "kafka";
 
   /** Creates a node's channel without opening it. */

@@ -28,9 +28,8 @@ public final class ClusterFiles {
   public static CommandFailure exists(Path file) {
     return new CommandFailure(
         ExitCodes.EXISTS,
-        "["
-            + file
-            + "] already exists; remove the previous cluster with 'rulemaker cluster destroy'");
+        "'%s' already exists; remove the previous cluster with 'rulemaker cluster destroy'"
+            .formatted(file));
   }
 
   /** Returns the contents of a {@code node.yaml}, with optional settings commented out. */
@@ -38,7 +37,13 @@ public final class ClusterFiles {
       String node, String cluster, Map<String, String> members, Path data, Bus bus) {
     String list =
         members.entrySet().stream()
-            .map(member -> "  " + member.getKey() + ": " + addresses(member.getValue()) + "\n")
+            .map(
+                member ->
+                    "  "
+                        + member.getKey()
+                        + ": "
+                        + addresses(List.of(member.getValue().split(",")))
+                        + "\n")
             .collect(Collectors.joining());
     String where =
         "# The listen address of each member, or one address per network: [A:PORT, B:PORT].\n"
@@ -65,10 +70,6 @@ log-level: info
 #   users: users
 """
         .formatted(node, cluster, where, data, quorum);
-  }
-
-  private static String addresses(String divided) {
-    return addresses(List.of(divided.split(",")));
   }
 
   /** Formats a node's addresses for {@code node.yaml}. */
@@ -102,18 +103,11 @@ log-level: info
             .set("num_updates", "0");
     Element configuration = cib.add(new Element("configuration"));
     Element options =
-        configuration
-            .add(new Element("crm_config"))
-            .add(new Element("cluster_property_set").set("id", "cib-bootstrap-options"));
+        configuration.add(new Element("crm_config")).add(new Element("cluster_property_set"));
+    options.set("id", "cib-bootstrap-options");
     Map<String, String> values = new LinkedHashMap<>(Map.of("cluster-name", cluster));
     values.putAll(extraSettings);
-    values.forEach(
-        (name, value) ->
-            options.add(
-                new Element("nvpair")
-                    .set("id", "cib-bootstrap-options-" + name)
-                    .set("name", name)
-                    .set("value", value)));
+    values.forEach((name, value) -> addPair(options, name, value));
     Element nodes = configuration.add(new Element("nodes"));
     int id = 0;
     for (String member : members) {
@@ -123,18 +117,16 @@ log-level: info
     configuration.add(new Element("constraints"));
     // Defaults: do not move running resources for balancing, and move those that fail repeatedly.
     Element defaults =
-        configuration
-            .add(new Element("rsc_defaults"))
-            .add(new Element("meta_attributes").set("id", "rsc-options"));
-    for (String[] option :
-        new String[][] {{"resource-stickiness", "1"}, {"migration-threshold", "3"}}) {
-      defaults.add(
-          new Element("nvpair")
-              .set("id", "rsc-options-" + option[0])
-              .set("name", option[0])
-              .set("value", option[1]));
-    }
+        configuration.add(new Element("rsc_defaults")).add(new Element("meta_attributes"));
+    defaults.set("id", "rsc-options");
+    addPair(defaults, "resource-stickiness", "1");
+    addPair(defaults, "migration-threshold", "3");
     return new MemberDocument(0, 0, cib);
+  }
+
+  private static void addPair(Element block, String name, String value) {
+    Element pair = block.add(new Element("nvpair"));
+    pair.set("id", block.id() + "-" + name).set("name", name).set("value", value);
   }
 
   /** Stores the initial configuration on this host. */
@@ -146,10 +138,8 @@ log-level: info
       if (store.load().isPresent()) {
         throw new CommandFailure(
             ExitCodes.EXISTS,
-            "["
-                + data
-                + "] already contains a configuration; remove it with 'rulemaker cluster"
-                + " destroy'");
+            "'%s' already contains a configuration; remove it with 'rulemaker cluster destroy'"
+                .formatted(data));
       }
       store.store(document);
     } catch (StoreException e) {
@@ -162,15 +152,11 @@ log-level: info
     try {
       return !Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ);
     } catch (IOException e) {
-      throw new CommandFailure(ExitCodes.BAD_INPUT, "cannot read [" + file + "]: " + e, e);
+      throw new CommandFailure(ExitCodes.BAD_INPUT, "cannot read '" + file + "': " + e, e);
     }
   }
 
-  /**
-   * Writes a new file that only root may modify.
-   *
-   * @param secret whether reading is also restricted to root
-   */
+  /** Writes a new file that only root may modify and, if it is secret, read. */
   public static void write(Path file, String text, boolean secret) throws CommandFailure {
     if (Files.exists(file)) {
       throw exists(file);
@@ -181,7 +167,7 @@ log-level: info
           file, text.getBytes(StandardCharsets.UTF_8), secret ? Access.PRIVATE : Access.PUBLIC);
     } catch (IOException e) {
       throw new CommandFailure(
-          ExitCodes.CANNOT_WRITE, "cannot write [" + file + "]: " + e.getMessage(), e);
+          ExitCodes.CANNOT_WRITE, "cannot write '" + file + "': " + e.getMessage(), e);
     }
   }
 }

@@ -35,12 +35,7 @@ final class MemberAddresses {
 
   private MemberAddresses() {}
 
-  /**
-   * Validates the member list.
-   *
-   * @param required whether the bus requires addresses
-   * @return the addresses by member name, in file order; never empty
-   */
+  /** Validates the member list, in which addresses may be required, and returns it in order. */
   static Map<String, List<String>> check(YamlFile yaml, Written written, boolean required)
       throws YamlException {
     if (written == null || written.addresses().isEmpty()) {
@@ -54,7 +49,7 @@ final class MemberAddresses {
       List<String> addresses = member.getValue();
       if (!name.matches(NodeConfigReader.NAME)) {
         throw yaml.error(
-            pointer, "invalid name [" + name + "]; use letters, digits, '.', '_' and '-'");
+            pointer, "invalid name '" + name + "'; use letters, digits, '.', '_' and '-'");
       }
       if (required && addresses.isEmpty()) {
         throw yaml.invalid(pointer, "requires an address (host:port)");
@@ -63,7 +58,7 @@ final class MemberAddresses {
       for (String address : addresses) {
         String owner = owners.put(address, name);
         if (owner != null) {
-          throw yaml.error(pointer, "address [" + address + "] is already used by [" + owner + "]");
+          throw yaml.error(pointer, "address '" + address + "' is already used by '" + owner + "'");
         }
       }
       if (required && addresses.size() != links) {
@@ -83,7 +78,7 @@ final class MemberAddresses {
       if (address == null
           || !address.matches("\\S+:\\d{1,5}")
           || Integer.parseInt(address.substring(address.lastIndexOf(':') + 1)) > MAX_PORT) {
-        throw yaml.error(pointer, "invalid address [" + address + "]; expected host:port");
+        throw yaml.error(pointer, "invalid address '" + address + "'; expected host:port");
       }
     }
     if (addresses.size() > MAX_LINKS) {

@@ -21,8 +21,6 @@ import org.slf4j.LoggerFactory;
  * Updates {@code node.yaml} when the member list changes, so that a host that lost its data can
  * still find the cluster. As long as the data exist, the member list in the stored configuration
  * takes precedence.
- *
- * @param config the parsed content of the file
  */
 public record MembersFile(Path file, NodeConfig config) {
   private static final Logger LOG = LoggerFactory.getLogger(MembersFile.class);

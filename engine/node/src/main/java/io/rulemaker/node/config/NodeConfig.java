@@ -11,30 +11,22 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
  * The configuration of a node service.
  *
- * @param node the name of this node; one of the members, unless it is an executor or is waiting to
- *     be added
- * @param role its role in the cluster
- * @param cluster the name of the cluster
+ * @param node a member, an executor, or a node that is waiting to be added
  * @param members the addresses by member name, one {@code host:port} per link; empty lists if the
  *     bus needs no addresses
  * @param key the file containing the key that all members share
  * @param data the directory for persistent data
  * @param socket the socket for local clients
  * @param socketGroup the group that may use the socket besides root; null for root's own group
- * @param quorum the vote counting settings
- * @param bus the message bus between members
  * @param http the HTTPS server settings; null if the server is disabled
- * @param lossDetectionMs the failure detection timeout: how long a member may be silent before it
- *     is considered lost, in ms
- * @param decisionTimeoutMs how long a decision may take before falling back to the previous
- *     policies, in ms
+ * @param lossDetectionMs how long a member may be silent before it is considered lost
+ * @param decisionTimeoutMs how long a decision may take before the previous policies are used
  * @param policies the files and directories of user policies
  * @param watchdog the device that resets this machine if the service hangs; null for none
  * @param watchdogTimeoutMs the timeout to set on the device, in ms; 0 to keep the driver's
@@ -70,13 +62,13 @@ public record NodeConfig(
     policies = List.copyOf(policies);
   }
 
-  /** Returns a copy with the current member list from the CIB, if the CIB has one. */
-  public NodeConfig with(Optional<Members> now) {
+  /** Returns a copy with the member list from the CIB. */
+  public NodeConfig withMembers(Members current) {
     return new NodeConfig(
         node,
         role,
         cluster,
-        now.map(Members::addresses).orElse(members),
+        current.addresses(),
         key,
         data,
         socket,
@@ -90,6 +82,11 @@ public record NodeConfig(
         watchdog,
         watchdogTimeoutMs,
         logLevel);
+  }
+
+  /** Returns a path next to the socket. Its contents do not survive a reboot. */
+  public Path runtimePath(String name) {
+    return socket.resolveSibling(socket.getFileName() + "." + name);
   }
 
   /** Returns the directory for agent output. */
@@ -117,10 +114,7 @@ public record NodeConfig(
         .collect(Collectors.toSet());
   }
 
-  /**
-   * Thrown if the configuration is invalid. The one-line message includes the file name and line
-   * number.
-   */
+  /** Thrown if node.yaml is invalid. The one-line message includes the file name and line. */
   public static final class ConfigException extends CommandFailure {
     private static final long serialVersionUID = 1L;
 

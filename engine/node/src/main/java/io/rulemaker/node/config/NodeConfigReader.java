@@ -12,6 +12,7 @@ import io.rulemaker.common.yaml.YamlFile;
 import io.rulemaker.controller.QuorumCounter;
 import io.rulemaker.node.channel.LiveClient;
 import io.rulemaker.node.config.NodeConfig.ConfigException;
+import io.rulemaker.node.https.HttpsSettings;
 import io.rulemaker.transport.kafka.KafkaSettings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,9 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Reads and validates {@code node.yaml}. Errors are one-line messages that include the line number.
- */
+/** Reads and validates {@code node.yaml}. Errors are single lines with the line number. */
 public final class NodeConfigReader {
   public static final String NAME = "[A-Za-z0-9][A-Za-z0-9._-]{0,62}";
   private static final int MAX_VOTES = 100;
@@ -55,7 +54,7 @@ public final class NodeConfigReader {
       String socketGroup,
       WrittenQuorum quorum,
       WrittenBus bus,
-      HttpSettingsReader.Written http,
+      WrittenHttp http,
       String lossDetection,
       String decisionTimeout,
       List<String> policies,
@@ -91,6 +90,8 @@ public final class NodeConfigReader {
     }
   }
 
+  record WrittenHttp(List<String> listen, String certificate, String users) {}
+
   /** The addresses and settings of the brokers. */
   record WrittenKafka(
       String bootstrap,
@@ -102,11 +103,6 @@ public final class NodeConfigReader {
     this.yaml = yaml;
   }
 
-  /**
-   * Reads and validates a configuration file.
-   *
-   * @throws ConfigException if the file is missing, unreadable or invalid
-   */
   public static NodeConfig read(Path file) throws ConfigException {
     if (Files.notExists(file)) {
       throw new ConfigException(
@@ -133,38 +129,38 @@ public final class NodeConfigReader {
     if (!role.isExecutor() && !members.containsKey(node) && !yaml.has("/address")) {
       throw yaml.error(
           "/node",
-          "node [%s] is not one of the members %s; to join as a new member, specify its [address]"
+          "node '%s' is not one of the members %s; to join as a new member, specify its 'address'"
               .formatted(node, members.keySet()));
     }
     if (role.isExecutor() && members.containsKey(node)) {
-      throw yaml.error("/node", "executor [" + node + "] has the name of a member; rename it");
+      throw yaml.error("/node", "executor '" + node + "' has the name of a member; rename it");
     }
     if (role.isExecutor() && withAddresses && role.addresses().isEmpty()) {
-      throw yaml.error("/role", "an executor on this bus requires an [address] (host:port)");
+      throw yaml.error("/role", "an executor on this bus requires an 'address' (host:port)");
     }
     String level = or(written.logLevel(), "info");
     if (!LOG_LEVELS.contains(level)) {
       throw yaml.error("/log-level", YamlFile.unknown("log level", level, LOG_LEVELS));
     }
-    Path data = path(or(written.data(), NodeConfig.DATA.toString()));
+    String minTimeout = bus.minFailureDetectionMs() + "ms";
     return new NodeConfig(
         node,
         role,
         name("/cluster", written.cluster()),
         members,
         path(or(written.key(), "cluster.key")),
-        data,
+        path(or(written.data(), NodeConfig.DATA.toString())),
         path(or(written.socket(), LiveClient.SOCKET.toString())),
         written.socketGroup(),
         quorum(written.quorum(), members),
         bus,
-        HttpSettingsReader.check(yaml, written.http(), this::path),
+        written.http() == null ? null : http(written.http()),
         (int)
             time(
                 "/loss-detection",
                 written.lossDetection(),
                 bus.lossDetectionMs(),
-                bus.minFailureDetectionMs() + "ms",
+                minTimeout,
                 "10min"),
         time("/decision-timeout", written.decisionTimeout(), DECISION_TIMEOUT_MS, "1s", "1h"),
         written.policies().stream().map(this::path).toList(),
@@ -182,7 +178,7 @@ public final class NodeConfigReader {
     List<String> addresses = written.address();
     MemberAddresses.checkAddresses(yaml, "/address", addresses);
     if (addresses.size() > Math.max(1, links)) {
-      throw yaml.invalid("/address", "has more addresses than members have: [" + links + "]");
+      throw yaml.invalid("/address", "has more addresses than the members, which have " + links);
     }
     if (role.equals(NodeRole.MEMBER_NAME)) {
       return new NodeRole(false, addresses, 0);
@@ -195,6 +191,17 @@ public final class NodeConfigReader {
       }
     }
     return new NodeRole(true, addresses, waitMs);
+  }
+
+  private HttpsSettings http(WrittenHttp written) throws YamlException {
+    if (written.listen().isEmpty()) {
+      throw yaml.invalid("/http/listen", "is required; specify host:port");
+    }
+    MemberAddresses.checkAddresses(yaml, "/http/listen", written.listen());
+    return new HttpsSettings(
+        written.listen(),
+        path(or(written.certificate(), HttpsSettings.CERTIFICATE)),
+        path(or(written.users(), HttpsSettings.USERS)));
   }
 
   private String name(String pointer, String value) throws YamlException {
@@ -261,22 +268,20 @@ public final class NodeConfigReader {
     }
     if (quorum.twoNode() && (quorum.lastManStanding() || quorum.allowDownscale())) {
       String other = quorum.lastManStanding() ? "last_man_standing" : "allow_downscale";
-      throw yaml.invalid("/quorum/" + other, "cannot be used with [two_node]; remove one of them");
+      throw yaml.invalid("/quorum/" + other, "cannot be used with 'two_node'; remove one of them");
     }
+    String window = quorum.lastManStandingWindow();
+    long windowMs =
+        quorum.lastManStanding()
+            ? time("/quorum/last_man_standing_window", window, LAST_MAN_STANDING_MS, "1s", "10min")
+            : 0;
     return new QuorumCounter.Settings(
         votes(quorum, members.keySet()),
         quorum.twoNode(),
         quorum.waitForAll(),
         quorum.autoTieBreaker(),
         breaker,
-        quorum.lastManStanding()
-            ? time(
-                "/quorum/last_man_standing_window",
-                quorum.lastManStandingWindow(),
-                LAST_MAN_STANDING_MS,
-                "1s",
-                "10min")
-            : 0,
+        windowMs,
         quorum.allowDownscale());
   }
 
@@ -300,14 +305,12 @@ public final class NodeConfigReader {
       throw yaml.invalid(pointer, "must give at least one member a vote");
     }
     if (quorum.twoNode() && votes.values().stream().anyMatch(number -> number != 1)) {
-      throw yaml.invalid(pointer, "must be 1 for both members with [two_node]");
+      throw yaml.invalid(pointer, "must be 1 for both members with 'two_node'");
     }
     return votes;
   }
 
-  /**
-   * Parses a duration in ms and checks its range. The default for an absent value is not checked.
-   */
+  /** Parses a duration in ms and checks its range. The default is not checked. */
   private long time(String pointer, String text, long absent, String min, String max)
       throws YamlException {
     if (text == null) {
@@ -330,6 +333,6 @@ public final class NodeConfigReader {
   }
 
   private YamlException mustBe(String pointer, String expected, Object actual) {
-    return yaml.invalid(pointer, "must be " + expected + ", but is [" + actual + "]");
+    return yaml.invalid(pointer, "must be " + expected + ", but is '" + actual + "'");
   }
 }

@@ -5,7 +5,6 @@ import java.util.List;
 /**
  * The role of a node in its cluster.
  *
- * @param isExecutor true for an executor, false for a member
  * @param addresses the addresses of an executor or of a member waiting to be added, one {@code
  *     host:port} per link; other members' addresses are in the member list
  * @param withoutLeaderMs how long an executor waits without a leader before it applies {@code
@@ -15,7 +14,6 @@ public record NodeRole(boolean isExecutor, List<String> addresses, long withoutL
   public static final String MEMBER_NAME = "member";
   public static final String EXECUTOR_NAME = "executor";
 
-  /** Default time that an executor waits without a leader, in ms. */
   static final long DEFAULT_LEADERLESS_TIMEOUT_MS = 60_000;
 
   public NodeRole {

@@ -28,16 +28,13 @@ import org.slf4j.LoggerFactory;
 public final class DecisionRunner implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DecisionRunner.class);
 
-  /**
-   * The number of timer checks until the deadline. A process pause of any length counts as one
-   * check.
-   */
-  private static final int CHECKS_PER_PERIOD = 10;
+  /** Timer checks per deadline. A process pause of any length counts as one check. */
+  private static final int CHECKS_PER_DEADLINE = 10;
 
   private final Policies policies;
   private final long deadlineMs;
   private final TaskTimer timers;
-  private final Consumer<MemberInput> answers;
+  private final Consumer<MemberInput> results;
   private Worker worker;
 
   /** Looks up user policies by name. */
@@ -46,24 +43,19 @@ public final class DecisionRunner implements AutoCloseable {
     PolicySet get(String name) throws PolicyException;
   }
 
-  /**
-   * Creates the decision runner.
-   *
-   * @param deadlineMs the time limit for one decision, in ms
-   * @param answers receives each decision, or the reason why it failed
-   */
+  /** Creates a runner that passes each decision, or the reason why it failed, to a consumer. */
   public DecisionRunner(
-      Policies policies, long deadlineMs, TaskTimer timers, Consumer<MemberInput> answers) {
+      Policies policies, long deadlineMs, TaskTimer timers, Consumer<MemberInput> results) {
     this.policies = policies;
     this.deadlineMs = deadlineMs;
     this.timers = timers;
-    this.answers = answers;
+    this.results = results;
   }
 
   /** Starts computing a decision, abandoning any that is still in progress. */
   public synchronized void begin(MemberOutput.Decide request) {
-    if (worker != null && worker.open != null) {
-      worker.open = null; // its result is no longer needed
+    if (worker != null && worker.inProgress != null) {
+      worker.inProgress = null; // its result is no longer needed
       worker.abandon();
       worker = null;
     }
@@ -71,48 +63,49 @@ public final class DecisionRunner implements AutoCloseable {
       worker = new Worker();
       worker.thread.start();
     }
-    worker.open = request;
+    worker.inProgress = request;
     worker.cancelled = false;
     worker.pendingRequests.add(request);
-    checkProgress(worker, request, CHECKS_PER_PERIOD);
+    checkProgress(worker, request, CHECKS_PER_DEADLINE);
   }
 
-  private void checkProgress(Worker on, MemberOutput.Decide request, int checksLeft) {
+  private void checkProgress(Worker owner, MemberOutput.Decide request, int checksLeft) {
     timers.after(
-        deadlineMs / CHECKS_PER_PERIOD,
+        deadlineMs / CHECKS_PER_DEADLINE,
         () -> {
           if (checksLeft == 1) {
-            expired(on, request);
+            onDeadline(owner, request);
             return;
           }
           synchronized (this) {
-            if (on.open == request) {
-              on.cancelled = checksLeft == 2;
-              checkProgress(on, request, checksLeft - 1);
+            if (owner.inProgress == request) {
+              owner.cancelled = checksLeft == 2;
+              checkProgress(owner, request, checksLeft - 1);
             }
           }
         });
   }
 
-  private void expired(Worker late, MemberOutput.Decide request) {
+  private void onDeadline(Worker owner, MemberOutput.Decide request) {
     synchronized (this) {
-      if (late.open != request) {
+      if (owner.inProgress != request) {
         return;
       }
-      late.open = null;
+      owner.inProgress = null;
       worker = null;
     }
-    String why = "no decision within " + deadlineMs / 1000.0 + " s";
-    late.abandon();
-    LOG.error("{}; abandoning the decision thread, which may keep running until it finishes", why);
-    answers.accept(new MemberInput.DecisionFailed(request.requestId(), why));
+    String reason = "no decision within " + deadlineMs / 1000.0 + " s";
+    owner.abandon();
+    LOG.error(
+        "{}; abandoning the decision thread, which may keep running until it finishes", reason);
+    results.accept(new MemberInput.DecisionFailed(request.requestId(), reason));
   }
 
   /** Marks a decision as finished and returns whether its result is still needed. */
-  private synchronized boolean ended(Worker by, MemberOutput.Decide request) {
-    boolean awaited = by.open == request;
+  private synchronized boolean finish(Worker owner, MemberOutput.Decide request) {
+    boolean awaited = owner.inProgress == request;
     if (awaited) {
-      by.open = null;
+      owner.inProgress = null;
     }
     return awaited;
   }
@@ -129,29 +122,26 @@ public final class DecisionRunner implements AutoCloseable {
     final BlockingQueue<MemberOutput.Decide> pendingRequests = new LinkedBlockingQueue<>();
     final Thread thread = new DaemonThread(this::run, "decisions");
 
-    /**
-     * The decision request in progress, or null if the worker is idle. Guarded by the enclosing
-     * instance.
-     */
-    public MemberOutput.Decide open;
+    /** The request in progress; null if idle. Guarded by the enclosing instance. */
+    MemberOutput.Decide inProgress;
 
     /** Whether user rules must stop. */
     volatile boolean cancelled;
 
     /** The kernel thread ID, or null if unknown. */
-    private volatile String number;
+    private volatile String threadId;
 
-    private PolicySet used;
+    private PolicySet sessionPolicies;
     private SchedulerSession session;
 
     private void run() {
-      number = ThreadPriority.computes();
+      threadId = ThreadPriority.setCompute();
       try {
         while (!Thread.interrupted()) {
           MemberOutput.Decide request = pendingRequests.take();
-          MemberInput answer = answer(request);
-          if (ended(this, request)) {
-            answers.accept(answer);
+          MemberInput result = compute(request);
+          if (finish(this, request)) {
+            results.accept(result);
           }
         }
       } catch (InterruptedException e) {
@@ -159,7 +149,7 @@ public final class DecisionRunner implements AutoCloseable {
       }
     }
 
-    private MemberInput answer(MemberOutput.Decide request) {
+    private MemberInput compute(MemberOutput.Decide request) {
       try {
         Decision decision = decide(request.snapshot(), policies.get(request.policies()));
         return new MemberInput.Decided(request.requestId(), decision);
@@ -176,9 +166,9 @@ public final class DecisionRunner implements AutoCloseable {
     }
 
     private Decision decide(ClusterSnapshot snapshot, PolicySet current) {
-      if (session == null || current != used) {
+      if (session == null || current != sessionPolicies) {
         session = new SchedulerSession(new Scheduler(current.withCancellation(() -> cancelled)));
-        used = current;
+        sessionPolicies = current;
       }
       Decision decision = session.decide(snapshot);
       OscillationDetector.check(snapshot, decision);
@@ -188,8 +178,8 @@ public final class DecisionRunner implements AutoCloseable {
     void abandon() {
       cancelled = true;
       thread.interrupt();
-      if (number != null) {
-        ThreadPriority.abandon(number);
+      if (threadId != null) {
+        ThreadPriority.setLowest(threadId);
       }
     }
   }

@@ -46,29 +46,23 @@ public final class InputSeries implements AutoCloseable {
           0,
           TimeUnit.SECONDS,
           new ArrayBlockingQueue<>(MAX_QUEUE_SIZE),
-          task -> {
-            Thread thread = new DaemonThread(task, "input-series");
-            thread.setPriority(Thread.MIN_PRIORITY);
-            return thread;
-          },
-          (task, pool) ->
-              LOG.warn(
-                  "Dropped a scheduler input: decisions are being made faster than their inputs"
-                      + " can be saved"));
+          InputSeries::newThread,
+          (task, pool) -> LOG.warn("Dropped a scheduler input: too many are waiting to be saved"));
 
-  /**
-   * Creates a series writer.
-   *
-   * @param directory the output directory; created if it is missing
-   * @param onSaved receives each file, on the thread that wrote it
-   */
+  /** Creates a series whose callback receives each file on the thread that wrote it. */
   public InputSeries(Path directory, BiConsumer<MemberOutput.SaveInput, Path> onSaved) {
     this.directory = directory;
     this.onSaved = onSaved;
   }
 
+  private static Thread newThread(Runnable task) {
+    Thread thread = new DaemonThread(task, "input-series");
+    thread.setPriority(Thread.MIN_PRIORITY);
+    return thread;
+  }
+
   /** Stores an input asynchronously, unless its series limit is 0. */
-  public void keep(MemberOutput.SaveInput input) {
+  public void save(MemberOutput.SaveInput input) {
     if (input.limit() != 0) {
       writer.execute(() -> write(input));
     }
@@ -80,7 +74,7 @@ public final class InputSeries implements AutoCloseable {
       Files.createDirectories(
           directory,
           PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwxr-x---")));
-      long number = number(series);
+      long number = next.containsKey(series) ? next.get(series) : readCounter(series);
       if (input.limit() > 0) {
         number %= input.limit();
       }
@@ -95,18 +89,14 @@ public final class InputSeries implements AutoCloseable {
       Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
       Files.writeString(directory.resolve(series + ".last"), Long.toString(number + 1));
       LOG.info(
-          "Decision {}{}: scheduler input saved to {}", input.decision(), remark(series), file);
+          "Decision {}{}: scheduler input saved to {}", input.decision(), logSuffix(series), file);
       onSaved.accept(input, file);
     } catch (IOException e) {
-      LOG.warn(
-          "Decision {}: cannot save the scheduler input in [{}]: {}",
-          input.decision(),
-          directory,
-          e.toString());
+      LOG.warn("Decision {}: cannot save the scheduler input: {}", input.decision(), e.toString());
     }
   }
 
-  private static String remark(String series) {
+  private static String logSuffix(String series) {
     return switch (series) {
       case "pe-error" -> ", with errors in the configuration";
       case "pe-warn" -> ", with warnings";
@@ -114,16 +104,11 @@ public final class InputSeries implements AutoCloseable {
     };
   }
 
-  private long number(String series) throws IOException {
-    Long known = next.get(series);
-    if (known != null) {
-      return known;
-    }
+  private long readCounter(String series) throws IOException {
     try {
       return Long.parseLong(Files.readString(directory.resolve(series + ".last")).strip());
     } catch (IOException | NumberFormatException e) {
-      return nextSequenceNumber(
-          series); // the counter file was lost in a power failure or never written
+      return nextSequenceNumber(series); // never written, or lost in a power failure
     }
   }
 

@@ -34,26 +34,19 @@ import org.slf4j.LoggerFactory;
 public final class PolicyWatcher {
   private static final Logger LOG = LoggerFactory.getLogger(PolicyWatcher.class);
 
-  /** Interval between checks of the policy files, in ms. */
-  private static final long LOOK_MS = 5_000;
+  private static final long POLL_INTERVAL_MS = 5_000;
 
   private final List<Path> paths;
   private final PolicyStore store;
-  private Map<Path, String> seen;
-  private List<PolicySource> read;
+  private Map<Path, String> loadedStamps;
+  private List<PolicySource> loaded;
   private volatile List<PolicySource> configured;
-  private volatile Runnable look = () -> {};
+  private volatile Runnable scheduleReload = () -> {};
 
   /** A one-line reason why the newest policies were rejected, or null if they are active. */
   private volatile String problem;
 
-  /**
-   * Loads the policies.
-   *
-   * @param paths this node's policy files and directories
-   * @param directory the directory in which valid policies are stored
-   * @param configured the policies in the configuration
-   */
+  /** Loads the configured policies and those in the paths; stores valid ones in the directory. */
   public PolicyWatcher(List<Path> paths, Path directory, List<PolicySource> configured) {
     this.paths = paths;
     this.store = new PolicyStore(directory);
@@ -63,7 +56,7 @@ public final class PolicyWatcher {
     } catch (IOException e) {
       LOG.error("Cannot read the stored policies: {}", e.toString());
     }
-    changed();
+    reloadIfChanged();
   }
 
   /** Returns the member input that lists the stored policy sets and any rejection reason. */
@@ -78,21 +71,13 @@ public final class PolicyWatcher {
     return new MemberInput.PoliciesLoaded(sets, rules, problem);
   }
 
-  /**
-   * Returns a policy set by name.
-   *
-   * @param name the name of the set; null for the built-in policies only
-   * @throws PolicyException if the set is no longer valid
-   */
+  /** Returns a stored policy set, or the built-in policies if the name is null or empty. */
   public PolicySet get(String name) throws PolicyException {
     return name == null || name.isEmpty() ? PolicySet.builtIn() : store.get(name);
   }
 
-  /**
-   * Returns the last policy set that a leader used successfully, or the built-in policies if there
-   * is none.
-   */
-  public PolicySet proven(PolicyRecord known) {
+  /** Returns the last policy set that a leader used successfully, or the built-in policies. */
+  public PolicySet lastGood(PolicyRecord known) {
     try {
       boolean usable = known.good() != null && known.setAside(known.good()) == null;
       return get(usable && store.names().contains(known.good()) ? known.good() : null);
@@ -101,100 +86,85 @@ public final class PolicyWatcher {
     }
   }
 
-  /**
-   * Starts watching for policy changes.
-   *
-   * @param changed receives the resulting member input, initially and after each change
-   */
-  public void start(NodeTimers timers, Consumer<MemberInput> changed) {
-    changed.accept(policiesLoaded());
-    Runnable again =
+  /** Reports the loaded policies to the member, now and after each change. */
+  public void start(NodeTimers timers, Consumer<MemberInput> member) {
+    member.accept(policiesLoaded());
+    Runnable reload =
         () -> {
-          if (changed()) {
+          if (reloadIfChanged()) {
             LOG.info("Reloaded the policies");
-            changed.accept(policiesLoaded());
+            member.accept(policiesLoaded());
           }
         };
-    look = () -> timers.after(0, again);
+    scheduleReload = () -> timers.after(0, reload);
     if (!paths.isEmpty()) {
-      timers.every(LOOK_MS, again);
+      timers.every(POLL_INTERVAL_MS, reload);
     }
   }
 
   /** Updates the policies from the configuration and schedules a reload if they changed. */
-  public void configured(List<PolicySource> policies) {
+  public void setConfigured(List<PolicySource> policies) {
     if (!policies.equals(configured)) {
       configured = policies;
-      look.run();
+      scheduleReload.run();
     }
   }
 
   /** Reloads the policies if their sources changed, and returns whether they did. */
-  private synchronized boolean changed() {
+  private synchronized boolean reloadIfChanged() {
     Map<Path, String> now = fileStamps();
     List<PolicySource> replicated = configured;
-    if (now.equals(seen) && replicated.equals(read)) {
+    if (now.equals(loadedStamps) && replicated.equals(loaded)) {
       return false;
     }
-    seen = now;
-    read = replicated;
+    loadedStamps = now;
+    loaded = replicated;
     try {
-      List<String> open = findInsecureFiles(now.keySet());
-      if (!open.isEmpty()) {
-        refuse(open);
+      List<String> insecure = findInsecureFiles(now.keySet());
+      if (!insecure.isEmpty()) {
+        reject(insecure);
         return true;
       }
       List<PolicySource> all = new ArrayList<>(replicated);
       all.addAll(PolicySource.read(paths));
-      if (!all.isEmpty()
-          || !store.names().isEmpty()) { // skip if there have never been any user policies
+      // A cluster that has never had user policies needs no stored set.
+      if (!all.isEmpty() || !store.names().isEmpty()) {
         store.put(all);
       }
       problem = null;
     } catch (PolicyException e) {
-      refuse(e.problems());
+      reject(e.problems());
     } catch (IOException e) {
-      refuse(List.of("cannot persist the policies: " + e));
+      reject(List.of("cannot persist the policies: " + e));
     }
     return true;
   }
 
-  private void refuse(List<String> problems) {
+  private void reject(List<String> problems) {
     problem = formatOneLine(problems);
     LOG.error("Rejected the new policies; the last valid policies stay active:");
     problems.forEach(problem -> LOG.error("  {}", problem));
   }
 
-  /**
-   * Checks whether this node can use the given policies together with those in its own files.
-   *
-   * @param section the policies section of a configuration
-   * @return a one-line reason why it cannot, or null if it can
-   */
+  /** Returns why a policies section is unusable together with this node's files; null if usable. */
   public String problem(Element section) {
-    List<PolicySource> own;
+    List<PolicySource> local;
     try {
-      own = PolicySource.read(paths);
+      local = PolicySource.read(paths);
     } catch (PolicyException e) {
-      own = List.of(); // already reported, and not an error in the configured policies
+      local = List.of(); // already reported, and not an error in the configured policies
     }
-    return ConfiguredPolicies.problem(section, own)
+    return ConfiguredPolicies.problem(section, local)
         .map(why -> formatOneLine(List.of(why)))
         .orElse(null);
   }
 
-  /**
-   * Joins the problems into one line and appends this node's version, because other versions may
-   * support what this one rejects.
-   */
+  /** Joins the problems and names this node's version, because another may accept the policies. */
   private static String formatOneLine(List<String> problems) {
     return String.join("; ", problems) + " (Rulemaker " + Version.number() + ")";
   }
 
-  /**
-   * Returns a problem, in the form {@code what; remedy}, for each file that untrusted users can
-   * write to.
-   */
+  /** Returns a problem and its remedy for each file that untrusted users can write to. */
   private List<String> findInsecureFiles(Set<Path> files) throws IOException {
     Set<Path> all = new LinkedHashSet<>(paths);
     all.addAll(files);
@@ -202,18 +172,14 @@ public final class PolicyWatcher {
     for (Path path : all) {
       if (Files.exists(path)) {
         FileOwnershipCheck.problem(path)
-            .ifPresent(
-                why ->
-                    problems.add(why + "; make it writable only by root: chown root, chmod go-w"));
+            .map(why -> why + "; make it writable only by root: chown root, chmod go-w")
+            .ifPresent(problems::add);
       }
     }
     return problems;
   }
 
-  /**
-   * Returns the size and ctime of each policy file, by path. The ctime also reflects permission
-   * changes.
-   */
+  /** Returns the size and ctime of each policy file. The ctime also reflects permission changes. */
   private Map<Path, String> fileStamps() {
     Map<Path, String> fileStamps = new TreeMap<>();
     for (Path path : paths) {
@@ -221,7 +187,7 @@ public final class PolicyWatcher {
         try (Stream<Path> files = Files.list(path)) {
           files.filter(file -> file.toString().endsWith(".drl")).forEach(f -> stamp(f, fileStamps));
         } catch (IOException e) {
-          LOG.warn("Cannot read policy directory [{}]: {}", path, e.toString());
+          LOG.warn("Cannot read policy directory '{}': {}", path, e.toString());
         }
       } else {
         stamp(path, fileStamps);

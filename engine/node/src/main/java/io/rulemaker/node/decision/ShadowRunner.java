@@ -25,50 +25,40 @@ public final class ShadowRunner {
   private static final int MAX_QUEUE_SIZE = 100;
 
   private final Supplier<List<PolicySource>> activePolicies;
-  private final Consumer<MemberInput> answers;
+  private final Consumer<MemberInput> results;
   private final LowPriorityProcesses processes;
-  private final Queue<ShadowRequest> waiting = new ArrayDeque<>();
+  private final Queue<ShadowRequest> queue = new ArrayDeque<>();
   private boolean busy;
 
-  /**
-   * A decision to re-evaluate.
-   *
-   * @param policies the content-derived name of the shadow-mode policies
-   * @param input the file containing the scheduler input
-   */
+  /** A decision to re-evaluate, the name of the shadow-mode policies, and the saved input. */
   private record ShadowRequest(long decision, String policies, Path input) {}
 
-  /**
-   * Creates the runner.
-   *
-   * @param activePolicies supplies the active user policies
-   * @param answers receives the differences from the actual decision
-   */
+  /** Creates a runner that reports the differences from the active policies' decisions. */
   public ShadowRunner(
       LowPriorityProcesses processes,
       Supplier<List<PolicySource>> activePolicies,
-      Consumer<MemberInput> answers) {
+      Consumer<MemberInput> results) {
     this.processes = processes;
     this.activePolicies = activePolicies;
-    this.answers = answers;
+    this.results = results;
   }
 
   /** Queues a decision whose input has been saved to a file. */
-  public synchronized void decided(MemberOutput.SaveInput input, Path file) {
+  public synchronized void onSaved(MemberOutput.SaveInput input, Path file) {
     List<PolicySource> shadows = ConfiguredPolicies.shadows(input.cib());
     if (shadows.isEmpty()) {
-      waiting.clear();
+      queue.clear();
       return;
     }
-    waiting.add(new ShadowRequest(input.decision(), PolicyStore.nameOf(shadows), file));
-    if (waiting.size() > MAX_QUEUE_SIZE) {
-      answer(waiting.remove(), null);
+    queue.add(new ShadowRequest(input.decision(), PolicyStore.nameOf(shadows), file));
+    if (queue.size() > MAX_QUEUE_SIZE) {
+      report(queue.remove(), null);
     }
-    next();
+    runNext();
   }
 
-  private void next() {
-    ShadowRequest request = busy ? null : waiting.poll();
+  private void runNext() {
+    ShadowRequest request = busy ? null : queue.poll();
     if (request == null) {
       return;
     }
@@ -77,10 +67,10 @@ public final class ShadowRunner {
         ShadowDecision.class,
         List.of(request.input().toString()),
         ShadowDecision.input(activePolicies.get()),
-        outcome -> ended(request, outcome));
+        outcome -> onExit(request, outcome));
   }
 
-  private synchronized void ended(ShadowRequest request, ProcessOutcome outcome) {
+  private synchronized void onExit(ShadowRequest request, ProcessOutcome outcome) {
     if (!outcome.succeeded()) {
       LOG.warn(
           "Cannot evaluate decision {} with the shadow-mode policies: {} {}",
@@ -88,13 +78,13 @@ public final class ShadowRunner {
           outcome.ending(),
           outcome.errors().strip());
     }
-    answer(request, outcome.succeeded() ? outcome.output().lines().toList() : null);
+    report(request, outcome.succeeded() ? outcome.output().lines().toList() : null);
     busy = false;
-    next();
+    runNext();
   }
 
-  private void answer(ShadowRequest request, List<String> difference) {
-    answers.accept(
+  private void report(ShadowRequest request, List<String> difference) {
+    results.accept(
         new MemberInput.ShadowDecided(request.policies(), request.decision(), difference));
   }
 }

@@ -14,11 +14,11 @@ import io.rulemaker.membership.Command;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.Reply;
+import io.rulemaker.node.channel.MemberClient;
 import io.rulemaker.node.runtime.LowPriorityProcesses;
 import io.rulemaker.rules.PolicySource;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -30,113 +30,91 @@ import org.slf4j.LoggerFactory;
  */
 public final class SurvivalRunner {
   private static final Logger LOG = LoggerFactory.getLogger(SurvivalRunner.class);
+  private static final ObjectMapper JSON = new ObjectMapper();
 
-  /**
-   * Debounce delay, in ms: decisions that follow each other within this time count as one change.
-   */
-  private static final long QUIET_MS = 3_000;
+  /** Decisions that follow each other within this time count as one change. */
+  private static final long DEBOUNCE_MS = 3_000;
 
   private final LowPriorityProcesses processes;
   private final TaskTimer timers;
   private final Supplier<RuntimeFacts> runtimeFacts;
-  private final BiConsumer<Command, Consumer<Reply>> member;
+  private final MemberClient member;
   private final Supplier<List<PolicySource>> activePolicies;
-  private final Consumer<MemberInput> answers;
+  private final Consumer<MemberInput> results;
 
-  /** The {@code essence} of the most recent input that triggered an analysis. */
-  private String known = "";
+  /** The fingerprint of the most recent input that triggered an analysis. */
+  private String lastFingerprint = "";
 
-  private Path waiting;
+  private Path pendingInput;
   private int changes;
   private boolean busy;
 
-  /**
-   * Creates the runner.
-   *
-   * @param runtimeFacts supplies the timings to assume until a fencing duration has been measured
-   * @param member sends a command to the member, with a callback for the reply
-   * @param activePolicies supplies the active user policies
-   * @param answers receives the results
-   */
+  /** Creates a runner. The runtime facts apply until a fencing duration has been measured. */
   public SurvivalRunner(
       LowPriorityProcesses processes,
       TaskTimer timers,
       Supplier<RuntimeFacts> runtimeFacts,
-      BiConsumer<Command, Consumer<Reply>> member,
+      MemberClient member,
       Supplier<List<PolicySource>> activePolicies,
-      Consumer<MemberInput> answers) {
+      Consumer<MemberInput> results) {
     this.processes = processes;
     this.timers = timers;
     this.runtimeFacts = runtimeFacts;
     this.member = member;
     this.activePolicies = activePolicies;
-    this.answers = answers;
+    this.results = results;
   }
 
   /** Schedules an analysis of a saved scheduler input if the relevant state has changed. */
-  public synchronized void decided(MemberOutput.SaveInput input, Path file) {
+  public synchronized void onSaved(MemberOutput.SaveInput input, Path file) {
     String now = inputFingerprint(input.cib());
-    if (!now.equals(known)) {
-      known = now;
-      waiting = file;
+    if (!now.equals(lastFingerprint)) {
+      lastFingerprint = now;
+      pendingInput = file;
       int change = ++changes;
-      timers.after(QUIET_MS, () -> begin(change));
+      timers.after(DEBOUNCE_MS, () -> begin(change));
     }
   }
 
-  /**
-   * Returns a fingerprint of the analysis inputs: configuration version, membership and transient
-   * node attributes.
-   */
+  /** Returns a fingerprint of the configuration version, membership and transient attributes. */
   private static String inputFingerprint(Element cib) {
-    StringBuilder inputFingerprint = new StringBuilder(CibVersion.of(cib).configuration());
+    StringBuilder text = new StringBuilder(CibVersion.of(cib).configuration());
     for (Element state : cib.getOrCreateChild("status").children("node_state")) {
-      inputFingerprint
-          .append(state.get("uname"))
-          .append(state.get("crmd"))
-          .append(state.get("in_ccm"));
-      state
-          .getOrCreateChild("transient_attributes")
-          .walk(each -> inputFingerprint.append(each.get("name")).append(each.get("value")));
+      text.append(state.get("uname")).append(state.get("crmd")).append(state.get("in_ccm"));
+      Element attributes = state.getOrCreateChild("transient_attributes");
+      attributes.walk(each -> text.append(each.get("name")).append(each.get("value")));
     }
-    return inputFingerprint.toString();
+    return text.toString();
   }
 
   private synchronized void begin(int change) {
-    if (change != changes || busy || waiting == null) {
+    if (change != changes || busy || pendingInput == null) {
       return;
     }
     busy = true;
-    String file = waiting.toString();
-    waiting = null;
-    member.accept(
+    String file = pendingInput.toString();
+    pendingInput = null;
+    member.ask(
         new Command.Query(),
         reply -> {
           long fencingMs =
               reply instanceof Reply.State state ? Reply.Fencing.averageMs(state.fencings()) : 0;
-          play(file, runtimeFacts.get().with(fencingMs));
+          analyze(file, runtimeFacts.get().with(fencingMs));
         });
   }
 
-  private void play(String file, RuntimeFacts known) {
-    try {
-      processes.run(
-          FailureSimulationProcess.class,
-          List.of(file, new ObjectMapper().writeValueAsString(known)),
-          ShadowDecision.input(activePolicies.get()),
-          this::ended);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("cannot serialize the timing settings as JSON", e);
-    }
+  private void analyze(String file, RuntimeFacts facts) {
+    List<String> arguments = List.of(file, JSON.valueToTree(facts).toString());
+    String input = ShadowDecision.input(activePolicies.get());
+    processes.run(FailureSimulationProcess.class, arguments, input, this::onExit);
   }
 
-  private synchronized void ended(ProcessOutcome outcome) {
+  private synchronized void onExit(ProcessOutcome outcome) {
     busy = false;
     try {
       if (outcome.succeeded()) {
-        answers.accept(
-            new MemberInput.SurvivalFound(
-                new ObjectMapper().readValue(outcome.output(), ResilienceSummary.class)));
+        ResilienceSummary summary = JSON.readValue(outcome.output(), ResilienceSummary.class);
+        results.accept(new MemberInput.SurvivalFound(summary));
       } else {
         LOG.warn(
             "Failure tolerance analysis failed: {} {}", outcome.ending(), outcome.errors().strip());

@@ -36,11 +36,7 @@ public final class WarmUp {
     this.controller = controller;
   }
 
-  /**
-   * Runs the simulation.
-   *
-   * @param policies policies that are known to finish in time
-   */
+  /** Runs the simulation with policies that are known to finish in time. */
   public static void run(PolicySet policies) {
     Element cib;
     try (InputStream cluster = WarmUp.class.getResourceAsStream("/io/rulemaker/node/warm-up.xml")) {
@@ -51,18 +47,18 @@ public final class WarmUp {
     }
     Controller.Identity identity = new Controller.Identity("warm-up", "one", 1);
     Controller.Decider decider = new SchedulerSession(new Scheduler(policies))::decide;
-    new WarmUp(new Controller(decider, PolicySet.builtIn(), identity, cib)).play();
+    new WarmUp(new Controller(decider, PolicySet.builtIn(), identity, cib)).simulate();
   }
 
-  private void play() {
+  private void simulate() {
     events.add(
         new Event.MembershipChanged("one", List.of("one", "two"), List.of(), List.of(), true));
-    settle();
+    converge();
     events.add(new Event.MembershipChanged("one", List.of(), List.of("two"), List.of(), true));
-    settle();
+    converge();
   }
 
-  private void settle() {
+  private void converge() {
     for (int i = 0; i < MAX_EVENTS && !events.isEmpty(); i++) {
       nowMs += 100;
       for (Effect effect : controller.step(events.remove(), nowMs).all()) {

@@ -3,7 +3,7 @@ package io.rulemaker.node.diagnostics;
 import io.rulemaker.cib.value.ExecutionStatus;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
-import io.rulemaker.controller.port.ClusterView;
+import io.rulemaker.controller.port.FencingRequest;
 import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
@@ -18,16 +18,12 @@ import org.slf4j.LoggerFactory;
 
 /** Writes the operator-facing log: one line for each event, decision and action. */
 public final class EventLogger {
-  private static final Logger LOG = LoggerFactory.getLogger("rulemaker");
+  public static final Logger LOG = LoggerFactory.getLogger("rulemaker");
 
-  public void viewed(ClusterView view) {
-    if (!view.cutOff()) { // the bus logs isolation itself
-      LOG.info("Connected members: {}", String.join(", ", view.members()));
-    }
-  }
+  private EventLogger() {}
 
   /** Logs link state changes. */
-  public void linked(List<PeerLink> before, List<PeerLink> now) {
+  public static void linksChanged(List<PeerLink> before, List<PeerLink> now) {
     for (PeerLink link : now) {
       Optional<PeerLink> last =
           before.stream()
@@ -50,35 +46,27 @@ public final class EventLogger {
     }
   }
 
-  public void ordered(Effect.PerformOperation operation) {
-    OperationRequest request = operation.request();
-    LOG.info(
-        "{} {}{}: started", request.resource(), request.task(), interval(request.intervalMs()));
+  public static void started(Effect.PerformOperation operation) {
+    LOG.info("{}: started", describe(operation.request()));
   }
 
-  public void finished(Event event) {
-    if (event instanceof Event.OperationFinished end) {
-      operation(end.request(), end.result());
-    } else if (event instanceof Event.FencingFinished end) {
-      if (end.result().succeeded()) {
-        LOG.warn(
-            "Fencing ({}) of {}: completed by device {}",
-            end.request().action(),
-            end.request().target(),
-            end.result().device());
-      } else if (end.result().outcome() == FencingResult.Outcome.NO_DEVICE
-          && !end.result().remaining().isEmpty()) {
-        LOG.info(
-            "Fencing ({}) of {}: devices {} must run on another node",
-            end.request().action(),
-            end.request().target(),
-            end.result().remaining());
+  public static void started(Effect.FenceNode fencing) {
+    LOG.warn("{}: started", describe(fencing.request()));
+  }
+
+  public static void finished(Event event) {
+    if (event instanceof Event.OperationFinished finished) {
+      operation(finished.request(), finished.result());
+    } else if (event instanceof Event.FencingFinished finished) {
+      FencingResult result = finished.result();
+      String fencing = describe(finished.request());
+      if (result.succeeded()) {
+        LOG.warn("{}: completed by device {}", fencing, result.device());
+      } else if (result.outcome() == FencingResult.Outcome.NO_DEVICE
+          && !result.remaining().isEmpty()) {
+        LOG.info("{}: devices {} must run on another node", fencing, result.remaining());
       } else {
-        LOG.error(
-            "Fencing ({}) of {}: FAILED: {}",
-            end.request().action(),
-            end.request().target(),
-            end.result().reason());
+        LOG.error("{}: FAILED: {}", fencing, result.reason());
       }
     }
   }
@@ -90,29 +78,25 @@ public final class EventLogger {
             ? ""
             : ", " + result.status().name().toLowerCase(Locale.ROOT);
     LOG.info(
-        "{} {}{}: returned {}{} after {} ms{}",
-        request.resource(),
-        request.task(),
-        interval(request.intervalMs()),
+        "{}: returned {}{} after {} ms{}",
+        describe(request),
         result.exitCode(),
         status,
         result.execTimeMs(),
         reason);
   }
 
-  private static String interval(long ms) {
-    if (ms == 0) {
-      return "";
-    }
-    return ms % 1000 == 0 ? " every " + ms / 1000 + "s" : " every " + ms + "ms";
+  private static String describe(OperationRequest request) {
+    long ms = request.intervalMs();
+    String interval = ms % 1000 == 0 ? ms / 1000 + "s" : ms + "ms";
+    return request.resource() + " " + request.task() + (ms == 0 ? "" : " every " + interval);
   }
 
-  public void ordered(Effect.FenceNode operation) {
-    LOG.warn(
-        "Fencing ({}) of {}: started", operation.request().action(), operation.request().target());
+  private static String describe(FencingRequest request) {
+    return "Fencing (" + request.action() + ") of " + request.target();
   }
 
-  public void logEffect(Effect effect) {
+  public static void effect(Effect effect) {
     if (effect instanceof Effect.Decided decided) {
       LOG.info(
           "Decision {}: {} actions, triggered by: {}",
@@ -135,30 +119,17 @@ public final class EventLogger {
     };
   }
 
-  /** Returns whether a command is read-only. Such commands are too frequent to log. */
-  private static boolean looks(Command command) {
-    return command instanceof Command.Query
-        || command instanceof Command.Record
-        || command instanceof Command.GetIncidents;
-  }
-
-  /** Logs a client command. The user name may be null. */
-  public void asked(String who, Command command) {
-    String by = who == null ? "" : " by " + who;
-    if (command instanceof Command.OnBehalfOf asked) {
-      asked(who == null ? asked.user() : who, asked.command());
+  /** Logs a client's command, except for frequent queries. The user name may be null. */
+  public static void requested(String user, Command command) {
+    String by = user == null ? "" : " by " + user;
+    if (command instanceof Command.OnBehalfOf delegated) {
+      requested(user == null ? delegated.user() : user, delegated.command());
     } else if (command instanceof Command.ChangeConfiguration change) {
       LOG.info("Configuration change requested{}: {} ({})", by, change.what(), change.origin());
-    } else if (!looks(command)) {
+    } else if (!(command instanceof Command.Query
+        || command instanceof Command.Record
+        || command instanceof Command.GetIncidents)) {
       LOG.info("Command requested{}: {}", by, command);
-    }
-  }
-
-  public void leaving(boolean clean, String why) {
-    if (clean) {
-      LOG.info("Leaving the cluster: {}", why);
-    } else {
-      LOG.error("Leaving the cluster immediately: {}", why);
     }
   }
 }

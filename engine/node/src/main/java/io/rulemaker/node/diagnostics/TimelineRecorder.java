@@ -1,13 +1,12 @@
 package io.rulemaker.node.diagnostics;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.analysis.history.IncidentFinder;
 import io.rulemaker.analysis.history.TimelineBuilder;
 import io.rulemaker.analysis.survive.FailureReport;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.Element;
-import io.rulemaker.cib.SchemaUpgrade;
-import io.rulemaker.common.DaemonThread;
 import io.rulemaker.common.DurableFile;
 import io.rulemaker.common.DurableFile.Access;
 import io.rulemaker.controller.Recording;
@@ -19,7 +18,7 @@ import io.rulemaker.controller.report.Timeline;
 import io.rulemaker.controller.report.Timeline.TimelineEvent;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
-import io.rulemaker.node.channel.PendingReply;
+import io.rulemaker.node.channel.MemberClient;
 import io.rulemaker.node.runtime.ThreadPriority;
 import io.rulemaker.rules.PolicySet;
 import java.io.IOException;
@@ -32,8 +31,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -46,66 +43,49 @@ import org.slf4j.LoggerFactory;
  */
 public final class TimelineRecorder implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(TimelineRecorder.class);
-  private static final long LOOK_MS = 4_000;
+  private static final long POLL_INTERVAL_MS = 4_000;
   private static final long RESPONSE_TIMEOUT_MS = 10_000;
   private static final long RETENTION_MS = TimeUnit.DAYS.toMillis(1);
   private static final long MAX_RETENTION_MS = TimeUnit.DAYS.toMillis(7);
   private static final int MAX_INCIDENTS = 100;
-  private static final String NAME = "[0-9TZ:.-]{1,40}";
+  private static final String ID_PATTERN = "[0-9TZ:.-]{1,40}";
 
   private final Path directory;
-  private final BiConsumer<Command, Consumer<Reply>> member;
+  private final MemberClient member;
   private final Supplier<PolicySet> policies;
   private final Clock clock;
   private final Listener listener;
   private final TimelineBuilder timeline;
   private final ObjectMapper json = new ObjectMapper();
-  private final Thread thread = new DaemonThread(this::run, "chronicle");
+  private final Thread thread = ThreadPriority.computeThread(this::run, "timeline");
   private long epoch;
-  private long last;
-  private volatile String newest = "";
+  private long lastStep;
+  private volatile String newestIncidentId = "";
   private volatile long sinceMs;
 
   /** The incidents that have been reported but are still ongoing, by ID. */
-  private final Map<String, Incident> open = new ConcurrentSkipListMap<>();
+  private final Map<String, Incident> ongoing = new ConcurrentSkipListMap<>();
 
   /** The CIB from when the cluster was last idle, before the current incident. */
   private Element lastIdleCib;
 
-  /**
-   * Whether all events have been reported, so that there is no work while the cluster stays idle.
-   */
+  /** Whether all events have been reported, so that an idle cluster causes no work. */
   private boolean idleReported;
 
   /** Receives recorded steps and incidents. Implementations must not block. */
   public interface Listener {
-    /**
-     * Called for each step of the leader's controller.
-     *
-     * @param epoch the leader's epoch
-     * @param step the step number, which is the same on all members
-     * @param newEvents the step's events that are relevant to operators
-     */
-    void happened(long epoch, long step, Recording line, List<TimelineEvent> newEvents);
+    /** Receives a step of the leader's controller, with its events that concern operators. */
+    void onStep(long epoch, long step, Recording line, List<TimelineEvent> newEvents);
 
-    /**
-     * Called when an incident has ended, or when it is ongoing but the cluster is idle. In the
-     * latter case, it is called again when the incident ends.
-     */
-    void ended(Incident incident);
+    /** Receives an incident when it ends, and before that if it persists in an idle cluster. */
+    void onIncident(Incident incident);
   }
 
-  /**
-   * Creates the recorder.
-   *
-   * @param directory the directory for incident reports
-   * @param detectionMs how long a node is silent before the others detect its failure, in ms
-   * @param member sends a command to the member, with a callback for the reply
-   */
+  /** Creates a recorder that stores incidents in a directory; the failure timeout is in ms. */
   public TimelineRecorder(
       Path directory,
       long detectionMs,
-      BiConsumer<Command, Consumer<Reply>> member,
+      MemberClient member,
       Supplier<PolicySet> policies,
       Clock clock,
       Listener listener) {
@@ -122,11 +102,11 @@ public final class TimelineRecorder implements AutoCloseable {
   }
 
   private void run() {
-    ThreadPriority.computes();
+
     try {
       resume();
       while (true) {
-        look();
+        poll();
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // the service is shutting down
@@ -136,18 +116,18 @@ public final class TimelineRecorder implements AutoCloseable {
   /** Reloads the incidents that were still ongoing when the service stopped. */
   private void resume() {
     List<Path> files = files();
-    newest = files.stream().findFirst().map(TimelineRecorder::id).orElse("");
+    newestIncidentId = files.stream().findFirst().map(TimelineRecorder::id).orElse("");
     Reply.Incidents oldest = null;
     for (Path file : files) {
       try {
         Reply.Incidents stored = read(file);
         Incident incident = stored.incidents().get(0);
         if (incident.ongoing() && incident.toMs() > clock.nowMs() - MAX_RETENTION_MS) {
-          open.put(incident.id(), incident);
+          ongoing.put(incident.id(), incident);
           oldest = stored; // the oldest timeline includes those of the later incidents
         }
       } catch (IOException e) {
-        LOG.error("Cannot read incident report [{}]: {}", file, e.getMessage());
+        LOG.error("Cannot read incident report '{}': {}", file, e.getMessage());
       }
     }
     if (oldest != null) {
@@ -157,55 +137,49 @@ public final class TimelineRecorder implements AutoCloseable {
     }
   }
 
-  private void look() throws InterruptedException {
+  private void poll() throws InterruptedException {
     try {
-      if (!(ask(new Command.Record(epoch, last)) instanceof Reply.Recorded page)) {
-        Thread.sleep(LOOK_MS);
+      if (!(member.await(new Command.Record(epoch, lastStep), RESPONSE_TIMEOUT_MS)
+          instanceof Reply.Recorded page)) {
+        Thread.sleep(POLL_INTERVAL_MS);
         return;
       }
       idleReported &= epoch == page.epoch() && page.lines().isEmpty();
       epoch = page.epoch();
-      last = page.last();
-      long number = last - page.lines().size();
+      lastStep = page.last();
+      long number = lastStep - page.lines().size();
       if (sinceMs == 0 && !page.lines().isEmpty()) {
         sinceMs = clock.nowMs();
       }
       synchronized (timeline) {
         for (Recording line : page.lines()) {
-          listener.happened(epoch, ++number, line, timeline.take(line));
+          listener.onStep(epoch, ++number, line, timeline.take(line));
         }
         timeline.forget(retentionCutoffMs());
       }
       if (page.lines().isEmpty()) {
         if (page.settled() && !idleReported) {
-          account();
+          reportIncidents();
         }
-        Thread.sleep(LOOK_MS);
+        Thread.sleep(POLL_INTERVAL_MS);
       }
     } catch (IOException | CibException | RuntimeException e) {
       LOG.error("Cannot record the cluster timeline", e);
-      Thread.sleep(LOOK_MS);
+      Thread.sleep(POLL_INTERVAL_MS);
     }
   }
 
-  /**
-   * Returns the retention cutoff of the timeline. Retention is extended while an incident is
-   * ongoing.
-   */
+  /** Returns the retention cutoff of the timeline, which is extended by ongoing incidents. */
   private long retentionCutoffMs() {
     long nowMs = clock.nowMs();
     long neededMs =
-        open.values().stream().mapToLong(Incident::fromMs).min().orElse(nowMs) - Incident.QUIET_MS;
+        ongoing.values().stream().mapToLong(Incident::fromMs).min().orElse(nowMs)
+            - Incident.QUIET_MS;
     return Math.max(nowMs - MAX_RETENTION_MS, Math.min(nowMs - RETENTION_MS, neededMs));
   }
 
-  /** Sends a command and returns the reply, or null on timeout. */
-  private Reply ask(Command command) {
-    return PendingReply.get(answer -> member.accept(command, answer), RESPONSE_TIMEOUT_MS);
-  }
-
   /** Writes incident reports once the cluster has been idle for the quiet period. */
-  private void account() throws IOException, CibException {
+  private void reportIncidents() throws IOException, CibException {
     Timeline past;
     synchronized (timeline) {
       past = timeline.build();
@@ -216,42 +190,40 @@ public final class TimelineRecorder implements AutoCloseable {
       if ((incident.ongoing() ? past.toMs() : incident.toMs()) > quietMs) {
         return;
       }
-      boolean known = open.containsKey(incident.id());
-      Incident whole = known ? incident : incident.withRemedy(remedy(incident));
-      keep(new Reply.Incidents(part(now, whole), List.of(whole)));
-      if (whole.ongoing()) {
-        open.put(whole.id(), whole);
+      boolean reported = ongoing.containsKey(incident.id());
+      Incident report = reported ? incident : incident.withRemedy(remedy(incident));
+      save(new Reply.Incidents(excerpt(now, report), List.of(report)));
+      if (report.ongoing()) {
+        ongoing.put(report.id(), report);
       } else {
-        open.remove(whole.id());
+        ongoing.remove(report.id());
       }
-      if (!known) {
-        newest = whole.id();
+      if (!reported) {
+        newestIncidentId = report.id();
       }
-      if (!known || !whole.ongoing()) {
-        listener.ended(whole);
+      if (!reported || !report.ongoing()) {
+        listener.onIncident(report);
         LOG.warn(
             "Incident {}: {}; run 'rulemaker incident show' for details",
-            whole.id(),
-            whole.account());
+            report.id(),
+            report.account());
       }
     }
-    if (past.toMs() <= quietMs && ask(new Command.Query()) instanceof Reply.State state) {
+    if (past.toMs() <= quietMs
+        && member.await(new Command.Query(), RESPONSE_TIMEOUT_MS) instanceof Reply.State state) {
       lastIdleCib = state.cib();
       idleReported = true;
     }
   }
 
-  /**
-   * Returns the incidents whose report on disk is missing or may be outdated, in chronological
-   * order.
-   */
+  /** Returns the incidents whose report on disk is missing or may be outdated, oldest first. */
   private List<Incident> unreportedIncidents(Timeline now) {
     List<Incident> found = new ArrayList<>();
     for (Incident incident : IncidentFinder.in(now)) {
-      Incident before = open.get(incident.id());
+      Incident before = ongoing.get(incident.id());
       if (before != null) {
         found.add(incident.withRemedy(before.remedy()));
-      } else if (incident.id().compareTo(newest) > 0) {
+      } else if (incident.id().compareTo(newestIncidentId) > 0) {
         found.add(incident);
       }
     }
@@ -259,27 +231,26 @@ public final class TimelineRecorder implements AutoCloseable {
   }
 
   /** Returns the part of the timeline that covers an incident and the period just before it. */
-  private static Timeline part(Timeline whole, Incident incident) {
-    return whole.within(incident.fromMs() - Incident.QUIET_MS, incident.toMs());
+  private static Timeline excerpt(Timeline all, Incident incident) {
+    return all.within(incident.fromMs() - Incident.QUIET_MS, incident.toMs());
   }
 
   private String remedy(Incident incident) throws CibException {
     if (lastIdleCib == null || incident.subject().isEmpty()) {
       return null;
     }
-    Element before = lastIdleCib.copy();
-    SchemaUpgrade.upgrade(before, notice -> {});
+    Element before = Cibs.upgraded(lastIdleCib);
     return new FailureReport(before, incident.fromMs() / 1000, policies.get(), RuntimeFacts.UNKNOWN)
         .single(incident.subject())
         .map(FailureForecast::remedy)
         .orElse(null);
   }
 
-  private void keep(Reply.Incidents account) throws IOException {
+  private void save(Reply.Incidents report) throws IOException {
     DurableFile.createDirectories(directory);
-    Path file = directory.resolve(account.incidents().get(0).id() + ".json");
+    Path file = directory.resolve(report.incidents().get(0).id() + ".json");
     try (DurableFile durable = DurableFile.begin(file, "unfinished", Access.PRESERVED)) {
-      durable.write(json.writeValueAsBytes(account)).commit();
+      durable.write(json.writeValueAsBytes(report)).commit();
     }
     List<Path> all = files();
     for (Path old : all.subList(Math.min(MAX_INCIDENTS, all.size()), all.size())) {
@@ -298,7 +269,7 @@ public final class TimelineRecorder implements AutoCloseable {
           .sorted(Comparator.reverseOrder())
           .toList();
     } catch (IOException e) {
-      LOG.error("Cannot list the incident reports in [{}]: {}", directory, e.getMessage());
+      LOG.error("Cannot list the incident reports in '{}': {}", directory, e.getMessage());
       return List.of();
     }
   }
@@ -312,42 +283,44 @@ public final class TimelineRecorder implements AutoCloseable {
   }
 
   /** Handles a request for the timeline or for incidents. */
-  public Reply answer(Command.GetIncidents request) {
+  public Reply query(Command.GetIncidents request) {
     Timeline now;
     synchronized (timeline) {
       now = timeline.build().until(clock.nowMs());
     }
     List<Incident> current = unreportedIncidents(now);
     try {
-      return request.incident() == null ? all(now, current) : one(request.incident(), now, current);
+      return request.incident() == null
+          ? listIncidents(now, current)
+          : findIncident(request.incident(), now, current);
     } catch (IOException e) {
       return new Reply.Refused(
           Reply.Kind.INVALID, "cannot read an incident report: " + e.getMessage());
     }
   }
 
-  private Reply all(Timeline now, List<Incident> current) throws IOException {
+  private Reply listIncidents(Timeline now, List<Incident> current) throws IOException {
     Map<String, Incident> incidents = new TreeMap<>(Comparator.reverseOrder());
     for (Path file : files()) {
       read(file).incidents().forEach(each -> incidents.put(each.id(), each));
     }
     current.forEach(each -> incidents.put(each.id(), each));
-    List<Incident> lastingFirst =
+    List<Incident> ongoingFirst =
         incidents.values().stream().sorted(Comparator.comparing(each -> !each.ongoing())).toList();
-    return new Reply.Incidents(now, lastingFirst, sinceMs);
+    return new Reply.Incidents(now, ongoingFirst, sinceMs);
   }
 
-  private Reply one(String id, Timeline now, List<Incident> current) throws IOException {
+  private Reply findIncident(String id, Timeline now, List<Incident> current) throws IOException {
     for (Incident incident : current) {
       if (incident.id().equals(id)) {
-        return new Reply.Incidents(part(now, incident), List.of(incident));
+        return new Reply.Incidents(excerpt(now, incident), List.of(incident));
       }
     }
     Path file = directory.resolve(id + ".json");
-    return id.matches(NAME) && Files.exists(file)
+    return id.matches(ID_PATTERN) && Files.exists(file)
         ? read(file)
         : new Reply.Refused(
-            Reply.Kind.INVALID, "incident [" + id + "] not found; see 'rulemaker incident list'");
+            Reply.Kind.INVALID, "incident '" + id + "' not found; see 'rulemaker incident list'");
   }
 
   @Override
@@ -355,7 +328,6 @@ public final class TimelineRecorder implements AutoCloseable {
     thread.interrupt();
   }
 
-  /** Sets the failure detection time, in ms. */
   public void setFailureDetectionMs(long ms) {
     timeline.setFailureDetectionMs(ms);
   }

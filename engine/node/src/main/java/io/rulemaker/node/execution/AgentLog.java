@@ -33,7 +33,7 @@ public final class AgentLog implements Executor {
   /** The size at which a file is rotated, replacing the previously rotated file. */
   private static final long LIMIT_BYTES = 256 * 1024;
 
-  private static final String END = ".log";
+  private static final String SUFFIX = ".log";
   private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss");
 
   private final Executor agents;
@@ -41,13 +41,9 @@ public final class AgentLog implements Executor {
   private final Clock clock;
 
   /** The last exit code of each recurring operation, by operation key. */
-  private final Map<String, Integer> last = new ConcurrentHashMap<>();
+  private final Map<String, Integer> lastExitCodes = new ConcurrentHashMap<>();
 
-  /**
-   * Wraps an executor to log its output.
-   *
-   * @param directory the log directory; readable by root only, because agents may print passwords
-   */
+  /** Wraps an executor. Only root can read the directory, because agents may print passwords. */
   AgentLog(Executor agents, Path directory, Clock clock) {
     this.agents = agents;
     this.directory = directory;
@@ -60,7 +56,7 @@ public final class AgentLog implements Executor {
         request,
         result -> {
           if (shouldReportResult(request, result)) {
-            keep(request, result);
+            write(request, result);
           }
           whenDone.accept(result);
         });
@@ -70,26 +66,26 @@ public final class AgentLog implements Executor {
     if (request.is(Task.META_DATA)) {
       return false;
     }
-    boolean repeated = request.recurring();
-    Integer before = repeated ? last.put(request.key(), result.exitCode()) : null;
+    boolean recurring = request.recurring();
+    Integer before = recurring ? lastExitCodes.put(request.key(), result.exitCode()) : null;
     boolean absent = request.is(Task.MONITOR) && result.exitCode() == ExitCode.NOT_RUNNING;
-    boolean well =
+    boolean succeeded =
         result.status() == ExecutionStatus.DONE
             && (result.exitCode() == ExitCode.OK
-                || !repeated && absent); // a probe found the resource stopped
+                || !recurring && absent); // a probe found the resource stopped
     return before == null
-        ? !well || !repeated && !result.output().isBlank()
+        ? !succeeded || !recurring && !result.output().isBlank()
         : before != result.exitCode();
   }
 
-  private synchronized void keep(OperationRequest request, OperationResult result) {
+  private synchronized void write(OperationRequest request, OperationResult result) {
     String operation = request.resource() + " " + request.task();
     StringBuilder text = new StringBuilder();
     text.append(TIME.format(LocalDateTime.now(clock)))
         .append(
             " %s: exit code %d after %d ms%n"
                 .formatted(request.task(), result.exitCode(), result.execTimeMs()));
-    for (String line : (Iterable<String>) result.output().lines()::iterator) {
+    for (String line : result.output().lines().toList()) {
       if (!line.isBlank()) {
         LOG.info("{}: {}", operation, line);
         text.append("  ").append(line).append('\n');
@@ -103,24 +99,24 @@ public final class AgentLog implements Executor {
       }
       Files.writeString(file, text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     } catch (IOException e) {
-      LOG.warn("Cannot write the output of {} to [{}]: {}", operation, file, e.toString());
+      LOG.warn("Cannot write the output of {} to '{}': {}", operation, file, e.toString());
     }
   }
 
   /** Returns the resources that have a log file. */
   public static List<String> resources(Path directory) {
-    String[] files = directory.toFile().list((in, name) -> name.endsWith(END));
+    String[] files = directory.toFile().list((in, name) -> name.endsWith(SUFFIX));
     return files == null
         ? List.of()
         : Arrays.stream(files)
-            .map(name -> name.substring(0, name.length() - END.length()))
+            .map(name -> name.substring(0, name.length() - SUFFIX.length()))
             .sorted()
             .toList();
   }
 
   /** Returns the log file of a resource. */
   public static Path file(Path directory, String resource) {
-    return directory.resolve(resource.replaceAll("[^A-Za-z0-9._:-]", "_") + END);
+    return directory.resolve(resource.replaceAll("[^A-Za-z0-9._:-]", "_") + SUFFIX);
   }
 
   /** Returns the rotated log file. */

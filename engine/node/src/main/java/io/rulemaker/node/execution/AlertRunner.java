@@ -6,6 +6,7 @@ import io.rulemaker.agents.process.ProcessSpec;
 import io.rulemaker.controller.alert.Alert;
 import io.rulemaker.controller.alert.AlertEvent;
 import io.rulemaker.controller.alert.Timestamps;
+import io.rulemaker.node.tools.AgentTools;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
@@ -32,13 +33,11 @@ public final class AlertRunner implements AutoCloseable {
   static final int MAX_CONCURRENT_AGENTS = 4;
 
   /** The maximum number of queued events per recipient; further events are dropped. */
-  static final int WAITING = 500;
-
-  private static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+  static final int MAX_QUEUE_SIZE = 500;
 
   private final Supplier<List<Alert>> alerts;
   private final String version;
-  private final Map<String, RecipientQueue> lanes = new HashMap<>();
+  private final Map<String, RecipientQueue> queues = new HashMap<>();
   private ProcessRunner processes;
   private long sequence;
   private boolean closed;
@@ -50,12 +49,7 @@ public final class AlertRunner implements AutoCloseable {
     long dropped;
   }
 
-  /**
-   * Creates a runner; its threads start with the first event.
-   *
-   * @param alerts supplies the configured alerts
-   * @param version the Rulemaker version, passed to the agents
-   */
+  /** Creates a runner that passes the given Rulemaker version to the agents. */
   public AlertRunner(Supplier<List<Alert>> alerts, String version) {
     this.alerts = alerts;
     this.version = version;
@@ -63,34 +57,28 @@ public final class AlertRunner implements AutoCloseable {
 
   /** Runs the alert agents that are configured for an event. */
   public synchronized void dispatch(AlertEvent event) {
-    if (closed) {
-      return;
-    }
     List<Alert> interested = alerts.get().stream().filter(alert -> alert.wants(event)).toList();
-    if (interested.isEmpty()) {
+    if (closed || interested.isEmpty()) {
       return;
     }
     sequence++;
     for (Alert alert : interested) {
-      RecipientQueue lane = lanes.computeIfAbsent(alert.id(), id -> new RecipientQueue());
-      if (lane.waiting.size() >= WAITING) {
-        if (lane.dropped++ == 0) {
+      RecipientQueue queue = queues.computeIfAbsent(alert.id(), id -> new RecipientQueue());
+      if (queue.waiting.size() >= MAX_QUEUE_SIZE) {
+        if (queue.dropped++ == 0) {
           LOG.warn(
-              "Alert [{}]: more than {} events are queued for [{}]; dropping new events",
-              alert.id(),
-              WAITING,
-              alert.path());
+              "Alert '{}': {} events are queued; dropping new events", alert.id(), MAX_QUEUE_SIZE);
         }
         continue;
       }
-      lane.waiting.add(
+      queue.waiting.add(
           new ProcessSpec(List.of(alert.path()), environment(alert, event), "", alert.timeoutMs()));
-      next(alert.id(), lane);
+      runNext(alert.id(), queue);
     }
   }
 
   private Map<String, String> environment(Alert alert, AlertEvent event) {
-    Map<String, String> environment = new HashMap<>(Map.of("PATH", PATH));
+    Map<String, String> environment = new HashMap<>(Map.of("PATH", AgentTools.SYSTEM_PATH));
     environment.putAll(alert.environment());
     event.variables().forEach((name, value) -> environment.put("CRM_alert_" + name, value));
     ZonedDateTime time = Instant.ofEpochMilli(event.atMs()).atZone(ZoneId.systemDefault());
@@ -105,28 +93,28 @@ public final class AlertRunner implements AutoCloseable {
     return environment;
   }
 
-  private void next(String id, RecipientQueue lane) {
-    while (!closed && lane.running < MAX_CONCURRENT_AGENTS && !lane.waiting.isEmpty()) {
+  private void runNext(String id, RecipientQueue queue) {
+    while (!closed && queue.running < MAX_CONCURRENT_AGENTS && !queue.waiting.isEmpty()) {
       if (processes == null) {
         processes = new ProcessRunner(KILL_GRACE_MS, 1);
       }
-      ProcessSpec spec = lane.waiting.remove();
-      lane.running++;
-      processes.run(spec, outcome -> ended(id, lane, spec, outcome));
+      ProcessSpec spec = queue.waiting.remove();
+      queue.running++;
+      processes.run(spec, outcome -> onExit(id, queue, spec, outcome));
     }
   }
 
-  private synchronized void ended(
-      String id, RecipientQueue lane, ProcessSpec spec, ProcessOutcome outcome) {
-    lane.running--;
+  private synchronized void onExit(
+      String id, RecipientQueue queue, ProcessSpec spec, ProcessOutcome outcome) {
+    queue.running--;
     if (!outcome.succeeded()) {
-      LOG.warn("Alert [{}]: [{}] {}", id, spec.command().get(0), failureMessage(spec, outcome));
+      LOG.warn("Alert '{}': '{}' {}", id, spec.command().get(0), failureMessage(spec, outcome));
     }
-    if (lane.dropped > 0 && lane.waiting.isEmpty()) {
-      LOG.warn("Alert [{}]: dropped {} events", id, lane.dropped);
-      lane.dropped = 0;
+    if (queue.dropped > 0 && queue.waiting.isEmpty()) {
+      LOG.warn("Alert '{}': dropped {} events", id, queue.dropped);
+      queue.dropped = 0;
     }
-    next(id, lane);
+    runNext(id, queue);
   }
 
   private static String failureMessage(ProcessSpec spec, ProcessOutcome outcome) {

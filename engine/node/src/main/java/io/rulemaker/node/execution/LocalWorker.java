@@ -1,5 +1,6 @@
 package io.rulemaker.node.execution;
 
+import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.agents.ActionIdentityVariables;
 import io.rulemaker.agents.AgentExecutor;
 import io.rulemaker.agents.AgentSettings;
@@ -10,6 +11,8 @@ import io.rulemaker.agents.process.RunningAgents;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.Clock;
+import io.rulemaker.controller.port.ClusterLink;
+import io.rulemaker.controller.port.ClusterView;
 import io.rulemaker.controller.port.Executor;
 import io.rulemaker.controller.port.TaskTimer;
 import io.rulemaker.fencing.DeviceActions;
@@ -17,27 +20,28 @@ import io.rulemaker.fencing.DeviceExecutor;
 import io.rulemaker.fencing.DeviceFencer;
 import io.rulemaker.fencing.DeviceTargets;
 import io.rulemaker.fencing.FenceAgents;
-import io.rulemaker.fencing.FencingConfiguration;
 import io.rulemaker.fencing.LocalFencer;
 import io.rulemaker.fencing.sbd.SbdPrecondition;
+import io.rulemaker.membership.Command;
+import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberOutput;
+import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.executor.ConnectionAgent;
+import io.rulemaker.node.config.NodeConfig;
+import io.rulemaker.node.diagnostics.EventLogger;
+import io.rulemaker.node.runtime.CurrentConfiguration;
+import io.rulemaker.node.runtime.MemberLoop;
 import io.rulemaker.node.safety.SbdGuard;
+import io.rulemaker.node.tools.AgentTools;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Executes the actions dispatched to this node: agent operations and fencing. Rejects actions from
- * a deposed leader.
- */
+/** Executes the agent operations and fencing actions that are dispatched to this node. */
 public final class LocalWorker implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LocalWorker.class);
 
@@ -48,62 +52,54 @@ public final class LocalWorker implements AutoCloseable {
 
   private static final int THREADS = 2;
 
+  private final MemberLoop loop;
+  private final ClusterLink link;
+  private final ConnectionAgent connections;
   private final ProcessRunner processes;
   private final LocalExecutor executor;
   private final LocalFencer fencer;
 
-  /**
-   * Creates the worker.
-   *
-   * @param started records how resources were started
-   * @param environment variables added to the environment of every agent
-   * @param agentLogs the directory for agent output
-   * @param connections the built-in agent for connections to executors
-   * @param fencing supplies the fencing configuration; called for each request
-   * @param state supplies the cluster state; called for each action of an SBD device
-   * @param reports receives results; may be called on any thread
-   */
   public LocalWorker(
-      StartedResourceStore started,
-      RunningAgents running,
-      Map<String, String> environment,
-      Path agentLogs,
-      ConnectionAgent connections,
-      Supplier<FencingConfiguration> fencing,
+      NodeConfig config,
+      MemberLoop loop,
+      ClusterLink link,
+      CurrentConfiguration current,
       SbdGuard sbd,
-      Supplier<CompletableFuture<SbdPrecondition.ClusterState>> state,
+      StartedResourceStore started,
       TaskTimer timers,
-      Clock clock,
-      Consumer<Event> reports) {
-
+      Clock clock)
+      throws IOException {
+    this.loop = loop;
+    this.link = link;
+    this.connections = new ConnectionAgent(timers);
+    RunningAgents running = new RunningAgents(config.runtimePath("agents"));
     this.processes = new ProcessRunner(KILL_GRACE_MS, THREADS, running);
     createStateDirectory();
     FenceAgents fenceAgents = new FenceAgents(Path.of("/usr/sbin"), processes);
     DeviceActions actions =
-        new DeviceActions(fenceAgents, clock, new SbdPrecondition(processes, state));
+        new DeviceActions(fenceAgents, clock, new SbdPrecondition(processes, this::clusterState));
     Executor devices = new DeviceExecutor(fenceAgents, actions);
-    Executor agents =
-        new AgentLog(
-            new AgentExecutor(
-                AgentSettings.standard().withEnvironment(environment), processes, timers),
-            agentLogs,
-            java.time.Clock.systemDefaultZone());
-    Executor guarded = sbd.guardedExecutor(agents);
+    Path tools = config.data().resolve(AgentTools.DIRECTORY).toAbsolutePath();
+    AgentSettings settings =
+        AgentSettings.standard().withEnvironment(AgentTools.environment(tools));
+    Executor agents = new AgentExecutor(settings, processes, timers);
+    Executor logged = new AgentLog(agents, config.agentLogs(), java.time.Clock.systemDefaultZone());
+    Executor guarded = sbd.guardedExecutor(logged);
     Executor all =
         (request, whenDone) -> {
           Executor one = request.agent().standard().equals("stonith") ? devices : guarded;
           (ConnectionAgent.isFor(request.agent()) ? connections : one).perform(request, whenDone);
         };
     this.executor =
-        new LocalExecutor(all, started, ActionIdentityVariables::marked, timers, reports::accept);
+        new LocalExecutor(all, started, ActionIdentityVariables::marked, timers, this::report);
     DeviceFencer deviceFencer =
         new DeviceFencer(
-            fencing,
+            current::fencing,
             actions,
             new DeviceTargets(actions, clock),
             timers,
             () -> ThreadLocalRandom.current().nextDouble());
-    this.fencer = new LocalFencer(deviceFencer, timers, reports::accept);
+    this.fencer = new LocalFencer(deviceFencer, timers, this::report);
   }
 
   /** Creates the state directory that the distributions' resource agents require. */
@@ -111,7 +107,7 @@ public final class LocalWorker implements AutoCloseable {
     try {
       Files.createDirectories(AGENT_STATE);
     } catch (IOException e) {
-      LOG.warn("Cannot create the agent state directory [{}]: {}", AGENT_STATE, e.toString());
+      LOG.warn("Cannot create the agent state directory '{}': {}", AGENT_STATE, e.toString());
     }
   }
 
@@ -125,29 +121,63 @@ public final class LocalWorker implements AutoCloseable {
     return executor.isIdle();
   }
 
-  /** Runs the agent operation that an action requests. */
-  public void perform(Effect.PerformOperation operation) {
+  public void onView(ClusterView view) {
+    connections.see(view.members());
+  }
+
+  /** Executes an output that concerns agents or fence devices; returns false for any other. */
+  public boolean handle(MemberOutput output) {
+    if (output instanceof MemberOutput.Perform perform) {
+      whenConfirmed(output, () -> perform(perform.action()));
+    } else if (output instanceof MemberOutput.Fence fence) {
+      whenConfirmed(output, () -> fence(fence));
+    } else if (output instanceof MemberOutput.EndWatchdogWait wait) {
+      whenConfirmed(output, () -> fencer.cancelWatchdogWait(wait.node()));
+    } else if (output instanceof MemberOutput.AdvanceTerm advance) {
+      executor.advanceTerm(advance.term());
+    } else if (output instanceof MemberOutput.ProbeStarted probe) {
+      probeStartedResources(probe.instance());
+    } else {
+      return false;
+    }
+    return true;
+  }
+
+  /** Runs an action. On the leader, it waits until the bus has confirmed the leadership. */
+  private void whenConfirmed(MemberOutput output, Runnable action) {
+    if (loop.leads()) {
+      link.confirm(() -> loop.attempt(output, action));
+    } else {
+      action.run();
+    }
+  }
+
+  private void perform(Effect.PerformOperation operation) {
+    EventLogger.started(operation);
     executor.perform(operation);
   }
 
-  /** Fences a node. */
-  public void fence(MemberOutput.Fence action) {
-    fencer.fence(action.action(), action.proposed());
+  private void fence(MemberOutput.Fence fence) {
+    EventLogger.started(fence.action());
+    fencer.fence(fence.action(), fence.proposed());
   }
 
-  /** Stops waiting for the watchdog of a node that has rejoined. */
-  public void cancelWatchdogWait(String node) {
-    fencer.cancelWatchdogWait(node);
+  private void report(Event result) {
+    EventLogger.finished(result);
+    loop.offer(new MemberInput.LocalEvent(result));
   }
 
-  /** Discards queued actions from earlier epochs. */
-  public void obey(long epoch) {
-    executor.advanceTerm(epoch);
+  private CompletableFuture<SbdPrecondition.ClusterState> clusterState() {
+    CompletableFuture<Reply> reply = new CompletableFuture<>();
+    loop.ask(new Command.Query(), reply::complete);
+    return reply
+        .thenApply(state -> ((Reply.State) state).cib())
+        .thenApplyAsync(cib -> new SbdPrecondition.ClusterState(cib, Cibs.observe(cib)));
   }
 
   /** Rejects all further operations and cancels recurring ones. */
-  public void refuse(String why) {
-    executor.refuse(why);
+  public void refuse(String reason) {
+    executor.refuse(reason);
     executor.cancelAll();
   }
 

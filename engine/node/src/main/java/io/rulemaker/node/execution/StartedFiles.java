@@ -47,20 +47,19 @@ public final class StartedFiles implements StartedResourceStore {
         read(file, all);
       }
     } catch (IOException e) {
-      LOG.warn("Cannot read the resource start records in [{}]: {}", directory, e.toString());
+      LOG.warn("Cannot read the resource start records in '{}': {}", directory, e.toString());
     }
     return all;
   }
 
   private void read(Path file, List<OperationRequest> all) {
     try {
-      format
-          .read(Files.readAllBytes(file))
-          .map(Envelope::message)
-          .filter(PerformOperation.class::isInstance)
-          .ifPresent(operation -> all.add(((PerformOperation) operation).request()));
+      Envelope stored = format.read(Files.readAllBytes(file)).orElse(null);
+      if (stored != null && stored.message() instanceof PerformOperation operation) {
+        all.add(operation.request());
+      }
     } catch (IOException | WireFormat.WireException e) {
-      LOG.warn("Cannot read resource start record [{}]: {}", file, e.toString());
+      LOG.warn("Cannot read resource start record '{}': {}", file, e.toString());
     }
   }
 
@@ -75,7 +74,7 @@ public final class StartedFiles implements StartedResourceStore {
       Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException e) {
       LOG.warn(
-          "Cannot save the start parameters of [{}] to [{}]; after a service restart, it"
+          "Cannot save the start parameters of '{}' to '{}'; after a service restart, it"
               + " would be stopped with the parameters configured at that time: {}",
           started.resource(),
           file,
@@ -88,7 +87,7 @@ public final class StartedFiles implements StartedResourceStore {
     try {
       Files.deleteIfExists(file(resource));
     } catch (IOException e) {
-      LOG.warn("Cannot delete resource start record [{}]: {}", file(resource), e.toString());
+      LOG.warn("Cannot delete resource start record '{}': {}", file(resource), e.toString());
     }
   }
 

@@ -23,21 +23,17 @@ final class Authentication {
     this.users = users;
   }
 
-  /**
-   * Returns the user who sent a request.
-   *
-   * @throws HttpError 401 if the credentials are missing or invalid, 429 after repeated failures
-   */
-  User authenticate(Request request) throws HttpError {
+  /** Returns the sender of a request. Fails with 401, or with 429 after repeated failures. */
+  User authenticate(Request request) {
     users.reloadIfChanged();
     String[] credentials = credentials(request.getHeaders().get(HttpHeader.AUTHORIZATION));
-    User user = users.findVerifiedUser(credentials[0], credentials[1]);
-    return user != null
-        ? user
-        : verify(credentials[0], credentials[1], Request.getRemoteAddr(request));
-  }
-
-  private User verify(String name, String token, String address) throws HttpError {
+    String name = credentials[0];
+    String token = credentials[1];
+    User cached = users.findVerifiedUser(name, token);
+    if (cached != null) {
+      return cached;
+    }
+    String address = Request.getRemoteAddr(request);
     String client = name + "@" + address;
     if (!attempts.allowed(client)) {
       throw new HttpError(TOO_MANY_REQUESTS_429, "Too many failed logins; try again later.");
@@ -46,14 +42,14 @@ final class Authentication {
     if (user == null) {
       if (attempts.failed(client)) {
         LOG.warn(
-            "Rejected HTTPS login of [{}] from {}: unknown user or invalid token", name, address);
+            "Rejected HTTPS login of '{}' from {}: unknown user or invalid token", name, address);
       }
       throw new HttpError(UNAUTHORIZED_401, "Unknown user or invalid token.");
     }
     return user;
   }
 
-  private static String[] credentials(String header) throws HttpError {
+  private static String[] credentials(String header) {
     if (header != null
         && header.length() <= MAX_HEADER_LENGTH
         && header.regionMatches(true, 0, SCHEME, 0, SCHEME.length())) {

@@ -31,10 +31,7 @@ import java.util.function.Function;
  * admin API, which validates, authorizes, simulates and records the change.
  */
 record ChangeRoutes(Router router, Function<User, Admin> admins) {
-  /**
-   * The limit for each of the two steps of a restart, which must end within the connection's
-   * deadline.
-   */
+  /** Limits each of the two steps of a restart, which must meet the connection's deadline. */
   private static final int TIMEOUT_SECONDS = 40;
 
   /** Marks a field that must be present and not null. */
@@ -133,19 +130,13 @@ record ChangeRoutes(Router router, Function<User, Admin> admins) {
         "/resources/clear",
         ResourceOnNode.class,
         in -> ResourceChanges.clear(in.resource, in.node, false));
-    Map.of(
-            "parameters",
-            ValueSet.PARAMETERS,
-            "meta-attributes",
-            ValueSet.META_ATTRIBUTES,
-            "utilization",
-            ValueSet.UTILIZATION)
-        .forEach(
-            (name, set) ->
-                add(
-                    "/resources/" + name,
-                    ResourceValues.class,
-                    in -> set.set(in.resource, in.values)));
+    addResourceValues("parameters", ValueSet.PARAMETERS);
+    addResourceValues("meta-attributes", ValueSet.META_ATTRIBUTES);
+    addResourceValues("utilization", ValueSet.UTILIZATION);
+  }
+
+  private void addResourceValues(String name, ValueSet set) {
+    add("/resources/" + name, ResourceValues.class, in -> set.set(in.resource, in.values));
   }
 
   private void nodes() {

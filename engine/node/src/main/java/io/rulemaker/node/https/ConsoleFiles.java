@@ -16,7 +16,7 @@ final class ConsoleFiles {
 
   private ConsoleFiles() {}
 
-  static void send(Exchange exchange, String name) throws HttpError, IOException {
+  static void send(Exchange exchange, String name) throws IOException {
     try {
       byte[] content = read(name);
       exchange.send(MimeTypes.DEFAULTS.getMimeByExtension(name) + ";charset=utf-8", content);

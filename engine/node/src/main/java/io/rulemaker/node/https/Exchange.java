@@ -66,11 +66,13 @@ record Exchange(
 
   /** Parses a request body. */
   interface Parser<T> {
-    T parse(byte[] body) throws HttpError, IOException;
+    T parse(byte[] body) throws IOException;
   }
 
+  /** Returns the decoded value of a template variable; null if the route has no such variable. */
   String pathParameter(String name) {
-    return URIUtil.decodePath(pathParameters.get(name));
+    String value = pathParameters.get(name);
+    return value == null ? null : URIUtil.decodePath(value);
   }
 
   /** Returns whether a boolean query parameter is true. */
@@ -79,7 +81,7 @@ record Exchange(
   }
 
   /** Rejects other query parameters, so that a misspelled dry run cannot change the cluster. */
-  void requireOnlyFlags(List<String> names) throws HttpError {
+  void requireOnlyFlags(List<String> names) {
     for (String parameter : queryParameters()) {
       if (names.stream().noneMatch(name -> parameter.matches(name + "=(true|false)"))) {
         throw new HttpError(
@@ -98,7 +100,7 @@ record Exchange(
   }
 
   /** Binds the body to a record. Unknown fields are errors. */
-  <T> T readJson(Class<T> type) throws HttpError, IOException {
+  <T> T readJson(Class<T> type) throws IOException {
     try {
       T value = readBody(body -> JSON.readValue(body, type));
       if (value == null) {
@@ -129,7 +131,7 @@ record Exchange(
   }
 
   /** Reads and parses the JSON body, unless the request could be a cross-site request forgery. */
-  <T> T readBody(Parser<T> parser) throws HttpError, IOException {
+  <T> T readBody(Parser<T> parser) throws IOException {
     rejectCrossSiteRequest(request.getHeaders());
     int length = Math.toIntExact(request.getLength());
     if (length < 0) {
@@ -157,7 +159,7 @@ record Exchange(
   }
 
   /** Forms on other sites cannot send JSON, and their scripts cannot hide the origin. */
-  private static void rejectCrossSiteRequest(HttpFields headers) throws HttpError {
+  private static void rejectCrossSiteRequest(HttpFields headers) {
     String type = headers.get(HttpHeader.CONTENT_TYPE);
     if (!JSON_TYPE.equalsIgnoreCase(HttpField.stripParameters(type))) {
       throw new HttpError(UNSUPPORTED_MEDIA_TYPE_415, "Content-Type must be " + JSON_TYPE + ".");

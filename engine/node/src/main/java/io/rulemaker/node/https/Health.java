@@ -10,7 +10,6 @@ import io.rulemaker.membership.Reply;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** Handles {@code /health}. The endpoint is unauthenticated, so it reveals no names or paths. */
 record Health(StateCache cache) implements Router.Endpoint {
@@ -29,7 +28,7 @@ record Health(StateCache cache) implements Router.Endpoint {
         "text/plain;charset=utf-8", (result.text() + "\n").getBytes(StandardCharsets.UTF_8));
   }
 
-  private Result check(Reply.State state) throws HttpError {
+  private Result check(Reply.State state) {
     if (state.leader() == null) {
       return new Result(false, "no-leader");
     }
@@ -42,19 +41,15 @@ record Health(StateCache cache) implements Router.Endpoint {
     }
     // Only a warning that impairs this node fails the check, so that a load balancer does not drop
     // all nodes because of a warning that they all report.
-    return new Result(
+    boolean impaired =
         warnings.stream()
-            .noneMatch(
-                warning ->
-                    warning.kind() == SafetyWarning.Kind.DATA_DIRECTORY_UNWRITABLE
-                        && state.node().equals(warning.node())),
-        warnings.stream()
-            .map(warning -> warning.kind().id())
-            .distinct()
-            .collect(Collectors.joining(" ", "degraded: ", "")));
+            .filter(warning -> warning.kind() == SafetyWarning.Kind.DATA_DIRECTORY_UNWRITABLE)
+            .anyMatch(warning -> state.node().equals(warning.node()));
+    List<String> kinds = warnings.stream().map(warning -> warning.kind().id()).distinct().toList();
+    return new Result(!impaired, "degraded: " + String.join(" ", kinds));
   }
 
-  private List<SafetyWarning> warnings(Reply.State state) throws HttpError {
+  private List<SafetyWarning> warnings(Reply.State state) {
     if (state.cib() == null) {
       return List.of();
     }

@@ -1,7 +1,7 @@
 package io.rulemaker.node.https;
 
 /** A rejected or failed request. The one-line message is sent to the client. */
-final class HttpError extends Exception {
+final class HttpError extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   private final int status;

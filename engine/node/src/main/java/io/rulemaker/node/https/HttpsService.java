@@ -1,6 +1,7 @@
 package io.rulemaker.node.https;
 
 import io.rulemaker.controller.port.TaskTimer;
+import io.rulemaker.node.channel.MemberAccess;
 import io.rulemaker.rules.PolicySet;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -40,7 +41,7 @@ public final class HttpsService implements AutoCloseable {
 
   private final HttpsSettings settings;
   private final String node;
-  private final MemberCommandSubmitter member;
+  private final MemberAccess member;
   private final Supplier<PolicySet> policies;
   private final TaskTimer timers;
   private final Set<InetAddress> members;
@@ -50,17 +51,11 @@ public final class HttpsService implements AutoCloseable {
   private String lastFailure = "";
   private boolean closed;
 
-  /**
-   * Creates the service without starting it.
-   *
-   * @param member submits commands to the local member
-   * @param policies supplies the active policies, for status and explanations
-   * @param members the addresses of cluster members, for which connections are reserved
-   */
+  /** Creates the service without starting it. Connections are reserved for the member hosts. */
   public HttpsService(
       HttpsSettings settings,
       String node,
-      MemberCommandSubmitter member,
+      MemberAccess member,
       Supplier<PolicySet> policies,
       TaskTimer timers,
       Set<InetAddress> members) {
@@ -114,7 +109,8 @@ public final class HttpsService implements AutoCloseable {
     Server jetty = new Server(threads, new ScheduledExecutorScheduler("https-timer", true), null);
 
     Router router = new Router(new Authentication(new Users(settings.users())));
-    new HttpsApi(node, member, policies, tls::expiresAtMs).addRoutes(router);
+    StateCache cache = new StateCache(member.forUser(null), policies);
+    new HttpsApi(node, member, cache, tls::expiresAtMs).addRoutes(router);
     SizeLimitHandler sizeLimit = new SizeLimitHandler(Exchange.MAX_BODY_BYTES, -1);
     sizeLimit.setHandler(router);
     ConnectionDeadlines deadlines = new ConnectionDeadlines(sizeLimit, members, timeouts);

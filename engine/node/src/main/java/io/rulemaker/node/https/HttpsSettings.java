@@ -8,7 +8,6 @@ import java.util.List;
  *
  * @param listen the listen addresses, as {@code host:port}
  * @param certificate a PEM file with the private key and the certificate chain
- * @param users the users file
  */
 public record HttpsSettings(List<String> listen, Path certificate, Path users) {
   /** The default name of the certificate file, in the same directory as node.yaml. */

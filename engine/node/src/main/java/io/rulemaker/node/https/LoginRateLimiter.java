@@ -1,7 +1,6 @@
 package io.rulemaker.node.https;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
+import com.fasterxml.jackson.databind.util.LRUMap;
 import java.util.function.LongSupplier;
 
 /**
@@ -18,15 +17,7 @@ final class LoginRateLimiter {
   private static final int MAX_CLIENTS = 1_000;
 
   private final LongSupplier nanos;
-  private final Map<String, Failures> failures =
-      new LinkedHashMap<>(16, 0.75f, true) {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Failures> eldest) {
-          return size() > MAX_CLIENTS;
-        }
-      };
+  private final LRUMap<String, Failures> failures = new LRUMap<>(16, MAX_CLIENTS);
 
   /** The number of unexpired failures as of a point in time. */
   private record Failures(long count, long sinceNanos) {}
@@ -40,10 +31,7 @@ final class LoginRateLimiter {
     return current(client).count() < MAX_BURST;
   }
 
-  /**
-   * Records a failed attempt. Returns true if the client had no other unexpired failures, in which
-   * case the caller logs it.
-   */
+  /** Records a failed attempt, and returns whether it is the only unexpired one of this client. */
   synchronized boolean failed(String client) {
     Failures before = current(client);
     failures.put(client, new Failures(before.count() + 1, before.sinceNanos()));

@@ -30,10 +30,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Renders this node's view of the cluster state as Prometheus metrics. */
 final class Metrics {
   static final String CONTENT_TYPE = PrometheusTextFormatWriter.CONTENT_TYPE;
+  private static final Pattern FAIL_COUNT = Pattern.compile("fail-count-(.+)#.*");
 
   private final Reply.State state;
   private final Cluster cluster;
@@ -211,19 +214,26 @@ final class Metrics {
   private void failures() {
     Gauge failCount =
         gauge("resource_fail_count", "Fail count of a resource on a node; +Inf if it is banned.");
-    FailCountTable.of(cluster)
-        .forEach(
-            (resource, nodes) ->
-                nodes.forEach(
-                    (node, count) -> {
-                      double value = count >= Score.INFINITY ? Double.POSITIVE_INFINITY : count;
-                      failCount.value(value, "resource", resource, "node", node);
-                    }));
+    cluster.nodes.forEach(node -> addFailCounts(node, failCount));
+    failCount
+        .samples()
+        .replaceAll((labels, sum) -> sum >= Score.INFINITY ? Double.POSITIVE_INFINITY : sum);
     Gauge failed = gauge("failed_operations", "Failed operations that were not cleaned up.");
     cluster.nodes.forEach(node -> failed.value(0, "node", node.name));
     for (Element failure : StatusXml.failures(cluster).children()) {
       failed.add(1, "node", failure.get("node"));
     }
+  }
+
+  private static void addFailCounts(Node node, Gauge gauge) {
+    node.attributes.forEach(
+        (name, value) -> {
+          Matcher resource = FAIL_COUNT.matcher(name);
+          if (resource.matches()) {
+            int count = Math.max(0, Score.parse(value).orElse(0));
+            gauge.add(count, "resource", resource.group(1), "node", node.name);
+          }
+        });
   }
 
   private void fencings() {

@@ -35,7 +35,6 @@ import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.util.Base64;
 import java.util.List;
-import java.util.Optional;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -64,10 +63,12 @@ public final class RemoteMember implements LiveConnection {
    */
   public RemoteMember(String server, Path trust, String user, Path tokenFile) {
     if (!server.matches("https://[^/?#@\\s]+/?")) {
-      throw usage("Invalid --server '" + server + "': expected https://HOST:PORT.");
+      throw new AdminException(
+          INVALID_ARGUMENT, "Invalid --server '" + server + "': expected https://HOST:PORT.");
     }
     if (user == null || tokenFile == null) {
-      throw usage("--server requires --user NAME and --token-file FILE.");
+      throw new AdminException(
+          INVALID_ARGUMENT, "--server requires --user NAME and --token-file FILE.");
     }
     this.server = server;
     try {
@@ -81,21 +82,17 @@ public final class RemoteMember implements LiveConnection {
     }
   }
 
-  private static AdminException usage(String text) {
-    return new AdminException(INVALID_ARGUMENT, text);
-  }
-
   /** Returns a context that trusts the certificates in a PEM file, and no others. */
   static SSLContext trusting(Path file) throws IOException, GeneralSecurityException {
     String text;
     try {
       text = Files.readString(file);
     } catch (IOException e) {
-      throw new IOException("--trust [" + file + "] cannot be read: " + e, e);
+      throw new IOException("--trust '" + file + "' cannot be read: " + e, e);
     }
     List<X509Certificate> certificates = Pem.certificates(text);
     if (certificates.isEmpty()) {
-      throw new IOException("--trust [" + file + "] holds no certificate in PEM");
+      throw new IOException("--trust '" + file + "' contains no certificate in PEM format");
     }
     KeyStore store = KeyStore.getInstance("PKCS12");
     store.load(null, null);
@@ -115,20 +112,22 @@ public final class RemoteMember implements LiveConnection {
     long number = ++lastRequestNumber;
     try {
       byte[] response = post(wire.write(new Envelope("client", number, command)));
-      Optional<Envelope> envelope = wire.read(response);
-      if (envelope.isPresent()
-          && envelope.get().number() == number
-          && envelope.get().message() instanceof Reply reply) {
+      Envelope envelope = wire.read(response).orElse(null);
+      if (envelope != null
+          && envelope.number() == number
+          && envelope.message() instanceof Reply reply) {
         return reply;
       }
-      throw new AdminException(
-          UNREACHABLE, "[" + server + "] sent a reply of an incompatible version");
+      throw failure(UNREACHABLE, "sent a reply of an incompatible version", null);
     } catch (WireFormat.WireException e) {
-      throw new AdminException(
-          UNREACHABLE, "[" + server + "] is not a Rulemaker node: " + e.getMessage(), e);
+      throw failure(UNREACHABLE, "is not a Rulemaker node: " + e.getMessage(), e);
     } catch (IOException e) {
-      throw new AdminException(UNREACHABLE, "[" + server + "] " + describe(e), e);
+      throw failure(UNREACHABLE, describe(e), e);
     }
+  }
+
+  private AdminException failure(AdminException.Kind kind, String problem, Throwable cause) {
+    return new AdminException(kind, "'" + server + "' " + problem, cause);
   }
 
   private byte[] post(byte[] request) throws IOException {
@@ -159,10 +158,7 @@ public final class RemoteMember implements LiveConnection {
     }
   }
 
-  /**
-   * Returns the HTTP status code, even for a rejected login, where the JDK throws because it cannot
-   * retry.
-   */
+  /** Returns the status code, even of a rejected login, for which the JDK throws. */
   private static int status(HttpsURLConnection connection) throws IOException {
     try {
       return connection.getResponseCode();
@@ -173,8 +169,7 @@ public final class RemoteMember implements LiveConnection {
 
   private AdminException rejection(int status, HttpsURLConnection connection) {
     if (status == HTTP_UNAUTHORIZED) {
-      return new AdminException(
-          DENIED, "[" + server + "] rejected the login: unknown user or invalid token");
+      return failure(DENIED, "rejected the login: unknown user or invalid token", null);
     }
     AdminException.Kind kind =
         switch (status) {
@@ -183,8 +178,7 @@ public final class RemoteMember implements LiveConnection {
           case HTTP_UNAVAILABLE -> TRY_AGAIN;
           default -> UNREACHABLE;
         };
-    return new AdminException(
-        kind, "[" + server + "] returned HTTP " + status + ": " + errorDetail(connection));
+    return failure(kind, "returned HTTP " + status + ": " + errorDetail(connection), null);
   }
 
   private static String errorDetail(HttpsURLConnection connection) {

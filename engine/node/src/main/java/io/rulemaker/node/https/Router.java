@@ -49,7 +49,7 @@ final class Router extends Handler.Abstract {
 
   /** Handles a request on a thread that may block. */
   interface Endpoint {
-    void handle(Exchange exchange) throws HttpError, IOException;
+    void handle(Exchange exchange) throws IOException;
   }
 
   /**
@@ -57,7 +57,7 @@ final class Router extends Handler.Abstract {
    *
    * @param path a URI template, such as {@code /console/{file}}
    * @param role the role that is allowed in addition to operators; null if no login is required
-   * @param flags the boolean query parameters that a POST request may have
+   * @param flags the boolean query parameters that a request may have; all others are rejected
    */
   record Route(String method, String path, UserRole role, Endpoint endpoint, List<String> flags) {}
 
@@ -96,14 +96,14 @@ final class Router extends Handler.Abstract {
     } catch (IOException e) {
       callback.failed(e); // the client has disconnected
     } catch (RuntimeException e) {
-      LOG.error("Failed to handle the HTTPS request [{}]", request.getHttpURI().getPath(), e);
+      LOG.error("Failed to handle the HTTPS request '{}'", request.getHttpURI().getPath(), e);
       String message = "Internal error; see the log of the node service.";
       Response.writeError(request, response, callback, INTERNAL_SERVER_ERROR_500, message);
     }
     return true;
   }
 
-  private void dispatch(Request request, Response response) throws HttpError, IOException {
+  private void dispatch(Request request, Response response) throws IOException {
     String path = Request.getPathInContext(request);
     MatchedResource<Route> match = routes.getMatched(path);
     Route route = match == null ? null : match.getResource();
@@ -115,25 +115,26 @@ final class Router extends Handler.Abstract {
       response.getHeaders().put(HttpHeader.ALLOW, route.method());
       throw new HttpError(METHOD_NOT_ALLOWED_405, "This path requires " + route.method() + ".");
     }
-    Map<String, String> parameters =
-        ((UriTemplatePathSpec) match.getPathSpec()).getPathParams(path);
-    Exchange exchange = new Exchange(request, response, user, parameters, bodyMemory);
-    if (user == null) {
-      route.endpoint().handle(exchange);
-    } else if (user.role() == route.role() || user.role() == UserRole.OPERATOR) {
-      if (route.method().equals("POST") || path.endsWith("/status")) {
-        exchange.requireOnlyFlags(route.flags());
-      }
-      handleWithinQuota(route, exchange);
-    } else {
+    if (user != null && user.role() != route.role() && user.role() != UserRole.OPERATOR) {
       throw new HttpError(
           FORBIDDEN_403,
           "User '%s' has the role %s, but this request requires the role %s."
               .formatted(user.name(), user.role().text(), route.role().text()));
     }
+    Map<String, String> parameters =
+        ((UriTemplatePathSpec) match.getPathSpec()).getPathParams(path);
+    Exchange exchange = new Exchange(request, response, user, parameters, bodyMemory);
+    if (route.method().equals("POST") || path.endsWith("/status")) {
+      exchange.requireOnlyFlags(route.flags());
+    }
+    if (user == null) {
+      route.endpoint().handle(exchange);
+    } else {
+      handleWithinQuota(route, exchange);
+    }
   }
 
-  private void handleWithinQuota(Route route, Exchange exchange) throws HttpError, IOException {
+  private void handleWithinQuota(Route route, Exchange exchange) throws IOException {
     String user = exchange.user().name();
     String key = route.endpoint() instanceof StatusStream ? user + " streams" : user;
     Semaphore permits =

@@ -9,62 +9,43 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermission;
-import java.util.EnumSet;
-import java.util.Set;
+import java.nio.file.attribute.PosixFilePermissions;
 
-/** Reads and writes files that only their owner may read: keys, tokens, users. */
+/** Reads and writes files that only their owner may access. Errors are lines for the operator. */
 public final class SecretFile {
-  private static final Set<PosixFilePermission> OWNER =
-      EnumSet.of(
-          PosixFilePermission.OWNER_READ,
-          PosixFilePermission.OWNER_WRITE,
-          PosixFilePermission.OWNER_EXECUTE);
 
   private static final int LIMIT_BYTES = 1 << 20;
 
   private SecretFile() {}
 
-  /**
-   * Reads a secret file.
-   *
-   * @throws IOException if the file is unreadable or accessible to other users; the message is a
-   *     single line for the operator
-   */
+  /** Reads a file; fails if it is accessible to other users. */
   public static String read(Path file) throws IOException {
     try {
-      Set<PosixFilePermission> others = Files.getPosixFilePermissions(file);
-      others.removeAll(OWNER);
-      if (!others.isEmpty()) {
+      if (!PosixFilePermissions.toString(Files.getPosixFilePermissions(file)).endsWith("------")) {
         throw new IOException(
-            "[" + file + "] is accessible to other users; run: chmod 600 " + file);
+            "'" + file + "' is accessible to other users; run: chmod 600 " + file);
       }
       if (Files.size(file) > LIMIT_BYTES) {
-        throw new IOException("[" + file + "] is larger than 1 MiB");
+        throw new IOException("'" + file + "' is larger than 1 MiB");
       }
       return Files.readString(file);
     } catch (NoSuchFileException e) {
-      throw new IOException("[" + file + "] does not exist", e);
+      throw new IOException("'" + file + "' does not exist", e);
     } catch (AccessDeniedException e) {
-      throw new IOException("[" + file + "] cannot be read: permission denied", e);
+      throw new IOException("'" + file + "' cannot be read: permission denied", e);
     } catch (MalformedInputException e) {
-      throw new IOException("[" + file + "] is not a UTF-8 text file", e);
+      throw new IOException("'" + file + "' is not a UTF-8 text file", e);
     }
   }
 
-  /**
-   * Atomically writes a file with mode 0600.
-   *
-   * @throws IOException if the file cannot be written; the message is a single line for the
-   *     operator
-   */
+  /** Atomically writes a file with mode 0600. */
   public static void write(Path file, String text) throws IOException {
     Path target = file.toAbsolutePath();
     try {
       DurableFile.createDirectories(target.getParent());
       DurableFile.write(target, text.getBytes(StandardCharsets.UTF_8), Access.PRIVATE);
     } catch (IOException e) {
-      throw new IOException("[" + file + "] cannot be written: " + e.getMessage(), e);
+      throw new IOException("'" + file + "' cannot be written: " + e.getMessage(), e);
     }
   }
 }

@@ -30,35 +30,34 @@ public record ServerCertificate(PrivateKey key, List<X509Certificate> chain) {
     chain = List.copyOf(chain);
   }
 
-  /**
-   * Reads the key and certificates from a PEM file.
-   *
-   * @throws IOException if the file is unusable; the message is a single line for the operator
-   */
+  /** Reads a PEM file. The message of an exception is a single line for the operator. */
   public static ServerCertificate read(Path file) throws IOException {
     if (!Files.exists(file)) {
       throw new IOException(
-          "[" + file + "] does not exist; 'rulemaker cluster certificate make' creates it");
+          "'" + file + "' does not exist; 'rulemaker cluster certificate make' creates it");
     }
     String text = SecretFile.read(file);
     try {
       List<X509Certificate> chain = Pem.certificates(text);
       if (chain.isEmpty()) {
-        throw new IOException("certificate [" + file + "] contains no certificate in PEM format");
+        throw new IOException("certificate '" + file + "' contains no certificate in PEM format");
       }
       ServerCertificate read = new ServerCertificate(Pem.privateKey(text), chain);
-      read.requireMatchingKey(file);
+      if (!read.keyMatches()) {
+        throw new IOException(
+            "certificate '%s' does not match its private key; put the node's certificate first"
+                .formatted(file));
+      }
       return read;
     } catch (GeneralSecurityException e) {
-      throw new IOException("certificate [" + file + "] cannot be used: " + e.getMessage(), e);
+      throw new IOException("certificate '" + file + "' cannot be used: " + e.getMessage(), e);
     }
   }
 
   /**
-   * Verifies that the key matches the certificate; otherwise the mismatch would surface only when a
-   * client connects.
+   * Checked when loading, because a mismatch would otherwise surface only when a client connects.
    */
-  private void requireMatchingKey(Path file) throws GeneralSecurityException, IOException {
+  private boolean keyMatches() throws GeneralSecurityException {
     String kind = key.getAlgorithm();
     String algorithm =
         switch (kind) {
@@ -73,29 +72,13 @@ public record ServerCertificate(PrivateKey key, List<X509Certificate> chain) {
     try {
       signature.initVerify(chain.get(0).getPublicKey());
       signature.update(chain.get(0).getEncoded());
-      if (signature.verify(signed)) {
-        return;
-      }
+      return signature.verify(signed);
     } catch (GeneralSecurityException e) {
-      throw keyMismatchError(file, e);
+      return false; // the keys are of different types
     }
-    throw keyMismatchError(file, null);
   }
 
-  private static IOException keyMismatchError(Path file, Exception cause) {
-    return new IOException(
-        "certificate ["
-            + file
-            + "] does not match its private key; put the node's certificate first",
-        cause);
-  }
-
-  /**
-   * Generates a key and a self-signed certificate.
-   *
-   * @param names the host names and addresses by which clients reach this node
-   * @throws IOException if generation fails; the message is a single line for the operator
-   */
+  /** Generates a key and a self-signed certificate for the given host names and addresses. */
   public static ServerCertificate generate(Collection<String> names) throws IOException {
     try {
       KeyPair keys = Certificates.newKeyPair();

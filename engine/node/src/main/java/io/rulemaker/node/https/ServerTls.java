@@ -24,11 +24,6 @@ final class ServerTls {
   private final WatchedFile file;
   private volatile long expiresAtMs;
 
-  /**
-   * Loads the certificate.
-   *
-   * @throws IOException if the certificate is unusable; the message is a single line
-   */
   ServerTls(Path certificate) throws IOException, GeneralSecurityException {
     file = new WatchedFile(certificate);
     file.changed();
@@ -54,7 +49,7 @@ final class ServerTls {
     try {
       KeyStore store = readKeyStore();
       factory.reload(reloading -> reloading.setKeyStore(store));
-      LOG.info("Loaded the new HTTPS certificate from [{}]", file.path());
+      LOG.info("Loaded the new HTTPS certificate from '{}'", file.path());
     } catch (Exception e) {
       LOG.error(
           "Cannot reload the HTTPS certificate; keeping the previous one: {}", e.getMessage());
@@ -71,7 +66,7 @@ final class ServerTls {
     expiresAtMs = certificate.expiresAtMs();
     if (expiresAtMs - System.currentTimeMillis() < EXPIRY_WARNING_MS) {
       LOG.warn(
-          "The certificate [{}] expires at {}; renew it",
+          "The certificate '{}' expires at {}; renew it",
           file.path(),
           Instant.ofEpochMilli(expiresAtMs));
     }

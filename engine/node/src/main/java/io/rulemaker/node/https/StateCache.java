@@ -3,15 +3,19 @@ package io.rulemaker.node.https;
 import static org.eclipse.jetty.http.HttpStatus.SERVICE_UNAVAILABLE_503;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rulemaker.admin.Admin;
+import io.rulemaker.admin.SchedulerQueries;
+import io.rulemaker.admin.change.Caller;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.status.StatusView;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
-import io.rulemaker.node.channel.PendingReply;
+import io.rulemaker.node.channel.MemberClient;
 import io.rulemaker.rules.PolicySet;
 import java.lang.ref.WeakReference;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -22,39 +26,43 @@ import java.util.function.Supplier;
 final class StateCache {
   private static final long TTL_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long TIMEOUT_MS = 5_000;
+  private static final Caller ANY_VIEWER = new Caller("https", Caller.Role.VIEWER);
 
-  private final MemberCommandSubmitter member;
+  private final MemberClient member;
   private final Supplier<PolicySet> policies;
   private final ReentrantLock lock = new ReentrantLock(true);
 
   /** Weakly referenced because the state may be large and is needed only briefly. */
   private WeakReference<Entry> latest = new WeakReference<>(null);
 
-  StateCache(MemberCommandSubmitter member, Supplier<PolicySet> policies) {
+  StateCache(MemberClient member, Supplier<PolicySet> policies) {
     this.member = member;
     this.policies = policies;
   }
 
-  /** Returns the state reported by the member. */
-  Reply.State state() throws HttpError {
+  Reply.State state() {
     return read(Entry::state);
   }
 
-  /** Returns the state as interpreted by the scheduler. */
-  StatusView view() throws HttpError {
+  /** Returns the queries of the admin API, which read the cached state. */
+  SchedulerQueries queries(Caller caller) {
+    return queries(state(), caller);
+  }
+
+  private SchedulerQueries queries(Reply.State state, Caller caller) {
+    return new Admin(query -> state, caller).scheduler(policies.get());
+  }
+
+  StatusView view() {
     return read(Entry::view);
   }
 
   /** Returns the state as a single line of JSON, with the problems first. */
-  String json() throws HttpError {
+  String json() {
     return read(Entry::json);
   }
 
-  private interface Getter<T> {
-    T get(Entry entry) throws HttpError;
-  }
-
-  private <T> T read(Getter<T> getter) throws HttpError {
+  private <T> T read(Function<Entry, T> getter) {
     try {
       if (!lock.tryLock(TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
         throw new HttpError(SERVICE_UNAVAILABLE_503, "The node is overloaded; try again later.");
@@ -66,11 +74,10 @@ final class StateCache {
     try {
       Entry entry = latest.get();
       if (entry == null || System.nanoTime() - entry.createdNanos > TTL_NANOS) {
-        Command query = new Command.Query();
-        entry = new Entry(PendingReply.get(reply -> member.ask(null, query, reply), TIMEOUT_MS));
+        entry = new Entry(member.await(new Command.Query(), TIMEOUT_MS));
         latest = new WeakReference<>(entry);
       }
-      return getter.get(entry);
+      return getter.apply(entry);
     } finally {
       lock.unlock();
     }
@@ -87,7 +94,7 @@ final class StateCache {
       this.reply = reply;
     }
 
-    Reply.State state() throws HttpError {
+    Reply.State state() {
       if (reply instanceof Reply.State state) {
         return state;
       }
@@ -95,10 +102,10 @@ final class StateCache {
       throw new HttpError(SERVICE_UNAVAILABLE_503, "Cannot query the cluster state: " + reason);
     }
 
-    StatusView view() throws HttpError {
+    StatusView view() {
       if (view == null) {
         try {
-          view = StatusView.of(state(), policies.get());
+          view = queries(state(), ANY_VIEWER).status();
         } catch (AdminException e) {
           throw new HttpError(SERVICE_UNAVAILABLE_503, e.getMessage(), e);
         }
@@ -106,7 +113,7 @@ final class StateCache {
       return view;
     }
 
-    String json() throws HttpError {
+    String json() {
       if (json == null) {
         ObjectNode status = Exchange.JSON.createObjectNode();
         status.set("problems", Exchange.JSON.valueToTree(ProblemList.of(view())));

@@ -8,10 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 
-/**
- * Renders a timeline as a self-contained HTML page that embeds the web console's scripts and
- * styles.
- */
+/** Renders a timeline as a self-contained HTML page with the console's scripts and styles. */
 public final class TimelinePage {
   private static final List<String> SCRIPTS =
       List.of("preact.module.js", "timeline.js", "messages.js");

@@ -1,5 +1,6 @@
 package io.rulemaker.node.https;
 
+import io.rulemaker.admin.change.Caller;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
@@ -36,14 +37,19 @@ public record User(String name, UserRole role, int iterations, String salt, Stri
     return Base64.getUrlEncoder().withoutPadding().encodeToString(random(TOKEN_BYTES));
   }
 
-  /** Creates a user with the given token. */
   public static User make(String name, UserRole role, String token) {
     String salt = Base64.getEncoder().withoutPadding().encodeToString(random(SALT_BYTES));
     return new User(name, role, ITERATIONS, salt, hash(token, salt, ITERATIONS));
   }
 
+  /** Returns this user as a caller of the admin API. */
+  Caller caller() {
+    boolean operator = role == UserRole.OPERATOR;
+    return new Caller(name + " over https", operator ? Caller.Role.OPERATOR : Caller.Role.VIEWER);
+  }
+
   /** Returns whether the token is this user's, using a constant-time comparison. */
-  boolean has(String token) {
+  boolean hasToken(String token) {
     byte[] expected = Base64.getDecoder().decode(hash);
     byte[] given = Base64.getDecoder().decode(hash(token, salt, iterations));
     return MessageDigest.isEqual(expected, given);
@@ -67,8 +73,8 @@ public record User(String name, UserRole role, int iterations, String salt, Stri
     int iterations = Integer.parseInt(parts[1]);
     if (iterations < 1
         || iterations > MAX_ITERATIONS
-        || bytes(parts[2]) < SALT_BYTES
-        || bytes(parts[3]) != HASH_BITS / 8) {
+        || decodedLength(parts[2]) < SALT_BYTES
+        || decodedLength(parts[3]) != HASH_BITS / 8) {
       return Optional.empty();
     }
     return Optional.of(
@@ -76,7 +82,7 @@ public record User(String name, UserRole role, int iterations, String salt, Stri
   }
 
   /** Returns the decoded length of a Base64 string in bytes, or -1 if it is invalid. */
-  private static int bytes(String text) {
+  private static int decodedLength(String text) {
     try {
       return Base64.getDecoder().decode(text).length;
     } catch (IllegalArgumentException e) {
@@ -84,7 +90,7 @@ public record User(String name, UserRole role, int iterations, String salt, Stri
     }
   }
 
-  private static byte[] random(int count) {
+  static byte[] random(int count) {
     byte[] bytes = new byte[count];
     new SecureRandom().nextBytes(bytes);
     return bytes;

@@ -2,6 +2,7 @@ package io.rulemaker.node.https;
 
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** A user's permissions over HTTPS. An operator also has the permissions of a viewer. */
 public enum UserRole {
@@ -19,11 +20,6 @@ public enum UserRole {
 
   /** Returns the role with the given name, if there is one. */
   public static Optional<UserRole> of(String text) {
-    for (UserRole role : values()) {
-      if (role.text().equals(text)) {
-        return Optional.of(role);
-      }
-    }
-    return Optional.empty();
+    return Stream.of(values()).filter(role -> role.text().equals(text)).findFirst();
   }
 }

@@ -1,16 +1,12 @@
 package io.rulemaker.node.https;
 
+import io.rulemaker.transport.Hmac;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
-import java.security.SecureRandom;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,16 +17,11 @@ import org.slf4j.LoggerFactory;
 final class Users {
   private static final Logger LOG = LoggerFactory.getLogger(Users.class);
 
-  /**
-   * A dummy user that is checked for unknown names, so that they take as long to reject as an
-   * invalid token.
-   */
+  /** Checked for unknown names, so that they take as long to reject as invalid tokens. */
   private static final User DUMMY_USER = User.make("nobody", UserRole.VIEWER, User.newToken());
 
-  private static final String MAC = "HmacSHA256";
-
   private final WatchedFile file;
-  private final SecretKeySpec key;
+  private final byte[] key = User.random(32);
   private volatile Snapshot snapshot = new Snapshot(Map.of());
 
   /** The users from the file, and digests of the tokens verified since it was loaded. */
@@ -42,30 +33,23 @@ final class Users {
 
   Users(Path file) {
     this.file = new WatchedFile(file);
-    byte[] random = new byte[32];
-    new SecureRandom().nextBytes(random);
-    this.key = new SecretKeySpec(random, MAC);
     reloadIfChanged();
   }
 
-  /** Reloads the file if it has changed. */
   synchronized void reloadIfChanged() {
     if (!file.changed()) {
       return;
     }
     try {
-      snapshot = new Snapshot(new HashMap<>(UsersFile.read(file.path())));
-      LOG.info("Loaded {} HTTPS users from [{}]", snapshot.users().size(), file.path());
+      snapshot = new Snapshot(UsersFile.read(file.path()));
+      LOG.info("Loaded {} HTTPS users from '{}'", snapshot.users().size(), file.path());
     } catch (IOException e) {
       snapshot = new Snapshot(Map.of());
       LOG.error("Rejecting all HTTPS logins: {}", e.getMessage());
     }
   }
 
-  /**
-   * Returns the user if this token has been verified before, or null otherwise. This is the fast
-   * path.
-   */
+  /** The fast path: returns the user if this token has been verified before, or else null. */
   User findVerifiedUser(String name, String token) {
     Snapshot current = snapshot;
     byte[] expected = current.verified().get(name);
@@ -75,15 +59,14 @@ final class Users {
   }
 
   /**
-   * Verifies a token and returns its user, or null if it is invalid. Checks are serialized because
-   * each takes milliseconds of CPU time.
+   * Returns a token's user; null if it is invalid. Serialized, because hashing is CPU-intensive.
    */
   User verify(String name, String token) {
     Snapshot current = snapshot;
     User user = current.users().get(name);
     boolean valid;
     synchronized (key) {
-      valid = (user == null ? DUMMY_USER : user).has(token);
+      valid = (user == null ? DUMMY_USER : user).hasToken(token);
     }
     if (!valid || user == null) {
       return null;
@@ -93,12 +76,6 @@ final class Users {
   }
 
   private byte[] digest(String token) {
-    try {
-      Mac mac = Mac.getInstance(MAC);
-      mac.init(key);
-      return mac.doFinal(token.getBytes(StandardCharsets.UTF_8));
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("this Java runtime lacks " + MAC, e);
-    }
+    return Hmac.sha256(key, token.getBytes(StandardCharsets.UTF_8));
   }
 }

@@ -8,10 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/**
- * Reads and writes the HTTPS users file, which has one user per line. Blank lines and comments are
- * skipped.
- */
+/** Reads and writes the HTTPS users file, which has one user per line and may have comments. */
 public final class UsersFile {
   private static final String HEADER =
       "# HTTPS users of this node: name, role, and the hash of the token.\n"
@@ -20,13 +17,7 @@ public final class UsersFile {
 
   private UsersFile() {}
 
-  /**
-   * Reads a users file.
-   *
-   * @return the users by name; empty if the file does not exist
-   * @throws IOException if a line is invalid or other users can read the file; the message is a
-   *     single line for the operator
-   */
+  /** Returns the users by name. Fails if a line is invalid or other users can read the file. */
   public static Map<String, User> read(Path file) throws IOException {
     Map<String, User> users = new TreeMap<>();
     if (!Files.exists(file)) {
@@ -50,12 +41,6 @@ public final class UsersFile {
     return users;
   }
 
-  /**
-   * Writes a users file.
-   *
-   * @throws IOException if the file cannot be written; the message is a single line for the
-   *     operator
-   */
   public static void write(Path file, Collection<User> users) throws IOException {
     SecretFile.write(
         file,

@@ -23,15 +23,11 @@ final class WatchedFile {
   /** Returns whether the file changed since the last call; true for the first call. */
   synchronized boolean changed() {
     String before = stamp;
-    stamp = stamp(path);
-    return !stamp.equals(before);
-  }
-
-  private static String stamp(Path path) {
     try {
-      return Files.readAttributes(path, "unix:ino,ctime,size,mode").toString();
+      stamp = Files.readAttributes(path, "unix:ino,ctime,size,mode").toString();
     } catch (IOException e) {
-      return "unreadable: " + e.getMessage();
+      stamp = "unreadable: " + e.getMessage();
     }
+    return !stamp.equals(before);
   }
 }

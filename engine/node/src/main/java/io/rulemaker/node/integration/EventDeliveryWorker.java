@@ -27,31 +27,26 @@ final class EventDeliveryWorker implements AutoCloseable {
 
   private final Integration integration;
   private final Reasons reasons;
-  private final Runnable resetPriority;
+
   private final Consumer<String> listener;
-  private final Deque<Notification> waiting = new ArrayDeque<>();
+  private final Deque<Notification> queue = new ArrayDeque<>();
   private final Thread thread;
   private IntegrationLink link;
-  private Progress seen = Progress.NONE;
+  private Progress enqueued = Progress.NONE;
   private Progress delivered = Progress.NONE;
   private String problem = "";
-  private long leftOut;
-  private boolean leads;
+  private long dropped;
+  private boolean isLeader;
   private boolean closed;
 
-  /**
-   * Creates a delivery and starts its thread.
-   *
-   * @param resetPriority resets the calling thread to normal priority
-   * @param listener handles incoming messages if the integration is a receiver
-   */
+  /** Starts the thread. The listener handles the messages of an integration that receives. */
   EventDeliveryWorker(
       Integration integration, Reasons reasons, Runnable resetPriority, Consumer<String> listener) {
     this.integration = integration;
     this.reasons = reasons;
-    this.resetPriority = resetPriority;
+
     this.listener = listener;
-    this.thread = DaemonThread.begin(this::run, "integration-" + integration.id());
+    this.thread = DaemonThread.begin(() -> run(resetPriority), "integration-" + integration.id());
   }
 
   Integration integration() {
@@ -60,102 +55,107 @@ final class EventDeliveryWorker implements AutoCloseable {
 
   /** Queues an event, unless the integration does not subscribe to it or it was already queued. */
   synchronized void add(Notification event) {
-    if (!integration.wants(event.kind()) || seen.covers(event.place())) {
+    if (!integration.wants(event.kind()) || enqueued.covers(event.position())) {
       return;
     }
-    seen = seen.and(event.place());
-    waiting.add(event);
-    if (waiting.size() > MAX_QUEUE_SIZE) {
-      waiting.remove();
-      leftOut++;
+    enqueued = enqueued.and(event.position());
+    queue.add(event);
+    if (queue.size() > MAX_QUEUE_SIZE) {
+      queue.remove();
+      dropped++;
     }
     notifyAll();
   }
 
   /** Removes the queued events that a leader has already sent. */
-  synchronized void markDelivered(Progress by) {
-    delivered = delivered.and(by);
-    waiting.removeIf(event -> delivered.covers(event.place()));
+  synchronized void markDelivered(Progress progress) {
+    delivered = delivered.and(progress);
+    queue.removeIf(event -> delivered.covers(event.position()));
   }
 
   /** Sets whether this member is the leader and therefore sends events. */
-  synchronized void leads(boolean now) {
-    leads = now;
+  synchronized void setLeader(boolean leader) {
+    isLeader = leader;
     notifyAll();
   }
 
   synchronized boolean isIdle() {
-    return waiting.isEmpty();
+    return queue.isEmpty();
   }
 
   /** Returns the delivery progress, followed by a space and the current problem if there is one. */
   synchronized String state() {
-    String missing = leftOut == 0 ? "" : " (" + leftOut + " events dropped)";
+    String missing = dropped == 0 ? "" : " (" + dropped + " events dropped)";
     String all =
-        problem + (problem.isEmpty() ? "" : "; " + waiting.size() + " events queued") + missing;
+        problem + (problem.isEmpty() ? "" : "; " + queue.size() + " events queued") + missing;
     return delivered.text() + (all.isEmpty() ? "" : " " + all.strip());
   }
 
-  private void run() {
+  private void run(Runnable resetPriority) {
     resetPriority.run();
     long pauseMs = INITIAL_BACKOFF_MS;
     try {
       while (true) {
-        boolean leading = awaitWork();
-        try {
-          if (!leading) {
-            disconnect();
-            continue;
-          }
-          if (link == null) {
-            connect();
-          }
-          Notification next = next();
-          if (next != null) {
-            link.send(next.subject(), next.json(reasons));
-            markDelivered(next.place());
-          }
-          recordSuccess();
+        if (!awaitWork()) {
+          disconnect();
+        } else if (deliver()) {
           pauseMs = INITIAL_BACKOFF_MS;
-        } catch (IOException
-            | RuntimeException e) { // client libraries may throw any runtime exception
-          failed(e);
+        } else {
           disconnect();
           pause(pauseMs);
           pauseMs = Math.min(2 * pauseMs, MAX_BACKOFF_MS);
         }
       }
     } catch (InterruptedException e) {
-      disconnect(); // the delivery was closed
+      disconnect(); // the worker was closed
+    }
+  }
+
+  /** Connects if necessary, sends the next event, and returns whether that succeeded. */
+  private boolean deliver() {
+    try {
+      if (link == null) {
+        connect();
+      }
+      Notification next = next();
+      if (next != null) {
+        link.send(next.subject(), next.json(reasons));
+        markDelivered(next.position());
+      }
+      setProblem("");
+      return true;
+    } catch (IOException | RuntimeException e) { // client libraries may throw anything
+      setProblem(String.valueOf(e.getMessage()));
+      return false;
     }
   }
 
   /** Waits until there is work to do, and returns whether this member is the leader. */
   private synchronized boolean awaitWork() throws InterruptedException {
-    while (leads ? isDone() : link == null) {
+    while (isLeader ? isDone() : link == null) {
       if (closed) {
         throw new InterruptedException("closed");
       }
       wait();
     }
-    return leads;
+    return isLeader;
   }
 
   private boolean isDone() {
-    return integration.receives() ? link != null : waiting.isEmpty();
+    return integration.receives() ? link != null : queue.isEmpty();
   }
 
   private synchronized Notification next() {
-    return waiting.peek();
+    return queue.peek();
   }
 
   private void connect() throws IOException {
-    IntegrationLink opened = new IntegrationLink(integration, CamelComponentLoader.loader());
-    link = opened;
+    link = new IntegrationLink(integration, CamelComponentLoader.loader());
+
     if (integration.receives()) {
-      opened.open(listener);
+      link.open(listener);
     } else {
-      opened.open();
+      link.open();
     }
   }
 
@@ -166,19 +166,13 @@ final class EventDeliveryWorker implements AutoCloseable {
     }
   }
 
-  private synchronized void recordSuccess() {
-    if (!problem.isEmpty()) {
+  private synchronized void setProblem(String current) {
+    if (current.isEmpty() && !problem.isEmpty()) {
       LOG.info("Integration {} has recovered", integration.id());
+    } else if (!current.equals(problem)) {
+      LOG.warn("Integration {} failed and will be retried: {}", integration.id(), current);
     }
-    problem = "";
-  }
-
-  private synchronized void failed(Exception e) {
-    String now = String.valueOf(e.getMessage());
-    if (!now.equals(problem)) {
-      LOG.warn("Integration {} failed and will be retried: {}", integration.id(), now);
-    }
-    problem = now;
+    problem = current;
   }
 
   private synchronized void pause(long ms) throws InterruptedException {
@@ -189,11 +183,9 @@ final class EventDeliveryWorker implements AutoCloseable {
   }
 
   @Override
-  public void close() {
-    synchronized (this) {
-      closed = true;
-      notifyAll();
-    }
+  public synchronized void close() {
+    closed = true;
+    notifyAll();
     thread.interrupt();
   }
 }

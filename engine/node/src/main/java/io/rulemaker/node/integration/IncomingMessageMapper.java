@@ -3,6 +3,7 @@ package io.rulemaker.node.integration;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.rulemaker.cib.Element;
 import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.controller.Event.AttributeChanged;
 import java.util.ArrayList;
@@ -15,18 +16,10 @@ import java.util.Optional;
  * location rules can match. Attribute names are prefixed with the integration name, so they cannot
  * collide with the cluster's own attributes, such as {@code standby}.
  */
-public final class IncomingMessageMapper {
+public record IncomingMessageMapper(Integration integration, Collection<String> nodes) {
   private static final ObjectMapper MAPPER = new ObjectMapper();
   private static final String NAME = "[A-Za-z0-9_.:-]{1,200}";
   private static final int MAX_VALUE_LENGTH = 1_000;
-
-  private final Integration integration;
-  private final Collection<String> nodes;
-
-  private IncomingMessageMapper(Integration integration, Collection<String> nodes) {
-    this.integration = integration;
-    this.nodes = nodes;
-  }
 
   /**
    * Parses a message. It is either a Prometheus Alertmanager notification, or an object or list of
@@ -57,10 +50,13 @@ public final class IncomingMessageMapper {
     return changes;
   }
 
-  /**
-   * Converts one alert to an attribute, which is removed when the alert is resolved. Alerts for
-   * machines outside the cluster are ignored.
-   */
+  /** Returns the names of the nodes in a CIB's status section. */
+  public static List<String> nodes(Element cib) {
+    List<Element> states = cib.getOrCreateChild("status").children("node_state");
+    return states.stream().map(state -> state.get("uname", "")).toList();
+  }
+
+  /** Converts an alert to an attribute that lasts until it is resolved; ignores other hosts. */
   private Optional<AttributeChanged> alert(JsonNode alert) {
     JsonNode labels = alert.path("labels");
     boolean resolved = "resolved".equals(alert.path("status").asText());
@@ -70,13 +66,11 @@ public final class IncomingMessageMapper {
   }
 
   private AttributeChanged plain(JsonNode json) {
-    String place = field(json, "node");
-    String node =
-        node(place)
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "unknown node [" + place + "]; the cluster's nodes are " + nodes));
+    String host = field(json, "node");
+    String node = node(host).orElse(null);
+    if (node == null) {
+      throw new IllegalArgumentException("unknown node '" + host + "'; expected one of " + nodes);
+    }
     return change(node, field(json, "name"), field(json, "value"));
   }
 
@@ -96,23 +90,21 @@ public final class IncomingMessageMapper {
   private AttributeChanged change(String node, String name, String value) {
     if (name == null || !name.matches(NAME)) {
       throw new IllegalArgumentException(
-          "invalid attribute name [" + name + "]: use letters, digits, _ . : -");
+          "invalid attribute name '" + name + "': use letters, digits, _ . : -");
     }
     if (value != null && value.length() > MAX_VALUE_LENGTH) {
       throw new IllegalArgumentException(
-          "the value of [" + name + "] is longer than [" + MAX_VALUE_LENGTH + "] characters");
+          "the value of '" + name + "' is longer than " + MAX_VALUE_LENGTH + " characters");
     }
     return new AttributeChanged(node, integration.id() + "-" + name, value);
   }
 
-  /**
-   * Resolves a node name, which may include a domain and a port as written by monitoring systems.
-   */
-  private Optional<String> node(String place) {
-    String host = place == null ? "" : place.replaceFirst(":\\d+$", "");
-    String bare = host.replaceFirst("\\..*", "");
+  /** Resolves a node name, to which monitoring systems may add a domain and a port. */
+  private Optional<String> node(String address) {
+    String host = address == null ? "" : address.replaceFirst(":\\d+$", "");
+    String shortName = host.replaceFirst("\\..*", "");
     return nodes.contains(host)
         ? Optional.of(host)
-        : nodes.stream().filter(bare::equals).findFirst();
+        : nodes.stream().filter(shortName::equals).findFirst();
   }
 }

@@ -1,9 +1,9 @@
 package io.rulemaker.node.integration;
 
+import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.admin.status.IntegrationStates;
 import io.rulemaker.admin.status.Progress;
 import io.rulemaker.analysis.history.TimelineBuilder;
-import io.rulemaker.cib.Element;
 import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.controller.Event.AttributeChanged;
 import io.rulemaker.controller.Recording;
@@ -13,16 +13,16 @@ import io.rulemaker.controller.report.Timeline.Kind;
 import io.rulemaker.controller.report.Timeline.TimelineEvent;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
-import io.rulemaker.node.channel.PendingReply;
-import java.util.ArrayList;
+import io.rulemaker.node.channel.MemberClient;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiConsumer;
+import java.util.Objects;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -33,62 +33,49 @@ import java.util.function.Supplier;
  */
 public final class Integrations implements AutoCloseable {
 
-  private static final long RESPONSE_TIMEOUT_MS = 10_000;
-
   private final String cluster;
   private final String node;
   private final Supplier<List<Integration>> configured;
-  private final BooleanSupplier leads;
-  private final BiConsumer<Command, Consumer<Reply>> member;
+  private final BooleanSupplier isLeader;
+  private final MemberClient member;
   private final Reasons reasons;
   private final Runnable resetPriority;
   private final Map<String, EventDeliveryWorker> deliveries = new LinkedHashMap<>();
   private final Map<String, String> published = new HashMap<>();
-  private boolean led;
-  private boolean asking;
+  private boolean sending;
+  private boolean queryPending;
   private long epoch;
 
-  /**
-   * Creates the manager, which stays idle while no integration is configured.
-   *
-   * @param configured supplies the configured integrations
-   * @param leads whether this member is currently the leader
-   * @param member submits a command to the member, with a callback for the reply
-   * @param reasons explains decisions
-   * @param resetPriority resets the calling thread to normal priority
-   */
+  /** Creates the manager. {@code resetPriority} removes real-time priority from a thread. */
   public Integrations(
       String cluster,
       String node,
       Supplier<List<Integration>> configured,
-      BooleanSupplier leads,
-      BiConsumer<Command, Consumer<Reply>> member,
+      BooleanSupplier isLeader,
+      MemberClient member,
       Reasons reasons,
       Runnable resetPriority) {
     this.cluster = cluster;
     this.node = node;
     this.configured = configured;
-    this.leads = leads;
+    this.isLeader = isLeader;
     this.member = member;
     this.reasons = reasons;
     this.resetPriority = resetPriority;
   }
 
-  /**
-   * Queues the events produced by a step of the leader's controller. Step numbers are the same on
-   * all members.
-   */
-  public synchronized void happened(
-      long ofEpoch, long step, Recording line, List<TimelineEvent> news) {
-    boolean begins = ofEpoch != epoch;
-    epoch = ofEpoch;
+  /** Queues the events of a controller step. Step numbers are the same on all members. */
+  public synchronized void onStep(
+      long stepEpoch, long step, Recording line, List<TimelineEvent> events) {
+    boolean newTerm = stepEpoch != epoch;
+    epoch = stepEpoch;
     Iterator<Decided> decisions = decisions(line).iterator();
-    for (int i = 0; i < news.size(); i++) {
-      TimelineEvent each = news.get(i);
+    for (int i = 0; i < events.size(); i++) {
+      TimelineEvent each = events.get(i);
       Decided decided = each.kind() == Kind.DECISION ? decisions.next() : null;
       // Each new recording segment repeats which member is the leader; that is not a new event.
-      if (begins || !each.text().endsWith(TimelineBuilder.BECAME_LEADER)) {
-        add(Notification.of(cluster, Progress.at(ofEpoch, step, i), each, decided));
+      if (newTerm || !each.text().endsWith(TimelineBuilder.BECAME_LEADER)) {
+        add(Notification.of(cluster, Progress.at(stepEpoch, step, i), each, decided));
       }
     }
   }
@@ -104,7 +91,7 @@ public final class Integrations implements AutoCloseable {
   }
 
   /** Queues an incident that has ended, or that persists while the cluster is idle. */
-  public synchronized void ended(Incident incident) {
+  public synchronized void onIncident(Incident incident) {
     add(Notification.of(cluster, incident));
   }
 
@@ -112,124 +99,90 @@ public final class Integrations implements AutoCloseable {
     deliveries.values().forEach(delivery -> delivery.add(event));
   }
 
-  /**
-   * Applies changes to the configured integrations and to this member's leadership. Called every
-   * second.
-   */
-  public synchronized void look() {
-    follow(configured.get());
-    boolean now = leads.getAsBoolean();
-    if (!now) {
-      led = false;
-      deliveries.values().forEach(delivery -> delivery.leads(false));
+  /** Applies changes of the configuration and the leadership. Called every second. */
+  public synchronized void reconcile() {
+    updateWorkers(configured.get());
+    boolean leader = isLeader.getAsBoolean();
+    if (!leader) {
+      sending = false;
+      deliveries.values().forEach(delivery -> delivery.setLeader(false));
     }
     if (deliveries.isEmpty() && published.isEmpty()) {
       return;
     }
     boolean behind = deliveries.values().stream().anyMatch(delivery -> !delivery.isIdle());
-    if (!asking && (now ? !led : behind)) {
-      asking = true;
-      member.accept(new Command.Query(), this::learn);
+    if (!queryPending && (leader ? !sending : behind)) {
+      queryPending = true;
+      member.ask(new Command.Query(), this::resumeFrom);
     }
-    if (led) {
+    if (sending) {
       publish();
     }
   }
 
-  private void follow(List<Integration> wanted) {
+  private void updateWorkers(List<Integration> integrations) {
     List<EventDeliveryWorker> obsolete =
         deliveries.values().stream()
-            .filter(delivery -> !wanted.contains(delivery.integration()))
+            .filter(delivery -> !integrations.contains(delivery.integration()))
             .toList();
     for (EventDeliveryWorker delivery : obsolete) {
       deliveries.remove(delivery.integration().id()).close();
     }
-    for (Integration each : wanted) {
+    for (Integration each : integrations) {
       if (!deliveries.containsKey(each.id()) && needsDeliveryThread(each)) {
         EventDeliveryWorker delivery =
-            new EventDeliveryWorker(each, reasons, resetPriority, message -> take(each, message));
-        delivery.leads(led);
+            new EventDeliveryWorker(
+                each, reasons, resetPriority, message -> receive(each, message));
+        delivery.setLeader(sending);
         deliveries.put(each.id(), delivery);
       }
     }
   }
 
-  /**
-   * Returns whether an integration needs a delivery thread. Incoming webhooks do not, because every
-   * member's HTTPS server handles them.
-   */
+  /** Incoming webhooks need no thread, because every member's HTTPS server handles them. */
   private static boolean needsDeliveryThread(Integration integration) {
     return !integration.receives() || integration.kind() != Integration.Kind.WEBHOOK;
   }
 
-  /**
-   * Reads the progress recorded by the current or previous leader. A new leader sends nothing until
-   * it has done so.
-   */
-  private synchronized void learn(Reply reply) {
-    asking = false;
+  /** Reads the recorded delivery progress. A new leader sends nothing until it has done so. */
+  private synchronized void resumeFrom(Reply reply) {
+    queryPending = false;
     if (!(reply instanceof Reply.State state) || state.cib() == null) {
       return;
     }
-    IntegrationStates.of(state.cib())
-        .forEach(
-            (id, text) -> {
-              EventDeliveryWorker delivery = deliveries.get(id);
-              if (delivery != null) {
-                delivery.markDelivered(Progress.parse(text.split(" ", 2)[0]));
-              }
-            });
-    if (leads.getAsBoolean() && !led) {
-      led = true;
+    for (Map.Entry<String, String> recorded : IntegrationStates.of(state.cib()).entrySet()) {
+      EventDeliveryWorker delivery = deliveries.get(recorded.getKey());
+      if (delivery != null) {
+        delivery.markDelivered(Progress.parse(recorded.getValue().split(" ", 2)[0]));
+      }
+    }
+    if (isLeader.getAsBoolean() && !sending) {
+      sending = true;
       published.clear();
-      deliveries.values().forEach(delivery -> delivery.leads(true));
+      deliveries.values().forEach(delivery -> delivery.setLeader(true));
     }
   }
 
   private void publish() {
-    Map<String, String> news = new HashMap<>();
-    deliveries.forEach((id, delivery) -> news.put(id, delivery.state()));
-    published.keySet().stream()
-        .filter(id -> !news.containsKey(id))
-        .forEach(id -> news.put(id, null));
-    news.forEach(
-        (id, state) -> {
-          if (state == null
-              ? published.remove(id) != null
-              : !state.equals(published.put(id, state))) {
-            member.accept(
-                new Command.Happen(
-                    new AttributeChanged(
-                        node, IntegrationStates.ATTRIBUTE_PREFIX + id, state, true)),
-                reply -> {});
-          }
-        });
-  }
-
-  /** Handles an incoming message; throws if it must be redelivered. */
-  private void take(Integration integration, String message) {
-    if (!(ask(new Command.Query()) instanceof Reply.State state) || state.cib() == null) {
-      throw new IllegalStateException("the member did not respond");
-    }
-    for (AttributeChanged change :
-        IncomingMessageMapper.read(integration, message, nodes(state.cib()))) {
-      if (!(ask(new Command.Happen(change)) instanceof Reply.Done)) {
-        throw new IllegalStateException("attribute [" + change.name() + "] was not set");
+    Set<String> ids = new HashSet<>(published.keySet());
+    ids.addAll(deliveries.keySet());
+    for (String id : ids) {
+      String state = deliveries.containsKey(id) ? deliveries.get(id).state() : null;
+      String before = state == null ? published.remove(id) : published.put(id, state);
+      if (!Objects.equals(state, before)) {
+        String name = IntegrationStates.ATTRIBUTE_PREFIX + id;
+        member.ask(new Command.Happen(new AttributeChanged(node, name, state, true)), reply -> {});
       }
     }
   }
 
-  /** Returns the names of the nodes in a CIB's status section. */
-  public static List<String> nodes(Element cib) {
-    List<String> names = new ArrayList<>();
-    cib.getOrCreateChild("status")
-        .children("node_state")
-        .forEach(each -> names.add(each.get("uname", "")));
-    return names;
-  }
-
-  private Reply ask(Command command) {
-    return PendingReply.get(answer -> member.accept(command, answer), RESPONSE_TIMEOUT_MS);
+  /** Handles an incoming message; throws if it must be redelivered. */
+  private void receive(Integration integration, String message) {
+    LiveConnection connection = member.connection();
+    List<String> nodes = IncomingMessageMapper.nodes(connection.state().cib());
+    for (AttributeChanged change : IncomingMessageMapper.read(integration, message, nodes)) {
+      connection.ask(new Command.Happen(change), Reply.Done.class);
+    }
   }
 
   @Override

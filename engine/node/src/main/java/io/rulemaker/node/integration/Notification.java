@@ -13,33 +13,31 @@ import java.util.Locale;
 /**
  * An event in the form sent to external systems.
  *
- * @param place its position in the event sequence
+ * @param position its position in the event sequence
  * @param kind one of {@link io.rulemaker.cib.integration.Integration#KINDS}
  * @param subject a one-line summary
  * @param json the payload, without the reasons
  * @param decided the decision that it reports, without the graph; null if it is not a decision
  */
-record Notification(Progress place, String kind, String subject, ObjectNode json, Decided decided) {
+record Notification(
+    Progress position, String kind, String subject, ObjectNode json, Decided decided) {
   private static final ObjectMapper MAPPER = new ObjectMapper();
 
   /** Creates a notification for a cluster event or decision. */
-  static Notification of(String cluster, Progress place, TimelineEvent happening, Decided decided) {
-    String id = place.epoch() + "-" + place.line() + "-" + place.index();
-    String kind = happening.kind().name().toLowerCase(Locale.ROOT);
-    ObjectNode json = json(cluster, id, kind, happening.atMs(), happening.text());
-    if (!happening.subject().isEmpty()) {
-      json.put("subject", happening.subject());
+  static Notification of(String cluster, Progress position, TimelineEvent event, Decided decided) {
+    String id = position.epoch() + "-" + position.line() + "-" + position.index();
+    String kind = event.kind().name().toLowerCase(Locale.ROOT);
+    ObjectNode json = json(cluster, id, kind, event.atMs(), event.text());
+    if (!event.subject().isEmpty()) {
+      json.put("subject", event.subject());
     }
-    if (!happening.details().isEmpty()) {
-      json.set("details", MAPPER.valueToTree(happening.details()));
+    if (!event.details().isEmpty()) {
+      json.set("details", MAPPER.valueToTree(event.details()));
     }
-    return new Notification(place, kind, subject(cluster, happening.text()), json, decided);
+    return new Notification(position, kind, subject(cluster, event.text()), json, decided);
   }
 
-  /**
-   * Creates a notification for an incident. It may be sent while the incident is ongoing and again
-   * when it ends.
-   */
+  /** Creates a notification for an incident, which may be sent before and after it ends. */
   static Notification of(String cluster, Incident incident) {
     ObjectNode json = json(cluster, incident.id(), "incident", incident.toMs(), incident.account());
     json.put("subject", incident.subject());
@@ -52,14 +50,12 @@ record Notification(Progress place, String kind, String subject, ObjectNode json
         null);
   }
 
-  /**
-   * Returns the full payload. For a decision this includes the reasons, which are slow to compute.
-   */
+  /** Returns the full payload, including a decision's reasons, which are slow to compute. */
   String json(Reasons reasons) {
-    List<String> why = decided == null ? List.of() : reasons.of(decided);
-    return why.isEmpty()
+    List<String> explanation = decided == null ? List.of() : reasons.of(decided);
+    return explanation.isEmpty()
         ? json.toString()
-        : json.deepCopy().<ObjectNode>set("reasons", MAPPER.valueToTree(why)).toString();
+        : json.deepCopy().<ObjectNode>set("reasons", MAPPER.valueToTree(explanation)).toString();
   }
 
   private static ObjectNode json(String cluster, String id, String kind, long atMs, String text) {

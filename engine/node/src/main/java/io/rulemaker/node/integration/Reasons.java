@@ -18,25 +18,18 @@ import java.util.function.Supplier;
 public final class Reasons {
   private static final int MAX_INPUTS = 8;
 
-  /**
-   * The size limit, as nodes times resources, above which rerunning a decision is too expensive.
-   */
+  /** The number of nodes times resources above which rerunning a decision is too expensive. */
   private static final int MAX_CLUSTER_SIZE = 20_000;
 
   private final Supplier<PolicySet> policies;
   private final Map<Long, Element> inputs = new LinkedHashMap<>();
 
-  /** Creates an instance that explains decisions with the active policies. */
   public Reasons(Supplier<PolicySet> policies) {
     this.policies = policies;
   }
 
-  /**
-   * Stores the input of a decision.
-   *
-   * @param cib the input CIB, with the time of the decision as {@code execution-date}
-   */
-  public synchronized void keep(long decision, Element cib) {
+  /** Stores the input of a decision, whose {@code execution-date} is the time of the decision. */
+  public synchronized void addInput(long decision, Element cib) {
     Element configuration = cib.getOrCreateChild("configuration");
     int nodes = configuration.getOrCreateChild("nodes").children().size();
     if (nodes * configuration.getOrCreateChild("resources").children().size() <= MAX_CLUSTER_SIZE) {
@@ -50,7 +43,6 @@ public final class Reasons {
   /**
    * Returns one explanatory sentence for each effect of a decision.
    *
-   * @param decided the decision's number and summary
    * @return an empty list if the input is unknown, as for a previous leader's decision, or if it
    *     now yields a different decision
    */

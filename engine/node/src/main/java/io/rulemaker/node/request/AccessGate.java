@@ -1,17 +1,18 @@
 package io.rulemaker.node.request;
 
-import io.rulemaker.cib.CibException;
+import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.cib.Element;
-import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.controller.PolicyRecord;
 import io.rulemaker.controller.acl.AccessControl;
 import io.rulemaker.controller.port.Clock;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
-import io.rulemaker.node.channel.LocalServer;
-import io.rulemaker.node.https.MemberCommandSubmitter;
+import io.rulemaker.node.channel.MemberAccess;
+import io.rulemaker.node.channel.MemberClient;
+import io.rulemaker.node.runtime.HostCommand;
 import io.rulemaker.scheduler.ClusterSnapshot;
-import java.util.Collection;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -24,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * query replies down to the parts that the user may read, and attaches the user to every other
  * command. The leader, which executes the command, decides whether it is allowed.
  */
-public final class AccessGate {
+public record AccessGate(MemberAccess members, Clock clock, Function<String, List<String>> groups) {
   private static final Logger LOG = LoggerFactory.getLogger(AccessGate.class);
 
   private static final List<String> SECTIONS =
@@ -33,127 +34,117 @@ public final class AccessGate {
   /** The attributes that hold digests of all parameters, including hidden ones. */
   private static final List<String> DIGESTS = List.of("op-digest", "op-restart-digest");
 
-  private final MemberCommandSubmitter member;
-  private final Clock clock;
-  private final Function<String, Collection<String>> groups;
-
-  /** Creates a gate in front of a member, looking up user groups on this machine. */
-  public AccessGate(MemberCommandSubmitter member, Clock clock) {
-    this(member, clock, UserGroups::of);
+  /** Creates a gate that looks up the groups of users on this machine. */
+  public AccessGate(MemberAccess members, Clock clock) {
+    this(members, clock, AccessGate::systemGroups);
   }
 
-  public AccessGate(
-      MemberCommandSubmitter member, Clock clock, Function<String, Collection<String>> groups) {
-    this.member = member;
-    this.clock = clock;
-    this.groups = groups;
+  /** Returns the client for an HTTPS user or, if null, for data that all users may see. */
+  public MemberClient https(String user) {
+    return user == null
+        ? members.forUser(null)
+        : guard(user, members.forUser(user + " over https"));
   }
 
   /**
-   * Handles a command received over HTTPS.
-   *
-   * @param user the requesting user; null to see only data that every authenticated user may see
+   * Returns the client for a user of the local socket, who is recorded as the author of changes.
    */
-  public void ask(String user, Command command, Consumer<Reply> answer) {
-    if (user == null) {
-      member.ask(null, command, answer);
-    } else {
-      of(user, user + " over https").ask(command, answer);
-    }
-  }
-
-  /**
-   * Returns the command handler for a user.
-   *
-   * @param who the description of the user in messages; null if it is obvious
-   */
-  public LocalServer.ClientCommandHandler of(String user, String who) {
-    return (command, answer) -> {
-      if (command instanceof Command.OnBehalfOf) {
-        answer.accept(denied("a client cannot act as another user"));
-      } else if (AccessControl.isExempt(user)) {
-        member.ask(who, command, answer);
+  public MemberClient local(String user) {
+    MemberClient guarded = guard(user, members.forUser(null));
+    return (command, callback) -> {
+      if (command instanceof Command.ChangeConfiguration change && !AccessControl.isExempt(user)) {
+        guarded.ask(change.withOriginUser(user), callback);
       } else {
-        // Group lookups and CIB processing are slow, so keep them off the member and client
-        // threads.
-        CompletableFuture.runAsync(() -> restricted(user, who, command, answer));
+        guarded.ask(command, callback);
       }
     };
   }
 
-  private void restricted(String user, String who, Command command, Consumer<Reply> answer) {
-    try {
-      Collection<String> known = groups.apply(user);
-      if (command instanceof Command.Query) {
-        member.ask(
-            who,
-            command,
-            reply -> CompletableFuture.runAsync(() -> answer.accept(seen(user, known, reply))));
-      } else if (command instanceof Command.GetVersions
-          || command instanceof Command.GetIncidents) {
-        member.ask(
-            who,
-            new Command.Query(),
-            reply -> CompletableFuture.runAsync(() -> history(who, command, reply, answer)));
+  private MemberClient guard(String user, MemberClient member) {
+    return (command, callback) -> {
+      if (command instanceof Command.OnBehalfOf) {
+        callback.accept(denied("a client cannot act as another user"));
+      } else if (AccessControl.isExempt(user)) {
+        member.ask(command, callback);
       } else {
-        Command signed =
-            command instanceof Command.ChangeConfiguration change && who == null
-                ? change.withOriginUser(user)
-                : command;
-        member.ask(who, new Command.OnBehalfOf(user, List.copyOf(known), signed), answer);
+        checkAsync(user, callback, () -> restrict(user, member, command, callback));
       }
-    } catch (RuntimeException e) {
-      LOG.error("Failed to check the permissions of user [{}]", user, e);
-      answer.accept(denied("cannot check the permissions of [" + user + "]; see the service log"));
+    };
+  }
+
+  /** Runs a slow check off the member and socket threads, and denies access if the check fails. */
+  private static void checkAsync(String user, Consumer<Reply> callback, Runnable check) {
+    CompletableFuture.runAsync(
+        () -> {
+          try {
+            check.run();
+          } catch (RuntimeException e) {
+            LOG.error("Cannot check the permissions of user '{}'", user, e);
+            callback.accept(
+                denied("cannot check the permissions of '" + user + "'; see the service log"));
+          }
+        });
+  }
+
+  private void restrict(
+      String user, MemberClient member, Command command, Consumer<Reply> callback) {
+    List<String> userGroups = groups.apply(user);
+    if (command instanceof Command.Query) {
+      member.ask(
+          command,
+          reply ->
+              checkAsync(user, callback, () -> callback.accept(filter(user, userGroups, reply))));
+    } else if (command instanceof Command.GetVersions || command instanceof Command.GetIncidents) {
+      member.ask(
+          new Command.Query(),
+          reply -> checkAsync(user, callback, () -> history(member, command, reply, callback)));
+    } else {
+      member.ask(new Command.OnBehalfOf(user, userGroups, command), callback);
     }
   }
 
-  /**
-   * Serves the history only if ACLs are disabled, because earlier versions may contain data that
-   * the ACLs now hide.
-   */
-  private void history(String who, Command command, Reply reply, Consumer<Reply> answer) {
-    try {
-      if (reply instanceof Reply.State state && state.cib() != null && !isAclEnabled(state.cib())) {
-        member.ask(who, command, answer);
-        return;
-      }
-    } catch (CibException | RuntimeException e) {
-      LOG.error("Failed to check whether access to the history is allowed", e);
+  /** Serves the history only if ACLs are disabled: old versions may contain data they now hide. */
+  private void history(
+      MemberClient member, Command command, Reply current, Consumer<Reply> callback) {
+    if (current instanceof Reply.State state
+        && state.cib() != null
+        && !hasAcls(Cibs.upgraded(state.cib()))) {
+      member.ask(command, callback);
+    } else {
+      callback.accept(
+          denied("only root can view the history while access control lists are enabled"));
     }
-    answer.accept(denied("only root can view the history while access control lists are enabled"));
   }
 
-  private boolean isAclEnabled(Element document) throws CibException {
-    Element cib = document.copy();
-    SchemaUpgrade.upgrade(cib, notice -> {});
+  private boolean hasAcls(Element cib) {
     return AccessControl.enabled(new ClusterSnapshot(cib, clock.nowSeconds()));
   }
 
   /** Returns the part of a reply that the user may read. */
-  private Reply seen(String user, Collection<String> known, Reply reply) {
+  private Reply filter(String user, List<String> userGroups, Reply reply) {
     if (!(reply instanceof Reply.State state) || state.cib() == null) {
       return reply;
     }
+    Element cib = Cibs.upgraded(state.cib());
+    if (!hasAcls(cib)) {
+      return reply;
+    }
+    Element part = AccessControl.of(cib, user, userGroups).readable(cib).orElse(null);
+    return part == null
+        ? denied(
+            "user '"
+                + user
+                + "' has no read permissions; see the acls section of the configuration")
+        : redact(state, part, part.contentEquals(cib));
+  }
+
+  /** Returns a user's groups; none for an unknown user. Throws on errors: a deny rule may apply. */
+  static List<String> systemGroups(String user) {
     try {
-      Element cib = state.cib().copy();
-      SchemaUpgrade.upgrade(cib, notice -> {});
-      if (!AccessControl.enabled(new ClusterSnapshot(cib, clock.nowSeconds()))) {
-        return reply;
-      }
-      return AccessControl.of(cib, user, known)
-          .readable(cib)
-          .<Reply>map(part -> seen(state, part, part.contentEquals(cib)))
-          .orElseGet(
-              () ->
-                  denied(
-                      "user ["
-                          + user
-                          + "] has no read permissions; see the acls section of the"
-                          + " configuration"));
-    } catch (CibException | RuntimeException e) {
-      LOG.error("Failed to determine which parts of the CIB user [{}] may read", user, e);
-      return denied("cannot determine the read permissions of [" + user + "]; see the service log");
+      Process id = HostCommand.await("id", "-Gn", "--", user);
+      return id.exitValue() == 0 ? List.of(id.inputReader().readLine().split(" ")) : List.of();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 
@@ -166,7 +157,7 @@ public final class AccessGate {
    * which may contain arbitrary data. Also removes parameter digests, which could be used to
    * confirm a guess.
    */
-  private static Reply seen(Reply.State state, Element part, boolean all) {
+  private static Reply redact(Reply.State state, Element part, boolean all) {
     Element configuration = part.getOrCreateChild("configuration");
     SECTIONS.forEach(configuration::getOrCreateChild);
     Element status = part.getOrCreateChild("status");
@@ -174,11 +165,11 @@ public final class AccessGate {
       return state.with(part, state.notes());
     }
     PolicyRecord.NONE.writeTo(part);
-    status.walk(AccessGate::withoutDigests);
+    status.walk(AccessGate::removeDigests);
     return state.with(part, List.of()).withoutDetails();
   }
 
-  private static void withoutDigests(Element element) {
+  private static void removeDigests(Element element) {
     DIGESTS.forEach(digest -> element.set(digest, null));
     element.removeChildren(child -> child.get("name", "").startsWith("#digests-"));
   }

@@ -1,87 +1,102 @@
 package io.rulemaker.node.request;
 
+import io.rulemaker.admin.analysis.SurvivalWarnings;
 import io.rulemaker.controller.port.ConfigurationStore.StoreException;
 import io.rulemaker.controller.port.PeerLink;
+import io.rulemaker.controller.port.TaskTimer;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.store.FileConfigurationStore;
+import io.rulemaker.node.channel.MemberAccess;
+import io.rulemaker.node.channel.MemberClient;
 import io.rulemaker.node.diagnostics.EventLogger;
 import io.rulemaker.node.diagnostics.HostReports;
 import io.rulemaker.node.diagnostics.TimelineRecorder;
-import io.rulemaker.node.runtime.MemberLoop;
-import io.rulemaker.node.runtime.NodeTimers;
+import io.rulemaker.node.runtime.ThreadPriority;
 import io.rulemaker.rules.PolicySource;
 import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Routes the commands of this node's clients: configuration history to the on-disk store, past
- * events to the timeline recorder, report requests to the respective host, and everything else to
- * the member.
+ * Routes the commands of this node's clients: version queries to the store, incident queries to the
+ * timeline, report requests to the respective host, and everything else to the member.
+ *
+ * @param links supplies this node's connections, which the member does not track
+ * @param policies supplies the active user policies
  */
-public final class ClientRequestRouter {
-  private final EventLogger eventLogger;
-  private final NodeTimers timers;
-  private final FileConfigurationStore store;
-  private final TimelineRecorder timelineRecorder;
-  private final HostReports reports;
-  private final MemberLoop loop;
-  private final Supplier<List<PeerLink>> links;
-  private final Supplier<List<PolicySource>> policies;
-  private final ChangeWarningForwarder warned = new ChangeWarningForwarder(this::sendToMember);
+public record ClientRequestRouter(
+    MemberClient member,
+    TaskTimer timers,
+    FileConfigurationStore store,
+    TimelineRecorder timeline,
+    HostReports reports,
+    Supplier<List<PeerLink>> links,
+    Supplier<List<PolicySource>> policies)
+    implements MemberAccess {
+  private static final Logger LOG = LoggerFactory.getLogger(ClientRequestRouter.class);
 
-  /**
-   * Creates a router.
-   *
-   * @param links supplies this node's connections, which the member does not track
-   * @param policies supplies the active user policies
-   */
-  public ClientRequestRouter(
-      EventLogger eventLogger,
-      NodeTimers timers,
-      FileConfigurationStore store,
-      TimelineRecorder timelineRecorder,
-      HostReports reports,
-      MemberLoop loop,
-      Supplier<List<PeerLink>> links,
-      Supplier<List<PolicySource>> policies) {
-    this.eventLogger = eventLogger;
-    this.timers = timers;
-    this.store = store;
-    this.timelineRecorder = timelineRecorder;
-    this.reports = reports;
-    this.loop = loop;
-    this.links = links;
-    this.policies = policies;
+  /** A thread without real-time priority, so that analyses do not delay the member thread. */
+  private static final Executor ANALYSIS =
+      Executors.newSingleThreadExecutor(task -> ThreadPriority.computeThread(task, "warnings"));
+
+  @Override
+  public MemberClient forUser(String user) {
+    return (command, callback) -> {
+      EventLogger.requested(user, command);
+      route(command, callback);
+    };
   }
 
-  /**
-   * Routes a client's command.
-   *
-   * @param who the client's name, for messages; may be null
-   * @param answer receives the reply once, on any thread
-   */
-  public void ask(String who, Command command, Consumer<Reply> answer) {
-    eventLogger.asked(who, command);
+  private void route(Command command, Consumer<Reply> callback) {
     if (command instanceof Command.GetVersions request) {
-      timers.after(0, () -> answer.accept(history(request)));
+      timers.after(0, () -> callback.accept(history(request)));
     } else if (command instanceof Command.GetIncidents request) {
-      timers.after(0, () -> answer.accept(timelineRecorder.answer(request)));
+      timers.after(0, () -> callback.accept(timeline.query(request)));
     } else if (command instanceof Command.GetDiagnostics request) {
-      reports.ask(request, answer);
+      reports.ask(request, callback);
     } else if (command instanceof Command.ChangeConfiguration change) {
-      warned.make(change, answer);
+      sendToMember(new Command.Query(), before -> change(change, before, callback));
     } else {
-      sendToMember(command, answer);
+      sendToMember(command, callback);
     }
   }
 
-  private void sendToMember(Command command, Consumer<Reply> answer) {
-    loop.ask(command, reply -> answer.accept(completed(reply)));
+  /**
+   * Forwards a change, and adds warnings about failures that the cluster no longer survives. In the
+   * CLI, loading the classes for this analysis would take longer than the change itself.
+   */
+  private void change(Command.ChangeConfiguration change, Reply before, Consumer<Reply> callback) {
+    member.ask(
+        change,
+        reply -> {
+          if (reply instanceof Reply.Done done && before instanceof Reply.State state) {
+            ANALYSIS.execute(
+                () -> callback.accept(new Reply.Done(done.text(), warnings(state, change))));
+          } else {
+            callback.accept(reply);
+          }
+        });
   }
 
-  private Reply completed(Reply reply) {
+  private static List<String> warnings(Reply.State before, Command.ChangeConfiguration change) {
+    try {
+      return SurvivalWarnings.after(before, change.configuration());
+    } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
+      LOG.error("Cannot analyze failure tolerance after a configuration change", e);
+      return List.of();
+    }
+  }
+
+  private void sendToMember(Command command, Consumer<Reply> callback) {
+    member.ask(command, reply -> callback.accept(withLocalState(reply)));
+  }
+
+  private Reply withLocalState(Reply reply) {
     return reply instanceof Reply.State state ? state.with(links.get(), policies.get()) : reply;
   }
 

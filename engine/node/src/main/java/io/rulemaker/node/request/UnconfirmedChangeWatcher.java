@@ -7,10 +7,10 @@ import io.rulemaker.controller.port.Clock;
 import io.rulemaker.controller.port.ConfigurationStore.StoreException;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
+import io.rulemaker.membership.store.FileConfigurationStore;
+import io.rulemaker.node.channel.MemberClient;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,68 +27,55 @@ public final class UnconfirmedChangeWatcher {
 
   private final String node;
   private final Clock clock;
-  private final Supplier<Optional<UnconfirmedChange>> written;
-  private final Versions versions;
-  private final BiConsumer<Command, Consumer<Reply>> member;
+  private final Supplier<Optional<UnconfirmedChange>> recorded;
+  private final FileConfigurationStore store;
+  private final MemberClient member;
 
   private UnconfirmedChange change;
   private Element before;
   private Element after;
-  private boolean whole;
-  private volatile boolean asking;
+  private boolean revertLaterChanges;
+  private volatile boolean requestPending;
 
-  /** Reads earlier versions of the configuration. */
-  public interface Versions {
-    /** Returns a version with its configuration; empty if it does not exist. */
-    List<Reply.StoredVersion> of(String version) throws StoreException;
-  }
-
-  /**
-   * Creates the watch.
-   *
-   * @param node the name of this node
-   * @param written supplies the unconfirmed change recorded in the configuration
-   * @param member sends commands to the member
-   */
   public UnconfirmedChangeWatcher(
       String node,
       Clock clock,
-      Supplier<Optional<UnconfirmedChange>> written,
-      Versions versions,
-      BiConsumer<Command, Consumer<Reply>> member) {
+      Supplier<Optional<UnconfirmedChange>> recorded,
+      FileConfigurationStore store,
+      MemberClient member) {
     this.node = node;
     this.clock = clock;
-    this.written = written;
-    this.versions = versions;
+    this.recorded = recorded;
+    this.store = store;
     this.member = member;
   }
 
   /** Checks whether a change must be reverted. Should be called about once a second. */
-  public void look() {
-    UnconfirmedChange now = written.get().orElse(null);
+  public void check() {
+    UnconfirmedChange now = recorded.get().orElse(null);
     if (now == null || !now.equals(change)) {
       change = now;
       before = null;
       after = null;
-      whole = false;
+      revertLaterChanges = false;
     }
     if (change == null) {
       return;
     }
-    // read them early, before newer versions evict them from the on-disk history
+    // Read both versions early, before newer ones evict them from the history on disk.
     if (before == null || after == null) {
       before = version(change.before());
       after = version(change.after());
     }
-    if (before != null && after != null && !asking && clock.nowMs() >= change.untilMs()) {
-      asking = true;
-      member.accept(new Command.Query(), this::takeBack);
+    if (before != null && after != null && !requestPending && clock.nowMs() >= change.untilMs()) {
+      requestPending = true;
+      member.ask(new Command.Query(), this::revert);
     }
   }
 
   private Element version(String version) {
     try {
-      List<Reply.StoredVersion> found = versions.of(version);
+      List<Reply.StoredVersion> found = store.history(version);
       return found.isEmpty() ? null : found.get(0).configuration();
     } catch (StoreException e) {
       LOG.warn("Cannot read configuration version {}: {}", version, e.getMessage());
@@ -96,22 +83,15 @@ public final class UnconfirmedChangeWatcher {
     }
   }
 
-  private void takeBack(Reply reply) {
-    UnconfirmedChange late = change;
-    boolean known =
-        reply instanceof Reply.State state
-            && state.cib() != null
-            && late != null
-            && UnconfirmedChange.of(state.cib()).filter(late::equals).isPresent()
-            && (node.equals(state.leader())
-                || clock.nowMs() >= late.untilMs() + LEADER_REVERT_GRACE_MS);
-    if (!known) {
-      asking = false;
+  private void revert(Reply reply) {
+    UnconfirmedChange expired = change;
+    if (!(reply instanceof Reply.State state) || !mustRevert(expired, state)) {
+      requestPending = false;
       return;
     }
-    Element cib = ((Reply.State) reply).cib();
+    Element cib = state.cib();
     Element configuration = cib.child("configuration").copy();
-    if (whole) {
+    if (revertLaterChanges) {
       configuration = before.copy();
     } else {
       ChangeReverter.apply(configuration, before, after);
@@ -122,20 +102,27 @@ public final class UnconfirmedChangeWatcher {
             : Command.ChangeConfiguration.of(
                 cib,
                 configuration,
-                "the change to version " + late.after() + " was reverted: not confirmed in time",
+                "the change to version " + expired.after() + " was reverted: not confirmed in time",
                 "rulemaker on " + node,
                 Command.ChangeConfiguration.REVERTS_UNCONFIRMED);
-    member.accept(command, answer -> answered(late, answer));
+    member.ask(command, result -> onResult(expired, result));
   }
 
-  private void answered(UnconfirmedChange late, Reply answer) {
-    if (answer instanceof Reply.Done) {
-      LOG.warn("Reverted the change to version {}: it was not confirmed in time", late.after());
-    } else if (answer instanceof Reply.Refused refused) {
-      LOG.warn("Cannot revert the change to version {} yet: {}", late.after(), refused.text());
+  private boolean mustRevert(UnconfirmedChange expired, Reply.State state) {
+    return state.cib() != null
+        && UnconfirmedChange.of(state.cib()).filter(found -> found.equals(expired)).isPresent()
+        && (node.equals(state.leader())
+            || clock.nowMs() >= expired.untilMs() + LEADER_REVERT_GRACE_MS);
+  }
+
+  private void onResult(UnconfirmedChange expired, Reply result) {
+    if (result instanceof Reply.Done) {
+      LOG.warn("Reverted the change to version {}: it was not confirmed in time", expired.after());
+    } else if (result instanceof Reply.Refused refused) {
+      LOG.warn("Cannot revert the change to version {} yet: {}", expired.after(), refused.text());
       // Later changes may depend on this one; if so, the next attempt reverts them too.
-      whole |= refused.kind() == Reply.Kind.INVALID;
+      revertLaterChanges |= refused.kind() == Reply.Kind.INVALID;
     }
-    asking = false;
+    requestPending = false;
   }
 }

@@ -9,8 +9,7 @@ import java.util.Objects;
 
 /** Keeps a private attribute of this node up to date on all members. Thread-safe. */
 public final class AttributePublisher {
-  /** The interval in milliseconds at which {@link #reconcile} should be called. */
-  public static final long RECONCILE_INTERVAL_MS = 3_000;
+  private static final long RECONCILE_INTERVAL_MS = 3_000;
 
   private final String node;
   private final String name;
@@ -26,12 +25,7 @@ public final class AttributePublisher {
     this.loop = loop;
   }
 
-  /**
-   * Publishes a value, ahead of all operation results that are reported after this call.
-   *
-   * @param newValue null to remove the attribute
-   * @return whether the value changed
-   */
+  /** Publishes a value (null for none) ahead of later results, and returns whether it changed. */
   public synchronized boolean set(String newValue) {
     if (Objects.equals(value, newValue)) {
       return false;
@@ -42,8 +36,12 @@ public final class AttributePublisher {
     return true;
   }
 
-  /** Republishes the value if the status has lost it, which happens when this node rejoins. */
-  public synchronized void reconcile() {
+  /** Periodically republishes the value, because the status loses it when this node rejoins. */
+  public void start(NodeTimers timers) {
+    timers.every(RECONCILE_INTERVAL_MS, this::reconcile);
+  }
+
+  private synchronized void reconcile() {
     if (!knownAbsent) {
       loop.ask(new Command.Query(), this::compare);
     }

@@ -1,8 +1,8 @@
 package io.rulemaker.node.runtime;
 
-import io.rulemaker.cib.CibException;
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.cib.Element;
-import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.controller.PolicyRecord;
 import io.rulemaker.controller.UnconfirmedChange;
@@ -13,21 +13,20 @@ import io.rulemaker.controller.port.Clock;
 import io.rulemaker.fencing.FencingConfiguration;
 import io.rulemaker.fencing.sbd.SbdDevice;
 import io.rulemaker.rules.PolicySet;
+import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.config.ClusterProperties;
 import io.rulemaker.scheduler.fence.DeviceResources;
 import io.rulemaker.scheduler.model.Cluster;
+import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The newest configuration stored on this node, from which the node reads its fence devices, alerts
- * and integrations. Thread-safe.
- */
+/** The newest configuration stored on this node, and cached values from it. Thread-safe. */
 public final class CurrentConfiguration {
   private static final Logger LOG = LoggerFactory.getLogger(CurrentConfiguration.class);
 
@@ -57,15 +56,17 @@ public final class CurrentConfiguration {
     }
   }
 
-  /** Returns the address of the witness; null if there is none. */
-  public synchronized String witness() {
-    if (witness == null) {
-      witness =
-          cib == null
-              ? Optional.empty()
-              : ClusterProperties.of(cib, clock.nowSeconds()).text("witness");
+  /** Returns the address of the witness, if there is one. */
+  public synchronized Optional<String> witness() {
+    if (witness == null && cib != null) {
+      witness = ClusterProperties.of(cib, clock.nowSeconds()).text("witness");
     }
-    return witness.orElse(null);
+    return cib == null ? Optional.empty() : witness;
+  }
+
+  /** Returns the user policies in the configuration. */
+  public synchronized List<PolicySource> policySources() {
+    return ConfiguredPolicies.of(cib);
   }
 
   /** Returns whether a witness has a vote. */
@@ -91,52 +92,36 @@ public final class CurrentConfiguration {
     return fencing;
   }
 
-  /**
-   * The SBD devices that target this node.
-   *
-   * @param required whether there is at least one such device and fencing is enabled
-   */
+  /** The SBD devices that target this node; required if there is one and fencing is enabled. */
   public record Sbd(List<SbdDevice> devices, boolean required) {}
 
-  /** Returns the SBD devices that target this node. */
   public synchronized Sbd sbd() {
     if (sbd == null) {
-      ClusterSnapshot snapshot =
-          cib != null && SbdDevice.isConfigured(cib) ? snapshot("Cannot read SBD devices") : null;
-      if (snapshot == null) {
-        sbd = new Sbd(List.of(), false);
-      } else {
-        Cluster cluster = new Scheduler(PolicySet.builtIn()).observe(snapshot);
-        List<SbdDevice> devices = SbdDevice.findForTarget(cluster, node);
-        sbd = new Sbd(devices, !devices.isEmpty() && cluster.options().fencingEnabled);
-      }
+      Cluster cluster = cib != null && SbdDevice.isConfigured(cib) ? observe() : null;
+      List<SbdDevice> devices =
+          cluster == null ? List.of() : SbdDevice.findForTarget(cluster, node);
+      sbd = new Sbd(devices, !devices.isEmpty() && cluster.options().fencingEnabled);
     }
     return sbd;
   }
 
   /** Returns whether fencing is enabled and uses a device that provides unfencing. */
   public synchronized boolean usesStorageFencing() {
-    ClusterSnapshot snapshot = snapshot("Cannot read the fence devices");
-    if (snapshot == null) {
-      return false;
-    }
-    Cluster cluster = new Scheduler(PolicySet.builtIn()).observe(snapshot);
-    return cluster.options().fencingEnabled
+    Cluster cluster = observe();
+    return cluster != null
+        && cluster.options().fencingEnabled
         && DeviceResources.enabled(cluster).stream().anyMatch(DeviceResources::providesUnfencing);
   }
 
-  /** Returns the configured alerts. */
   public synchronized List<Alert> alerts() {
-    if (alerts == null && (cib == null || !AlertReader.hasAlerts(cib))) {
-      alerts = List.of(); // the common case: avoids copying the CIB on the member's thread
-    } else if (alerts == null) {
-      ClusterSnapshot snapshot = snapshot("Cannot read the alerts");
-      alerts = snapshot == null ? List.of() : AlertReader.read(snapshot);
+    if (alerts == null) {
+      // Most clusters have no alerts, so avoid copying the CIB on the member thread.
+      boolean configured = cib != null && AlertReader.hasAlerts(cib);
+      alerts = configured ? snapshot().map(AlertReader::read).orElse(List.of()) : List.of();
     }
     return alerts;
   }
 
-  /** Returns the configured integrations. */
   public synchronized List<Integration> integrations() {
     if (integrations == null) {
       integrations = Integration.of(cib);
@@ -144,21 +129,18 @@ public final class CurrentConfiguration {
     return integrations;
   }
 
-  /**
-   * Returns a snapshot of the CIB in the latest schema; null if there is no CIB or the upgrade
-   * fails.
-   */
-  private ClusterSnapshot snapshot(String otherwise) {
-    if (cib == null) {
-      return null;
-    }
-    Element copy = cib.copy();
+  /** Returns the scheduler's view of the CIB; null if it is missing or unreadable. */
+  private Cluster observe() {
+    return snapshot().map(each -> new Scheduler(PolicySet.builtIn()).observe(each)).orElse(null);
+  }
+
+  private Optional<ClusterSnapshot> snapshot() {
     try {
-      SchemaUpgrade.upgrade(copy, notice -> {});
-    } catch (CibException e) {
-      LOG.error("{}: {}", otherwise, e.getMessage());
-      return null;
+      return Optional.ofNullable(cib)
+          .map(each -> new ClusterSnapshot(Cibs.upgraded(each), clock.nowSeconds()));
+    } catch (AdminException e) {
+      LOG.error("Cannot upgrade the configuration to the latest schema: {}", e.getMessage());
+      return Optional.empty();
     }
-    return new ClusterSnapshot(copy, clock.nowSeconds());
   }
 }

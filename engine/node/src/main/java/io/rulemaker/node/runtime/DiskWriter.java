@@ -23,14 +23,10 @@ public final class DiskWriter implements AutoCloseable {
 
   private final ConfigurationStore store;
   private final Consumer<MemberInput> reports;
-  private final BlockingQueue<MemberOutput.Store> waiting = new LinkedBlockingQueue<>();
+  private final BlockingQueue<MemberOutput.Store> queue = new LinkedBlockingQueue<>();
   private final Thread thread = new DaemonThread(this::write, "disk-writer");
 
-  /**
-   * Creates a writer.
-   *
-   * @param reports receives {@code Stored} or {@code NotStored} for each store request
-   */
+  /** Creates a writer that reports {@code Stored} or {@code StoreFailed} for each request. */
   public DiskWriter(ConfigurationStore store, Consumer<MemberInput> reports) {
     this.store = store;
     this.reports = reports;
@@ -40,17 +36,16 @@ public final class DiskWriter implements AutoCloseable {
     thread.start();
   }
 
-  /** Queues a store request. */
   public void store(MemberOutput.Store request) {
-    waiting.add(request);
+    queue.add(request);
   }
 
   private void write() {
     try {
       while (true) {
         List<MemberOutput.Store> requests = new ArrayList<>();
-        requests.add(waiting.take());
-        waiting.drainTo(requests);
+        requests.add(queue.take());
+        queue.drainTo(requests);
         write(requests);
       }
     } catch (InterruptedException e) {
@@ -64,15 +59,15 @@ public final class DiskWriter implements AutoCloseable {
       requests.forEach(request -> reports.accept(new MemberInput.Stored(request.writeId())));
     } catch (StoreException e) {
       LOG.error("{}", e.getMessage());
-      refuse(requests, e.getMessage());
+      fail(requests, e.getMessage());
     } catch (RuntimeException | StackOverflowError | LinkageError e) {
       LOG.error("Internal error while writing the configuration", e);
-      refuse(requests, "internal error: " + e);
+      fail(requests, "internal error: " + e);
     }
   }
 
-  private void refuse(List<MemberOutput.Store> requests, String why) {
-    requests.forEach(request -> reports.accept(request.failureInput(why)));
+  private void fail(List<MemberOutput.Store> requests, String reason) {
+    requests.forEach(request -> reports.accept(request.failureInput(reason)));
   }
 
   @Override

@@ -23,29 +23,24 @@ public final class LowPriorityProcesses implements AutoCloseable {
    * and kills it when this service exits. The last is needed because systemd leaves the service's
    * child processes running, so that resources survive.
    */
-  private static final String HARMLESS =
+  private static final String WRAPPER =
       "echo 1000 > /proc/self/oom_score_adj; { echo 19 > /proc/self/autogroup; } 2> /dev/null;"
           + " exec setpriv --pdeathsig KILL chrt --idle 0 \"$0\" \"$@\"";
 
   private ProcessRunner processes;
 
-  /**
-   * Runs the main method of a class in a child process.
-   *
-   * @param input the text for its standard input
-   * @param ended receives the outcome, including the output
-   */
+  /** Runs the main method of a class in a child process, with the given standard input. */
   public synchronized void run(
-      Class<?> main, List<String> arguments, String input, Consumer<ProcessOutcome> ended) {
+      Class<?> main, List<String> arguments, String input, Consumer<ProcessOutcome> onExit) {
     if (processes == null) {
-      processes = new ProcessRunner(KILL_GRACE_MS, 2); // created lazily, on first use
+      processes = new ProcessRunner(KILL_GRACE_MS, 2);
     }
     List<String> command =
         new ArrayList<>(
             List.of(
                 "sh",
                 "-c",
-                HARMLESS,
+                WRAPPER,
                 ProcessHandle.current().info().command().orElse("java"),
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
@@ -56,7 +51,7 @@ public final class LowPriorityProcesses implements AutoCloseable {
     command.addAll(arguments);
     Map<String, String> environment =
         Map.of("PATH", System.getenv().getOrDefault("PATH", "/usr/bin:/bin"));
-    processes.run(new ProcessSpec(command, environment, input, TIMEOUT_MS), ended);
+    processes.run(new ProcessSpec(command, environment, input, TIMEOUT_MS), onExit);
   }
 
   @Override

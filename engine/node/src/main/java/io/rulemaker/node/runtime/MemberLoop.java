@@ -10,6 +10,7 @@ import io.rulemaker.membership.Participant;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.SelfFencing;
 import io.rulemaker.membership.StepHeartbeats;
+import io.rulemaker.node.channel.MemberClient;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * Runs the {@link Participant} on a single thread: accepts inputs from any thread, processes them
  * one at a time, and dispatches the outputs in order.
  */
-public final class MemberLoop implements AutoCloseable {
+public final class MemberLoop implements MemberClient, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(MemberLoop.class);
 
   /** Steps that take longer than this many ms are logged, because they delay everything else. */
@@ -38,14 +39,14 @@ public final class MemberLoop implements AutoCloseable {
   private final Consumer<Throwable> fatalErrorHandler;
   private final BlockingQueue<Runnable> inbox = new LinkedBlockingQueue<>();
   private final Map<String, PendingTimer> pendingTimers = new HashMap<>();
-  private final Map<Long, Consumer<Reply>> questions = new HashMap<>();
+  private final Map<Long, Consumer<Reply>> callbacks = new HashMap<>();
   private final Thread thread = new Thread(this::run, "member");
   private final StepHeartbeats stepHeartbeats = new StepHeartbeats();
   private final AtomicInteger failures = new AtomicInteger();
-  private long asked;
-  private boolean led;
+  private long lastRequestId;
+  private boolean leadershipReported;
   private volatile boolean leads;
-  private boolean broken;
+  private boolean failed;
 
   /** A pending timer. Object identity distinguishes it from an earlier timer with the same name. */
   private static final class PendingTimer {
@@ -53,11 +54,11 @@ public final class MemberLoop implements AutoCloseable {
   }
 
   /**
-   * @param outputs takes all outputs except timers and answers, on this loop's thread or that of
-   *     {@link #heartbeatDuringStep}; must not block
-   * @param leadership receives changes of {@link Participant#supersedesOtherLeaders}, on this
-   *     loop's thread
-   * @param fatalErrorHandler called once when the member failed and must not be used any more
+   * Creates the loop without starting it.
+   *
+   * @param outputs receives all outputs except timers and replies; must not block
+   * @param leadership receives changes of {@link Participant#supersedesOtherLeaders}
+   * @param fatalErrorHandler called once if the member fails, after which it is no longer used
    */
   public MemberLoop(
       Participant member,
@@ -74,7 +75,7 @@ public final class MemberLoop implements AutoCloseable {
     this.fatalErrorHandler = fatalErrorHandler;
   }
 
-  /** Returns whether the member leads, with or without quorum; callable on any thread. */
+  /** Returns whether the member is the leader, with or without quorum. Thread-safe. */
   public boolean leads() {
     return leads;
   }
@@ -88,23 +89,18 @@ public final class MemberLoop implements AutoCloseable {
     inbox.add(() -> step(input));
   }
 
-  /**
-   * Queues a command. May be called on any thread.
-   *
-   * @param answer receives the reply, once, on the loop thread
-   */
-  public void ask(Command command, Consumer<Reply> answer) {
+  /** Queues a command. The callback runs on the loop thread. */
+  @Override
+  public void ask(Command command, Consumer<Reply> response) {
     inbox.add(
         () -> {
-          long request = ++asked;
-          questions.put(request, answer);
+          long request = ++lastRequestId;
+          callbacks.put(request, response);
           step(new MemberInput.ClientRequest(request, command));
         });
   }
 
-  /**
-   * Returns the cluster's watchdog requirements for this node. Must be called on the loop thread.
-   */
+  /** Returns the cluster's watchdog requirements for this node. Only for the loop thread. */
   public SelfFencing selfFencing() {
     return member.selfFencing(clock.nowMs());
   }
@@ -130,13 +126,10 @@ public final class MemberLoop implements AutoCloseable {
    */
   public void attempt(MemberOutput output, Runnable action) {
     String id = attempt(output.getClass().getSimpleName(), action);
-    MemberInput undone =
-        id == null
-            ? null
-            : output.failureInput(
-                "internal error [" + id + "]; search this node's log for that id");
-    if (undone != null) {
-      offer(undone);
+    String reason = "internal error '" + id + "'; search this node's log for that id";
+    MemberInput failure = id == null ? null : output.failureInput(reason);
+    if (failure != null) {
+      offer(failure);
     }
   }
 
@@ -147,15 +140,8 @@ public final class MemberLoop implements AutoCloseable {
       return null;
     } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
       String id = "service-" + failures.incrementAndGet();
-      LOG.error("Internal error [{}] during [{}]", id, what, e);
+      LOG.error("Internal error '{}' during {}", id, what, e);
       return id;
-    }
-  }
-
-  private void onBecomeLeader() {
-    if (member.supersedesOtherLeaders() && !led) {
-      led = true;
-      notifyLeadershipChange(true);
     }
   }
 
@@ -167,7 +153,7 @@ public final class MemberLoop implements AutoCloseable {
     try {
       return member.step(input, nowMs);
     } catch (RuntimeException | Error e) {
-      broken = true;
+      failed = true;
       fatalErrorHandler.accept(e);
       return List.of();
     }
@@ -175,32 +161,35 @@ public final class MemberLoop implements AutoCloseable {
 
   /** Passes an input to the member synchronously. Must be called on the loop thread. */
   public void step(MemberInput input) {
-    if (broken) {
+    if (failed) {
       return;
     }
     long startedNanos = System.nanoTime();
     long nowMs = clock.nowMs();
     stepHeartbeats.recordStepStart(nowMs);
-    List<MemberOutput> wanted = advance(input, nowMs);
+    List<MemberOutput> results = advance(input, nowMs);
     leads = member.leads();
     // A leader's outputs must be dispatched during its leadership: report gaining it before the
     // outputs and losing it after them, unless the bus ended the leadership.
-    onBecomeLeader();
-    boolean ended = led && !member.supersedesOtherLeaders();
+    if (member.supersedesOtherLeaders() && !leadershipReported) {
+      leadershipReported = true;
+      notifyLeadershipChange(true);
+    }
+    boolean ended = leadershipReported && !member.supersedesOtherLeaders();
     boolean outranked = input instanceof MemberInput.Outranked;
     if (ended && outranked) {
       notifyLeadershipChange(false);
     }
-    wanted.forEach(this::handleOutput);
+    results.forEach(this::handleOutput);
     if (ended && !outranked) {
       notifyLeadershipChange(false);
     }
-    led = member.supersedesOtherLeaders();
+    leadershipReported = member.supersedesOtherLeaders();
     stepHeartbeats.ended();
     long tookMs = (System.nanoTime() - startedNanos) / 1_000_000;
     if (tookMs > SLOW_STEP_THRESHOLD_MS) {
       LOG.warn(
-          "Slow event loop: processing [{}] took {} ms", input.getClass().getSimpleName(), tookMs);
+          "Slow event loop: processing {} took {} ms", input.getClass().getSimpleName(), tookMs);
     }
   }
 
@@ -210,9 +199,9 @@ public final class MemberLoop implements AutoCloseable {
    */
   public void heartbeatDuringStep() {
     synchronized (stepHeartbeats) {
-      Message sign = stepHeartbeats.due(clock.nowMs());
-      if (sign != null) {
-        outputs.accept(new MemberOutput.Broadcast(sign));
+      Message heartbeat = stepHeartbeats.due(clock.nowMs());
+      if (heartbeat != null) {
+        outputs.accept(new MemberOutput.Broadcast(heartbeat));
       }
     }
   }
@@ -228,38 +217,36 @@ public final class MemberLoop implements AutoCloseable {
       return;
     }
     stepHeartbeats.saw(output);
-    if (output instanceof MemberOutput.SetTimer wanted) {
-      setTimer(wanted);
-    } else if (output instanceof MemberOutput.CancelTimer unwanted) {
-      cancel(pendingTimers.remove(unwanted.timer()));
-    } else if (output instanceof MemberOutput.ClientResponse answer) {
-      Consumer<Reply> replyCallback = questions.remove(answer.request());
+    if (output instanceof MemberOutput.SetTimer request) {
+      setTimer(request);
+    } else if (output instanceof MemberOutput.CancelTimer cancellation) {
+      cancel(pendingTimers.remove(cancellation.timer()));
+    } else if (output instanceof MemberOutput.ClientResponse response) {
+      Consumer<Reply> replyCallback = callbacks.remove(response.request());
       if (replyCallback != null) {
-        attempt(output, () -> replyCallback.accept(answer.reply()));
+        attempt(output, () -> replyCallback.accept(response.reply()));
       }
     } else {
       attempt(output, () -> outputs.accept(output));
     }
   }
 
-  private void setTimer(MemberOutput.SetTimer wanted) {
-    PendingTimer waiting = new PendingTimer();
-    cancel(pendingTimers.put(wanted.timer(), waiting));
-    waiting.timer =
-        timers.after(wanted.delayMs(), () -> inbox.add(() -> fire(wanted.timer(), waiting)));
+  private void setTimer(MemberOutput.SetTimer request) {
+    PendingTimer pending = new PendingTimer();
+    cancel(pendingTimers.put(request.timer(), pending));
+    pending.timer =
+        timers.after(request.delayMs(), () -> inbox.add(() -> fire(request.timer(), pending)));
   }
 
-  private static void cancel(PendingTimer waiting) {
-    if (waiting != null) {
-      waiting.timer.cancel();
+  private static void cancel(PendingTimer pending) {
+    if (pending != null) {
+      pending.timer.cancel();
     }
   }
 
-  /**
-   * Delivers a timer event, unless the timer was replaced or cancelled while the event was queued.
-   */
-  private void fire(String name, PendingTimer waiting) {
-    if (pendingTimers.remove(name, waiting)) {
+  /** Delivers a queued timer event, unless the timer has since been replaced or cancelled. */
+  private void fire(String name, PendingTimer pending) {
+    if (pendingTimers.remove(name, pending)) {
       step(new MemberInput.TimerFired(name));
     }
   }

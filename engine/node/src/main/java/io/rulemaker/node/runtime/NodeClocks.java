@@ -28,12 +28,7 @@ public final class NodeClocks {
     this(System::currentTimeMillis, System::nanoTime);
   }
 
-  /**
-   * Creates the clocks from the given time sources.
-   *
-   * @param wall returns the wall-clock time, which may jump
-   * @param nanoTime returns monotonic time with an arbitrary origin, in ns
-   */
+  /** Creates the clocks from a wall clock, which may jump, and a monotonic time source in ns. */
   public NodeClocks(Clock wall, LongSupplier nanoTime) {
     long startNanos = nanoTime.getAsLong();
     long startMs = wall.nowMs();

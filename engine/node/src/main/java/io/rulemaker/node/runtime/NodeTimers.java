@@ -9,19 +9,17 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Real-time timers. They use a monotonic clock, so changing the system time does not affect them.
- */
+/** Timers on a monotonic clock, which changes of the system time do not affect. */
 public final class NodeTimers implements TaskTimer, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(NodeTimers.class);
 
   private final ScheduledThreadPoolExecutor threads;
 
   public NodeTimers(int count) {
-    AtomicInteger made = new AtomicInteger();
+    AtomicInteger created = new AtomicInteger();
     threads =
         new ScheduledThreadPoolExecutor(
-            count, task -> new DaemonThread(task, "timer-" + made.incrementAndGet()));
+            count, task -> new DaemonThread(task, "timer-" + created.incrementAndGet()));
     threads.setRemoveOnCancelPolicy(true);
   }
 

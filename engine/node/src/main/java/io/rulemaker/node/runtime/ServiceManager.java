@@ -25,7 +25,7 @@ public final class ServiceManager {
 
   private final String socket;
   private final long watchdogMs;
-  private boolean complained;
+  private boolean failureLogged;
 
   /** The C library functions used to send a datagram. */
   interface LibC extends Library {
@@ -38,39 +38,26 @@ public final class ServiceManager {
     int close(int socket) throws LastErrorException;
   }
 
-  /**
-   * Determines from the environment whether systemd expects notifications.
-   *
-   * @param environment contains {@code NOTIFY_SOCKET} and {@code WATCHDOG_USEC}
-   */
+  /** Reads {@code NOTIFY_SOCKET} and {@code WATCHDOG_USEC} from the environment. */
   public ServiceManager(Map<String, String> environment) {
     this.socket = environment.getOrDefault("NOTIFY_SOCKET", "");
-    this.watchdogMs = milliseconds(environment.getOrDefault("WATCHDOG_USEC", ""));
+    String micros = environment.getOrDefault("WATCHDOG_USEC", "");
+    this.watchdogMs = micros.matches("\\d{1,15}") ? Long.parseLong(micros) / 1000 : 0;
   }
 
-  private static long milliseconds(String microseconds) {
-    return microseconds.matches("\\d{1,15}") ? Long.parseLong(microseconds) / 1000 : 0;
-  }
-
-  /**
-   * Returns how long systemd waits for {@link #alive} before it kills the service, in ms; 0 if its
-   * watchdog is disabled.
-   */
+  /** Returns how long systemd waits for {@link #alive}, in ms; 0 if its watchdog is disabled. */
   public long watchdogMs() {
     return socket.isEmpty() ? 0 : watchdogMs;
   }
 
-  /** Reports that the service has started. */
   public void ready() {
     sendNotification("READY=1");
   }
 
-  /** Reports that the service is healthy. */
   public void alive() {
     sendNotification("WATCHDOG=1");
   }
 
-  /** Reports that the service is shutting down. */
   public void stopping() {
     sendNotification("STOPPING=1");
   }
@@ -95,18 +82,15 @@ public final class ServiceManager {
         c.close(descriptor);
       }
     } catch (LastErrorException | LinkageError e) {
-      if (!complained) {
-        complained = true;
+      if (!failureLogged) {
+        failureLogged = true;
         LOG.warn(
-            "Cannot send notification [{}] to systemd at [{}]: {}", state, socket, e.toString());
+            "Cannot send notification '{}' to systemd at '{}': {}", state, socket, e.toString());
       }
     }
   }
 
-  /**
-   * Encodes a socket name as a {@code sockaddr_un}. A name that starts with @ is in the abstract
-   * namespace.
-   */
+  /** Encodes a socket name as a {@code sockaddr_un}; {@code @} denotes the abstract namespace. */
   public static byte[] address(String socket) {
     byte[] name = socket.getBytes(StandardCharsets.UTF_8);
     if (name[0] == '@') {

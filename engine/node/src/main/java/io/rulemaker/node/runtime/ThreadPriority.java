@@ -1,12 +1,10 @@
 package io.rulemaker.node.runtime;
 
+import io.rulemaker.common.DaemonThread;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,9 +30,15 @@ public final class ThreadPriority {
   /** Gives real-time priority to all threads except the JIT compilers. New threads inherit it. */
   public static void raise() {
     try {
-      run("chrt", "--all-tasks", "--rr", "--pid", "1", "" + ProcessHandle.current().pid());
-      for (String compiler : compilerThreadIds()) {
-        computes(compiler);
+      HostCommand.run(
+          "chrt", "--all-tasks", "--rr", "--pid", "1", "" + ProcessHandle.current().pid());
+      try (DirectoryStream<Path> threads = Files.newDirectoryStream(THREADS)) {
+        for (Path thread : threads) {
+          // The kernel truncates thread names, as in "C2 CompilerThre".
+          if (Files.readString(thread.resolve("comm")).contains(" CompilerThre")) {
+            setCompute(thread.getFileName().toString());
+          }
+        }
       }
     } catch (IOException e) {
       LOG.warn(
@@ -44,16 +48,11 @@ public final class ThreadPriority {
     }
   }
 
-  /**
-   * Gives the calling thread the priority of a compute-heavy thread.
-   *
-   * @return its kernel thread ID, for {@link #abandon}; null if the ID is unavailable or the
-   *     priority cannot be set
-   */
-  public static String computes() {
+  /** Gives this thread compute priority, and returns its kernel thread ID; null on failure. */
+  public static String setCompute() {
     try {
       String thread = THIS_THREAD.toRealPath().getFileName().toString();
-      computes(thread);
+      setCompute(thread);
       return thread;
     } catch (IOException e) {
       LOG.debug("Cannot change the priority of a compute thread: {}", e.toString());
@@ -61,52 +60,27 @@ public final class ThreadPriority {
     }
   }
 
+  /** Creates a daemon thread that runs with compute priority. */
+  public static Thread computeThread(Runnable task, String name) {
+    Runnable prioritized =
+        () -> {
+          setCompute();
+          task.run();
+        };
+    return new DaemonThread(prioritized, name);
+  }
+
   /** Lowers a thread to the smallest CPU share. */
-  public static void abandon(String thread) {
+  public static void setLowest(String thread) {
     try {
-      run("renice", "-n", "" + LOWEST_PRIORITY_NICE, "-p", thread);
+      HostCommand.run("renice", "-n", "" + LOWEST_PRIORITY_NICE, "-p", thread);
     } catch (IOException e) {
       LOG.debug("Cannot lower the priority of thread {}: {}", thread, e.toString());
     }
   }
 
-  private static void computes(String thread) throws IOException {
-    run("chrt", "--other", "--pid", "0", thread);
-    run("renice", "-n", "" + HIGH_PRIORITY_NICE, "-p", thread);
-  }
-
-  /**
-   * Returns the IDs of the JIT compiler threads. The kernel truncates their names, as in "C2
-   * CompilerThre".
-   */
-  private static List<String> compilerThreadIds() throws IOException {
-    List<String> found = new ArrayList<>();
-    try (DirectoryStream<Path> threads = Files.newDirectoryStream(THREADS)) {
-      for (Path thread : threads) {
-        if (Files.readString(thread.resolve("comm")).contains(" CompilerThre")) {
-          found.add(thread.getFileName().toString());
-        }
-      }
-    }
-    return found;
-  }
-
-  /**
-   * Runs a util-linux tool.
-   *
-   * @throws IOException if the tool fails; the message is its output
-   */
-  private static void run(String... command) throws IOException {
-    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    process.getOutputStream().close();
-    String message = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    try {
-      if (process.waitFor() != 0) {
-        throw new IOException(message.strip().replace('\n', ' '));
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException(command[0] + " was interrupted", e);
-    }
+  private static void setCompute(String thread) throws IOException {
+    HostCommand.run("chrt", "--other", "--pid", "0", thread);
+    HostCommand.run("renice", "-n", "" + HIGH_PRIORITY_NICE, "-p", thread);
   }
 }

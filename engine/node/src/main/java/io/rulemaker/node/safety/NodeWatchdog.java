@@ -11,7 +11,6 @@ import io.rulemaker.node.runtime.MemberLoop;
 import io.rulemaker.node.runtime.NodeTimers;
 import io.rulemaker.scheduler.config.FailureTimeout;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
@@ -36,11 +35,10 @@ public final class NodeWatchdog {
   /**
    * Checks the device without arming it.
    *
-   * @param stateFile a file that survives a restart of the service
    * @param idle returns whether this node runs no resource that another node could start
    * @throws CommandFailure if the device is missing
    */
-  public NodeWatchdog(NodeConfig config, Path stateFile, MemberLoop loop, BooleanSupplier idle)
+  public NodeWatchdog(NodeConfig config, MemberLoop loop, BooleanSupplier idle)
       throws CommandFailure {
     this.loop = loop;
     try {
@@ -50,7 +48,7 @@ public final class NodeWatchdog {
               : new WatchdogFeeder(
                   new LinuxWatchdog(config.watchdog()),
                   config.watchdogTimeoutMs(),
-                  new WatchdogStateFile(stateFile),
+                  new WatchdogStateFile(config.runtimePath("watchdog")),
                   // On Linux this is CLOCK_MONOTONIC, which all processes share.
                   () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
                   idle,
@@ -60,10 +58,7 @@ public final class NodeWatchdog {
     }
   }
 
-  /**
-   * Starts the feed timer. Until {@link #join} is called, it only handles a watchdog that is
-   * already armed.
-   */
+  /** Starts the feed timer. Until {@link #join}, it only feeds an already armed watchdog. */
   public void start(NodeTimers timers) {
     if (feeder != null) {
       loop.later(this::tick);

@@ -66,20 +66,14 @@ public final class SbdGuard implements AutoCloseable {
     this.marker = marker;
   }
 
-  /**
-   * Checks that sbd does not use the watchdog of this service: a watchdog has only one owner.
-   *
-   * @param watchdog as configured in node.yaml; null for none
-   */
+  /** Fails if sbd uses this service's watchdog (null for none), which can have only one owner. */
   public static void requireSeparateWatchdog(Path watchdog) throws CommandFailure {
     if (watchdog != null
         && SbdDaemon.find().filter(sbd -> sbd.usesWatchdog(watchdog)).isPresent()) {
       throw new CommandFailure(
           ExitCodes.BAD_CONFIGURATION,
-          "Watchdog "
-              + watchdog
-              + " is in use by the sbd daemon. Remove 'watchdog' from node.yaml, or specify another"
-              + " device.");
+          "Watchdog %s is in use by the sbd daemon. Remove 'watchdog' from node.yaml, or specify another device."
+              .formatted(watchdog));
     }
   }
 
@@ -87,7 +81,7 @@ public final class SbdGuard implements AutoCloseable {
     thread.after(0, this::verify);
     thread.every(VERIFY_INTERVAL_MS, this::verify);
     timers.every(SUPERVISE_INTERVAL_MS, this::supervise);
-    timers.every(AttributePublisher.RECONCILE_INTERVAL_MS, publisher::reconcile);
+    publisher.start(timers);
   }
 
   /** Returns an executor that fails starts and promotions while SBD could not fence this node. */

@@ -36,12 +36,7 @@ public final class StorageProbe implements AutoCloseable {
   /** A write blocks while the disk hangs, which must not delay the timers of the member. */
   private final NodeTimers thread = new NodeTimers(1);
 
-  /**
-   * Creates the probe.
-   *
-   * @param directory the directory of the configuration store
-   * @param publisher publishes to all members why the directory is not writable
-   */
+  /** Creates a probe that publishes to all members why the directory is not writable. */
   public StorageProbe(Path directory, AttributePublisher publisher) {
     this.directory = directory;
     this.publisher = publisher;
@@ -49,7 +44,7 @@ public final class StorageProbe implements AutoCloseable {
 
   public void start(NodeTimers timers) {
     thread.every(INTERVAL_MS, () -> probe(timers));
-    timers.every(AttributePublisher.RECONCILE_INTERVAL_MS, publisher::reconcile);
+    publisher.start(timers);
   }
 
   private void probe(TaskTimer timers) {

@@ -3,6 +3,7 @@ package io.rulemaker.node.tools;
 import io.rulemaker.common.DaemonThread;
 import io.rulemaker.common.PrivateFiles;
 import io.rulemaker.common.command.ExitCodes;
+import io.rulemaker.node.runtime.HostCommand;
 import java.io.BufferedReader;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -13,13 +14,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,20 +32,21 @@ public final class AgentTools implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(AgentTools.class);
 
   private static final String SCRIPT = "agent-tool";
-  private static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+  public static final String SYSTEM_PATH =
+      "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
   /** The maximum size of an atomic pipe write; writes up to this size are not interleaved. */
   private static final int ATOMIC_WRITE_BYTES = 4096;
-
-  private final Path programs;
 
   /** The name of the tools directory within the data directory. */
   public static final String DIRECTORY = "tools";
 
   private final Path pipes;
-  private final BiConsumer<ToolCall, Consumer<ToolCall.Result>> handler;
+  private final Function<ToolCall, ToolCall.Result> handler;
   private final RandomAccessFile pipe;
   private final Thread thread = new DaemonThread(this::listen, "agent-tools");
+  private final ExecutorService workers =
+      Executors.newCachedThreadPool(task -> new DaemonThread(task, "agent-tool-call"));
   private volatile boolean closed;
 
   /**
@@ -55,23 +55,22 @@ public final class AgentTools implements AutoCloseable {
    * @param programs the directory for the tools; must allow execution, which {@code /run} does not
    *     on some hosts
    * @param pipes the directory for the pipes; accessible to root only
-   * @param handler handles a call and invokes the result callback once, on any thread
+   * @param handler runs a call; may block, because each call has its own thread
    */
-  public AgentTools(
-      Path programs, Path pipes, BiConsumer<ToolCall, Consumer<ToolCall.Result>> handler)
+  public AgentTools(Path programs, Path pipes, Function<ToolCall, ToolCall.Result> handler)
       throws IOException {
-    this.programs = programs.toAbsolutePath();
+
     this.pipes = pipes.toAbsolutePath();
     this.handler = handler;
-    writePrograms();
+    writePrograms(programs.toAbsolutePath());
     recreateDirectory(this.pipes);
-    Path ask = this.pipes.resolve("ask");
-    makePipe(ask);
+    Path requests = this.pipes.resolve("ask");
+    HostCommand.run("mkfifo", "-m", "600", requests.toString());
     // Opened read-write so that the reader gets no EOF when the last caller closes the pipe.
-    this.pipe = new RandomAccessFile(ask.toFile(), "rw");
+    this.pipe = new RandomAccessFile(requests.toFile(), "rw");
   }
 
-  private void writePrograms() throws IOException {
+  private void writePrograms(Path programs) throws IOException {
     recreateDirectory(programs);
     String text;
     try (InputStream script = AgentTools.class.getResourceAsStream(SCRIPT)) {
@@ -91,28 +90,9 @@ public final class AgentTools implements AutoCloseable {
     Files.createDirectories(directory, PrivateFiles.DIRECTORY_PERMISSIONS);
   }
 
-  private static void makePipe(Path pipe) throws IOException {
-    try {
-      Process made = new ProcessBuilder("mkfifo", "-m", "600", pipe.toString()).start();
-      if (!made.waitFor(10, TimeUnit.SECONDS) || made.exitValue() != 0) {
-        throw new IOException("cannot create pipe [" + pipe + "]: mkfifo failed");
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException("cannot create pipe [" + pipe + "]: interrupted", e);
-    }
-  }
-
-  /** Returns the environment variables that agents need to find the tools. */
-  public Map<String, String> environment() {
-    return environment(programs);
-  }
-
-  /**
-   * Returns the environment variables that agents need to find the tools in the given directory.
-   */
+  /** Returns the environment variables that agents need to find the tools in a directory. */
   public static Map<String, String> environment(Path programs) {
-    return Map.of("PATH", programs + ":" + PATH, "HA_SBIN_DIR", programs.toString());
+    return Map.of("PATH", programs + ":" + SYSTEM_PATH, "HA_SBIN_DIR", programs.toString());
   }
 
   public void start() {
@@ -124,8 +104,8 @@ public final class AgentTools implements AutoCloseable {
         new BufferedReader(
             new InputStreamReader(new FileInputStream(pipe.getFD()), StandardCharsets.UTF_8))) {
       String line;
-      while (!closed && (line = calls.readLine()) != null) {
-        take(line);
+      while ((line = calls.readLine()) != null && !closed) {
+        handle(line);
       }
     } catch (IOException e) {
       if (!closed) {
@@ -136,34 +116,28 @@ public final class AgentTools implements AutoCloseable {
     }
   }
 
-  /**
-   * Handles one request line: process ID, tool, resource and arguments, each terminated by a unit
-   * separator.
-   */
-  private void take(String line) {
-    String[] words = line.split("\u001f", -1);
-    if (words.length < 4 || !words[0].matches("\\d{1,10}")) {
+  /** Handles a request: process ID, tool, resource and arguments, each followed by 0x1F. */
+  private void handle(String line) {
+    List<String> words = List.of(line.replace('\u001e', '\n').split("\u001f", -1));
+    if (words.size() < 4 || !words.get(0).matches("\\d{1,10}")) {
       LOG.debug("Ignoring malformed agent tool request: {}", line);
       return;
     }
-    List<String> arguments = new ArrayList<>();
-    for (String word : Arrays.asList(words).subList(3, words.length - 1)) {
-      arguments.add(word.replace('\u001e', '\n'));
-    }
-    ToolCall call = new ToolCall(words[1], words[2], arguments);
+    ToolCall call = new ToolCall(words.get(1), words.get(2), words.subList(3, words.size() - 1));
+    workers.execute(() -> reply(words.get(0), run(call)));
+  }
+
+  private ToolCall.Result run(ToolCall call) {
     try {
-      handler.accept(call, result -> answer(words[0], result));
-    } catch (RuntimeException e) { // keep serving other agents
-      LOG.error("Internal error while handling an agent's call to [{}]", call.tool(), e);
-      answer(words[0], new ToolCall.Result(ExitCodes.INTERNAL, call.tool() + ": internal error"));
+      return handler.apply(call);
+    } catch (RuntimeException e) { // the agent is waiting for a result
+      LOG.error("Internal error while handling an agent's call to {}", call.tool(), e);
+      return new ToolCall.Result(ExitCodes.INTERNAL, call.tool() + ": internal error");
     }
   }
 
-  /**
-   * Writes a reply. The caller keeps its pipe open for reading and writing; if it has exited, the
-   * reply is dropped.
-   */
-  private void answer(String process, ToolCall.Result result) {
+  /** Writes a reply to the caller's pipe, or drops it if the caller has exited. */
+  private void reply(String process, ToolCall.Result result) {
     Path reply = pipes.resolve("reply-" + process);
     if (!Files.exists(reply)) {
       return;

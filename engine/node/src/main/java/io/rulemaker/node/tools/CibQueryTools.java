@@ -1,6 +1,7 @@
 package io.rulemaker.node.tools;
 
-import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.Admin;
+import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.common.MatchingObjects;
 import io.rulemaker.admin.status.StatusView;
 import io.rulemaker.cib.CibException;
@@ -13,17 +14,12 @@ import io.rulemaker.cib.edit.EditException;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.common.command.ToolOptions;
 import io.rulemaker.common.command.ToolOptions.UsageException;
-import io.rulemaker.membership.Reply;
 import io.rulemaker.node.tools.ToolCall.Result;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Scheduler;
-import java.time.Instant;
 import java.util.List;
 import java.util.Set;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
-import java.util.function.Function;
 
 /**
  * Implements the tools that agents use to read cluster-wide state: the status ({@code crm_mon}),
@@ -31,26 +27,15 @@ import java.util.function.Function;
  * also change constraints, because the handlers of replicated disks use it to ban outdated
  * replicas.
  */
-final class CibQueryTools {
+record CibQueryTools(Admin admin, AgentChanges changes) {
+  /** Serializes scheduler runs, each of which needs much memory in a large cluster. */
+  static final Object SCHEDULER_LOCK = new Object();
+
   private static final Set<String> CHANGES =
       Set.of("create", "modify", "replace", "delete", "delete-all");
 
-  private final BiConsumer<Function<Reply.State, Result>, Consumer<Result>> query;
-  private final AttributeChanges changes;
-
-  /**
-   * Creates the tools.
-   *
-   * @param query applies a function to the cluster state
-   */
-  CibQueryTools(
-      BiConsumer<Function<Reply.State, Result>, Consumer<Result>> query, AttributeChanges changes) {
-    this.query = query;
-    this.changes = changes;
-  }
-
   /** Handles {@code crm_mon}: prints the status as text or XML. */
-  void status(ToolCall call, Consumer<Result> done) throws UsageException {
+  Result crmMon(ToolCall call) throws UsageException {
     ToolOptions options =
         ToolOptions.parse(
             call.arguments(),
@@ -58,41 +43,33 @@ final class CibQueryTools {
                 + " f/failcounts o/operations R/show-detail D/hide-headers N/brief");
     String format = options.get("output-as", options.has("as-xml") ? "xml" : "text");
     if (!format.matches("xml|text")) {
-      throw new UsageException("invalid --output-as [" + format + "]; expected text or xml");
+      throw new UsageException("invalid --output-as '" + format + "'; expected text or xml");
     }
-    query.accept(
-        state -> {
-          try {
-            StatusView view = StatusView.of(state, PolicySet.builtIn());
-            return Result.of(format.equals("xml") ? view.xml() : view.text());
-          } catch (AdminException e) {
-            return new Result(e.kind().exitCode(), e.getMessage());
-          }
-        },
-        done);
+    synchronized (SCHEDULER_LOCK) {
+      StatusView view = admin.status();
+      return Result.of(format.equals("xml") ? view.xml() : view.text());
+    }
   }
 
   /** Handles {@code crm_simulate -L}: prints the next transition. */
-  void transition(ToolCall call, Consumer<Result> done) throws UsageException {
+  Result crmSimulate(ToolCall call) throws UsageException {
     ToolOptions options =
         ToolOptions.parse(call.arguments(), "L/live-check s/show-scores S/simulate Q/quiet");
     if (!options.has("live-check")) {
       throw new UsageException("agents can only simulate the live cluster; use -L");
     }
-    query.accept(
-        state -> {
-          ClusterSnapshot now =
-              new ClusterSnapshot(state.cib().copy(), Instant.now().getEpochSecond());
-          List<String> actions = new Scheduler(PolicySet.builtIn()).schedule(now).summary().lines();
-          StringBuilder text = new StringBuilder("Transition Summary:\n");
-          actions.forEach(line -> text.append("  * ").append(line.strip()).append('\n'));
-          return Result.of(text.toString());
-        },
-        done);
+    StringBuilder text = new StringBuilder("Transition Summary:\n");
+    synchronized (SCHEDULER_LOCK) {
+      ClusterSnapshot now = new ClusterSnapshot(admin.state().cib().copy(), Cibs.nowSeconds());
+      for (String line : new Scheduler(PolicySet.builtIn()).schedule(now).summary().lines()) {
+        text.append("  * ").append(line.strip()).append('\n');
+      }
+    }
+    return Result.of(text.toString());
   }
 
   /** Handles {@code cibadmin}: prints the CIB or a part of it, and changes constraints. */
-  void cib(ToolCall call, Consumer<Result> done) throws UsageException {
+  Result cibadmin(ToolCall call) throws UsageException {
     ToolOptions options =
         ToolOptions.parse(
             call.arguments(),
@@ -103,17 +80,28 @@ final class CibQueryTools {
     String path = options.get("xpath");
     if (path != null && change != null && change.startsWith("delete")) {
       boolean all = options.has("delete-all");
-      changes.configure("delete " + path, edit -> delete(edit, path, all), done);
-      return;
+      return changes.configure("delete " + path, edit -> delete(edit, path, all));
     }
     if (change != null) {
-      changeConstraints(change, options.get("xml-text"), done);
-      return;
+      return changeConstraint(change, options.get("xml-text", ""));
     }
     if (!options.has("query")) {
       throw new UsageException("expected --query, or one of " + CHANGES + " with --xml-text");
     }
-    query.accept(state -> read(MembershipAttributeRewriter.in(state.cib()), options), done);
+    Element cib = admin.state().cib().copy();
+    for (Element state : cib.getOrCreateChild("status").children("node_state")) {
+      replaceTimestamp(state, "in_ccm", "true", "false");
+      replaceTimestamp(state, "crmd", "online", "offline");
+    }
+    return read(cib, options);
+  }
+
+  /** Scripts such as the fence handlers of DRBD often understand only words, not timestamps. */
+  private static void replaceTimestamp(Element state, String attribute, String up, String down) {
+    String since = state.get(attribute, "");
+    if (since.matches("\\d+")) {
+      state.set(attribute, since.equals("0") ? down : up);
+    }
   }
 
   private static Result read(Element cib, ToolOptions options) {
@@ -124,7 +112,7 @@ final class CibQueryTools {
       part = scope.matches("status|configuration") || part == null ? part : part.child(scope);
     }
     if (part == null) {
-      return new Result(ExitCodes.NO_SUCH_THING, "the CIB has no section [" + scope + "]");
+      return Result.notFound("the CIB has no section '" + scope + "'");
     }
     String path = options.get("xpath");
     if (path == null) {
@@ -137,20 +125,13 @@ final class CibQueryTools {
       return new Result(ExitCodes.USAGE, e.getMessage());
     }
     if (all.children().isEmpty()) {
-      return new Result(ExitCodes.NO_SUCH_THING, "nothing matches [" + path + "]");
+      return Result.notFound("nothing matches '" + path + "'");
     }
     return Result.of(CibWriter.write(all.children().size() == 1 ? all.children().get(0) : all));
   }
 
-  /**
-   * Returns a copy of a matched element, without its children if {@code --no-children} was given.
-   */
   private static Element shown(Element found, ToolOptions options) {
-    Element copy = found.copy();
-    if (options.has("no-children")) {
-      copy.removeChildren(child -> true);
-    }
-    return copy;
+    return options.has("no-children") ? found.copyWithoutChildren() : found.copy();
   }
 
   /** Deletes the first matching element, or every match if {@code all} is set. */
@@ -162,23 +143,21 @@ final class CibQueryTools {
     }
   }
 
-  private void changeConstraints(String change, String text, Consumer<Result> done)
-      throws UsageException {
+  private Result changeConstraint(String change, String xml) throws UsageException {
     List<Element> given;
     try {
-      String section = "<constraints>" + (text == null ? "" : text) + "</constraints>";
+      String section = "<constraints>" + xml + "</constraints>";
       given = CibReader.parse(section, "--xml-text", "constraints").children();
     } catch (CibException e) {
       throw new UsageException(e.getMessage());
     }
     if (given.size() != 1 || !given.get(0).name().startsWith("rsc_") || given.get(0).id() == null) {
       throw new UsageException(
-          "agents can only change constraints: --xml-text must contain a constraint"
-              + " with an id");
+          "agents can only change constraints: --xml-text must contain a constraint with an id");
     }
     Element constraint = given.get(0);
-    changes.configure(
-        change + " " + constraint.id(), edit -> apply(change, constraint, edit), done);
+    return changes.configure(
+        change + " " + constraint.id(), edit -> apply(change, constraint, edit));
   }
 
   private static void apply(String change, Element constraint, ConfigurationEdit edit)
@@ -192,7 +171,7 @@ final class CibQueryTools {
     }
     if (change.equals("create") && known != null) {
       throw new EditException(
-          EditException.Kind.EXISTS, "[" + constraint.id() + "] already exists; use --modify");
+          EditException.Kind.EXISTS, "'" + constraint.id() + "' already exists; use --modify");
     }
     Element loaded = new Element("configuration");
     loaded.add(new Element("constraints")).add(constraint.copy());

@@ -1,6 +1,5 @@
 package io.rulemaker.node.tools;
 
-import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.common.command.ToolOptions;
 import io.rulemaker.common.command.ToolOptions.UsageException;
 import io.rulemaker.controller.Members;
@@ -11,28 +10,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Emulates the output of Corosync's membership and link tools for scripts that parse it: the keys
  * of {@code corosync-cmapctl}, and {@code corosync-cfgtool -s}.
  */
-final class MembershipTools {
-  private final BiConsumer<Function<Reply.State, Result>, Consumer<Result>> query;
-
-  /**
-   * Creates the tools.
-   *
-   * @param query applies a function to the cluster state
-   */
-  MembershipTools(BiConsumer<Function<Reply.State, Result>, Consumer<Result>> query) {
-    this.query = query;
-  }
-
+record MembershipTools(StateView view) {
   /** Handles {@code corosync-cmapctl [PREFIX]}, {@code -b PREFIX} and {@code -g KEY}. */
-  void keys(ToolCall call, Consumer<Result> done) throws UsageException {
+  Result cmapctl(ToolCall call) throws UsageException {
     List<String> words = new ArrayList<>(call.arguments());
     boolean exact = words.remove("-g");
     words.removeIf(word -> word.equals("-b") || word.equals("-m"));
@@ -41,40 +27,30 @@ final class MembershipTools {
           "only reading is supported: specify a key prefix, or no arguments for all keys");
     }
     String wanted = words.isEmpty() ? "" : words.get(0);
-    query.accept(
-        state -> {
-          List<String> lines = new ArrayList<>();
-          keys(state)
-              .forEach(
-                  (key, value) -> {
-                    if (exact ? key.equals(wanted) : key.startsWith(wanted)) {
-                      lines.add(key + " " + value);
-                    }
-                  });
-          return lines.isEmpty()
-              ? new Result(ExitCodes.NO_SUCH_THING, "key [" + wanted + "] not found")
-              : Result.of(String.join("\n", lines));
-        },
-        done);
+    String lines =
+        keys().entrySet().stream()
+            .filter(key -> exact ? key.getKey().equals(wanted) : key.getKey().startsWith(wanted))
+            .map(key -> key.getKey() + " " + key.getValue())
+            .collect(Collectors.joining("\n"));
+    return lines.isEmpty() ? Result.notFound("key '" + wanted + "' not found") : Result.of(lines);
   }
 
-  private static Map<String, String> keys(Reply.State state) {
-    StateView view = StateView.of(state);
+  private Map<String, String> keys() {
     Map<String, String> keys = new TreeMap<>();
-    view.option("cluster-name").ifPresent(name -> put(keys, "totem.cluster_name", "str", name));
+    view.property("cluster-name").ifPresent(name -> put(keys, "totem.cluster_name", "str", name));
     int number = 0;
     for (String node : view.nodes()) {
       String id = view.nodeId(node);
-      String address = address(state, node);
+      String address = address(node);
       put(keys, "nodelist.node." + number + ".name", "str", node);
       put(keys, "nodelist.node." + number + ".nodeid", "u32", id);
       put(keys, "nodelist.node." + number + ".ring0_addr", "str", address);
       number++;
-      boolean joined = state.members().contains(node);
+      boolean joined = view.isConnected(node);
       put(keys, "runtime.members." + id + ".ip", "str", "r(0) ip(" + address + ")");
       put(keys, "runtime.members." + id + ".status", "str", joined ? "joined" : "left");
     }
-    put(keys, "runtime.votequorum.quorate", "u8", state.quorate() ? "1" : "0");
+    put(keys, "runtime.votequorum.quorate", "u8", view.state().quorate() ? "1" : "0");
     return keys;
   }
 
@@ -82,28 +58,19 @@ final class MembershipTools {
     keys.put(key, "(" + type + ") = " + value);
   }
 
-  /**
-   * Returns the host of a member's first configured address, or the member's name if it has none.
-   */
-  private static String address(Reply.State state, String node) {
-    return Members.of(state.cib())
+  /** Returns the host of a member's first address, or the member's name if it has none. */
+  private String address(String node) {
+    return Members.of(view.state().cib())
         .map(members -> members.all().get(node))
         .flatMap(member -> member.addresses().stream().findFirst())
         .map(address -> address.replaceFirst(":\\d+$", ""))
         .orElse(node);
   }
 
-  /**
-   * Handles {@code corosync-cfgtool -s} and {@code -n}: prints the state of the links to each
-   * member.
-   */
-  void links(ToolCall call, Consumer<Result> done) throws UsageException {
+  /** Handles {@code corosync-cfgtool -s} and {@code -n}: prints the state of each link. */
+  Result cfgtool(ToolCall call) throws UsageException {
     ToolOptions.parse(call.arguments(), "s/- n/- b/- r/- i/-: a/-:");
-    query.accept(MembershipTools::links, done);
-  }
-
-  private static Result links(Reply.State state) {
-    StateView view = StateView.of(state);
+    Reply.State state = view.state();
     StringBuilder text = new StringBuilder("Local node ID " + view.nodeId(state.node()));
     text.append(", transport tcp");
     int links =
@@ -114,23 +81,21 @@ final class MembershipTools {
             .orElse(0);
     for (int number = 0; number <= links; number++) {
       text.append("\nLINK ID ").append(number).append(" tcp");
-      text.append("\n\taddr\t= ").append(address(state, state.node())).append("\n\tstatus:");
+      text.append("\n\taddr\t= ").append(address(state.node())).append("\n\tstatus:");
       for (String node : view.nodes()) {
         text.append("\n\t\tnodeid: %10s:\t".formatted(view.nodeId(node)));
-        text.append(
-            node.equals(state.node())
-                ? "localhost"
-                : isUp(state, node, number) ? "connected" : "disconnected");
+        String status = isUp(node, number) ? "connected" : "disconnected";
+        text.append(node.equals(state.node()) ? "localhost" : status);
       }
     }
     return Result.of(text.toString());
   }
 
-  private static boolean isUp(Reply.State state, String node, int number) {
-    return state.links().stream()
+  private boolean isUp(String node, int number) {
+    return view.state().links().stream()
         .filter(link -> link.node().equals(node) && link.number() == number)
         .map(PeerLink::up)
         .findFirst()
-        .orElse(state.members().contains(node));
+        .orElse(view.isConnected(node));
   }
 }

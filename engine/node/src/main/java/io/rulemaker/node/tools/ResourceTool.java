@@ -1,52 +1,26 @@
 package io.rulemaker.node.tools;
 
+import io.rulemaker.admin.Admin;
+import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.ConfigurationEdit;
-import io.rulemaker.common.command.ExitCodes;
+import io.rulemaker.cib.edit.NameValueBlocks;
 import io.rulemaker.common.command.ToolOptions;
 import io.rulemaker.common.command.ToolOptions.UsageException;
-import io.rulemaker.controller.Event;
-import io.rulemaker.membership.Command;
-import io.rulemaker.membership.Reply;
 import io.rulemaker.node.tools.ToolCall.Result;
-import io.rulemaker.rules.PolicySet;
-import io.rulemaker.scheduler.ClusterSnapshot;
-import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.Set;
 
-/**
- * Handles {@code crm_resource} as agents call it: prints the configuration of a resource, where it
- * runs, and its utilization.
- */
-public final class ResourceTool {
-  private final String node;
-  private final BiConsumer<Function<Reply.State, Result>, Consumer<Result>> query;
-  private final AttributeChanges changes;
-  private final BiConsumer<Command, Consumer<Reply>> member;
-
-  ResourceTool(
-      String node,
-      BiConsumer<Function<Reply.State, Result>, Consumer<Result>> query,
-      AttributeChanges changes,
-      BiConsumer<Command, Consumer<Reply>> member) {
-    this.node = node;
-    this.query = query;
-    this.changes = changes;
-    this.member = member;
-  }
-
-  public void perform(ToolCall call, Consumer<Result> done) throws UsageException {
+/** Handles {@code crm_resource} as agents call it: reads and changes values, locates resources. */
+record ResourceTool(String node, Admin admin, AgentChanges changes) {
+  Result run(ToolCall call) throws UsageException {
     ToolOptions options =
         ToolOptions.parse(
             call.arguments(),
@@ -55,31 +29,27 @@ public final class ResourceTool {
                 + " C/cleanup O/list-operations o/list-all-operations f/-,force");
     String id = options.get("resource", call.resource());
     if (options.has("list-operations") || options.has("list-all-operations")) {
-      query.accept(state -> operations(state.cib(), options.get("node")), done);
+      return operations(options.get("node"));
     } else if (id.isEmpty()) {
       throw new UsageException("--resource is required");
     } else if (options.has("locate")) {
-      query.accept(state -> locate(state, id, options.has("quiet")), done);
+      return locate(id, options.has("quiet"));
     } else if (options.has("cleanup")) {
-      String target = options.get("node", node);
-      member.accept(
-          new Command.Happen(new Event.HistoryCleared(stripInstanceNumber(id), target, true)),
-          reply -> done.accept(ToolCommands.result(reply)));
+      return changes.cleanUp(stripInstanceNumber(id), options.get("node", node));
     } else if (options.has("get-parameter")) {
-      query.accept(state -> read(state, id, options), done);
+      return read(id, options);
     } else if (options.has("set-parameter") || options.has("delete-parameter")) {
-      change(stripInstanceNumber(id), options, done);
-    } else {
-      throw new UsageException(
-          "agents may use --locate, --get-parameter, --set-parameter, --delete-parameter,"
-              + " --cleanup and --list-operations");
+      return change(stripInstanceNumber(id), options);
     }
+    throw new UsageException(
+        "agents may use --locate, --get-parameter, --set-parameter, --delete-parameter,"
+            + " --cleanup and --list-operations");
   }
 
-  private void change(String id, ToolOptions options, Consumer<Result> done) {
+  private Result change(String id, ToolOptions options) {
     String name = options.get("set-parameter", options.get("delete-parameter"));
     String value = options.has("set-parameter") ? options.get("parameter-value", "") : null;
-    changes.configure(
+    return changes.configure(
         "Updated " + name + " of " + id,
         edit -> {
           if (options.has("utilization")) {
@@ -89,109 +59,82 @@ public final class ResourceTool {
           } else {
             edit.parameter(id, name, value);
           }
-        },
-        done);
+        });
   }
 
-  private static Result read(Reply.State state, String id, ToolOptions options) {
+  private Result read(String id, ToolOptions options) {
     String name = options.get("get-parameter");
-    String value = options.has("meta") ? meta(state, id, name) : written(state, id, name, options);
+    String block = options.has("utilization") ? "utilization" : "instance_attributes";
+    String value = options.has("meta") ? meta(id, name) : configured(id, block, name);
     return value == null
-        ? new Result(ExitCodes.NO_SUCH_THING, "[" + name + "] of [" + id + "] is not set")
+        ? Result.notFound("'" + name + "' of resource '" + id + "' is not set")
         : Result.of(value);
   }
 
   /** Returns the effective meta-attribute of a resource, with defaults and inherited values. */
-  private static String meta(Reply.State state, String id, String name) {
-    for (Resource ancestor = find(observe(state), id);
-        ancestor != null;
-        ancestor = ancestor.parent) {
-      if (ancestor.config.meta(name) != null) {
-        return ancestor.config.meta(name);
-      }
+  private String meta(String id, String name) {
+    Resource resource = observe().named(id);
+    while (resource != null && resource.config.meta(name) == null) {
+      resource = resource.parent;
     }
-    return null;
+    return resource == null ? null : resource.config.meta(name);
   }
 
-  private static String written(Reply.State state, String id, String name, ToolOptions options) {
-    String block = options.has("utilization") ? "utilization" : "instance_attributes";
+  private String configured(String id, String block, String name) {
     Element resource =
-        new ConfigurationEdit(state.cib()).tree().findResource(stripInstanceNumber(id));
-    return resource == null
-        ? null
-        : io.rulemaker.cib.edit.NameValueBlocks.get(resource, block, name);
+        new ConfigurationEdit(admin.state().cib()).tree().findResource(stripInstanceNumber(id));
+    return resource == null ? null : NameValueBlocks.get(resource, block, name);
   }
 
   /** Prints where a resource runs. Promoted instances are marked "Master", as agents expect. */
-  private static Result locate(Reply.State state, String id, boolean quiet) {
-    Resource resource = find(observe(state), stripInstanceNumber(id));
-    List<String> lines = new ArrayList<>();
-    if (resource != null) {
-      Resource all = resource.enclosingClone() == null ? resource : resource.enclosingClone();
-      for (Primitive primitive : all.primitives()) {
-        for (Node where : primitive.seen.activeOn) {
-          String role = primitive.role() == Role.PROMOTED ? " Master" : "";
-          String line = "resource " + id + " is running on: " + where.name + role;
-          lines.add(quiet ? where.name : line);
-        }
+  private Result locate(String id, boolean quiet) {
+    Resource resource = observe().named(stripInstanceNumber(id));
+    if (resource == null) {
+      return Result.notFound("Resource '" + id + "' not found");
+    }
+    Set<String> lines = new LinkedHashSet<>();
+    Resource all = resource.enclosingClone() == null ? resource : resource.enclosingClone();
+    for (Primitive primitive : all.primitives()) {
+      String role = primitive.role() == Role.PROMOTED ? " Master" : "";
+      for (Node host : primitive.seen.activeOn) {
+        lines.add(quiet ? host.name : "resource " + id + " is running on: " + host.name + role);
       }
     }
-    if (resource == null) {
-      return new Result(ExitCodes.NO_SUCH_THING, "Resource '" + id + "' not found");
-    }
     return Result.of(
-        lines.isEmpty()
-            ? quiet ? "" : "resource " + id + " is NOT running"
-            : String.join("\n", new LinkedHashSet<>(lines)));
+        lines.isEmpty() && !quiet
+            ? "resource " + id + " is NOT running"
+            : String.join("\n", lines));
   }
 
-  private static Result operations(Element cib, String node) {
+  /** Prints the recorded operations on a node, or on all nodes if it is null. */
+  private Result operations(String target) {
     List<String> lines = new ArrayList<>();
-    Element status = cib.child("status");
-    if (status != null) {
-      for (Element state : status.children("node_state")) {
-        if (node == null || node.equals(state.get("uname"))) {
-          state.walk(element -> operation(element, state.get("uname"), lines));
-        }
+    for (Element state : new StateView(admin.state()).nodeStates()) {
+      if (target == null || target.equals(state.get("uname"))) {
+        state.walk(element -> addOperation(element, state.get("uname"), lines));
       }
     }
     return Result.of(String.join("\n", lines));
   }
 
-  private static void operation(Element entry, String node, List<String> lines) {
+  private static void addOperation(Element entry, String host, List<String> lines) {
     if (!entry.is("lrm_rsc_op")) {
       return;
     }
     Element resource = entry.parent();
     String provider = resource.has("provider") ? ":" + resource.get("provider") : "";
-    boolean pending = entry.get("op-status", "").equals("-1");
-    lines.add(
-        resource.id()
-            + "\t("
-            + resource.get("class")
-            + provider
-            + ":"
-            + resource.get("type")
-            + "):\t"
-            + entry.get("operation_key", entry.id())
-            + " (node="
-            + node
-            + ", call="
-            + entry.get("call-id")
-            + ", rc="
-            + entry.get("rc-code")
-            + "): "
-            + (pending ? "pending" : "complete"));
+    String agent = resource.get("class") + provider + ":" + resource.get("type");
+    String key = entry.get("operation_key", entry.id());
+    String details =
+        "node=%s, call=%s, rc=%s".formatted(host, entry.get("call-id"), entry.get("rc-code"));
+    String status = entry.get("op-status", "").equals("-1") ? "pending" : "complete";
+    lines.add("%s\t(%s):\t%s (%s): %s".formatted(resource.id(), agent, key, details, status));
   }
 
-  public static Cluster observe(Reply.State state) {
-    return new Scheduler(PolicySet.builtIn())
-        .observe(new ClusterSnapshot(state.cib().copy(), Instant.now().getEpochSecond()));
-  }
-
-  public static Resource find(Cluster cluster, String id) {
-    Resource exact = cluster.resource(id);
-    return exact != null ? exact : cluster.named(id);
+  private Cluster observe() {
+    synchronized (CibQueryTools.SCHEDULER_LOCK) {
+      return Cibs.observe(admin.state().cib());
+    }
   }
 
   private static String stripInstanceNumber(String id) {

@@ -1,54 +1,45 @@
 package io.rulemaker.node.tools;
 
+import io.rulemaker.admin.common.Cibs;
+import io.rulemaker.admin.common.TransientAttributes;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.edit.NameValueBlocks;
 import io.rulemaker.cib.value.Score;
 import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.scheduler.config.ClusterProperties;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /** A read-only view of the cluster state, for the agent tools. */
-record StateView(Element cib) {
-  static StateView of(Reply.State state) {
-    return new StateView(state.cib());
+record StateView(Reply.State state) {
+  /** Returns the effective value of a cluster property, as written. */
+  Optional<String> property(String name) {
+    return ClusterProperties.of(state.cib(), Cibs.nowSeconds()).text(name);
   }
 
-  /** Returns the effective value of a cluster option, as written. */
-  Optional<String> option(String name) {
-    return ClusterProperties.of(cib, Instant.now().getEpochSecond()).text(name);
+  Optional<String> attribute(String node, String name, AgentChanges.Kind kind) {
+    if (kind == AgentChanges.Kind.PERMANENT) {
+      return configured(node).map(found -> NameValueBlocks.get(found, "instance_attributes", name));
+    }
+    String block = StatusDocument.attributeBlockName(kind == AgentChanges.Kind.PRIVATE);
+    return named(nodeStates(), node)
+        .map(found -> found.child("transient_attributes"))
+        .map(attributes -> NameValueBlocks.get(attributes, block, name));
   }
 
-  Optional<String> attribute(String node, String name, AttributeChanges.Kind kind) {
-    return switch (kind) {
-      case PERMANENT -> value(configured(node), "instance_attributes", name);
-      case TRANSIENT ->
-          value(transientAttributes(node), StatusDocument.attributeBlockName(false), name);
-      case PRIVATE ->
-          value(transientAttributes(node), StatusDocument.attributeBlockName(true), name);
-    };
-  }
-
-  /** Returns the capacity of a node for a utilization attribute. */
   Optional<String> utilization(String node, String name) {
-    return value(configured(node), "utilization", name);
+    return configured(node).map(found -> NameValueBlocks.get(found, "utilization", name));
   }
 
-  /**
-   * Returns the fail count of a resource on a node, summed over all operations and formatted as a
-   * score.
-   */
+  /** Returns the fail count of a resource on a node, summed over all operations, as a score. */
   String failCount(String node, String resource) {
     int count = 0;
-    Element attributes = transientAttributes(node);
-    if (attributes != null) {
-      for (var entry : NameValueBlocks.all(attributes, "instance_attributes").entrySet()) {
-        if (entry.getKey().startsWith("fail-count-" + resource + "#")) {
-          count = Score.add(count, Score.parse(entry.getValue()).orElse(0));
-        }
+    for (var entry : TransientAttributes.of(state.cib(), node).entrySet()) {
+      if (entry.getKey().startsWith("fail-count-" + resource + "#")) {
+        count = Score.add(count, Score.parse(entry.getValue()).orElse(0));
       }
     }
     return Score.text(count);
@@ -56,62 +47,38 @@ record StateView(Element cib) {
 
   /** Returns the names of all configured nodes. */
   List<String> nodes() {
-    List<String> names = new ArrayList<>();
-    Element nodes = section("nodes");
-    if (nodes != null) {
-      nodes.children("node").forEach(node -> names.add(node.get("uname")));
-    }
-    return names;
+    return Cibs.nodeNames(state.cib());
   }
 
-  /** Returns a line for each node: id, name, state. */
-  String nodeList(List<String> members) {
-    List<String> lines = new ArrayList<>();
-    for (String name : nodes()) {
-      lines.add(nodeId(name) + " " + name + " " + (members.contains(name) ? "member" : "lost"));
-    }
-    return String.join("\n", lines);
+  /** Returns one line of text for each configured node. */
+  String nodeLines(UnaryOperator<String> line) {
+    return nodes().stream().map(line).collect(Collectors.joining("\n"));
+  }
+
+  boolean isConnected(String node) {
+    return state.members().contains(node);
   }
 
   /** Returns the ID of a node, or its name if it has none. */
   String nodeId(String name) {
-    Element node = configured(name);
-    return node == null ? name : node.get("id", name);
+    return configured(name).map(Element::id).orElse(name);
   }
 
   /** Returns the name of the node with the given ID, or the ID itself if no node matches. */
-  String nodeOf(String id) {
+  String nodeName(String id) {
     return nodes().stream().filter(name -> nodeId(name).equals(id)).findFirst().orElse(id);
   }
 
-  private Element section(String tag) {
-    Element configuration = cib.child("configuration");
-    return configuration == null ? null : configuration.child(tag);
+  List<Element> nodeStates() {
+    Element status = state.cib().child("status");
+    return status == null ? List.of() : status.children("node_state");
   }
 
-  private Element configured(String node) {
-    return named(section("nodes"), "node", node);
+  private Optional<Element> configured(String node) {
+    return named(Cibs.nodes(state.cib()), node);
   }
 
-  private Element transientAttributes(String node) {
-    Element state = named(cib.child("status"), "node_state", node);
-    return state == null ? null : state.child("transient_attributes");
-  }
-
-  private static Element named(Element parent, String tag, String name) {
-    if (parent != null) {
-      for (Element child : parent.children(tag)) {
-        if (name.equals(child.get("uname"))) {
-          return child;
-        }
-      }
-    }
-    return null;
-  }
-
-  private static Optional<String> value(Element owner, String block, String name) {
-    return owner == null
-        ? Optional.empty()
-        : Optional.ofNullable(NameValueBlocks.get(owner, block, name));
+  private static Optional<Element> named(List<Element> nodes, String name) {
+    return nodes.stream().filter(node -> name.equals(node.get("uname"))).findFirst();
   }
 }

@@ -1,5 +1,6 @@
 package io.rulemaker.node.tools;
 
+import io.rulemaker.common.command.ExitCodes;
 import java.util.List;
 
 /**
@@ -20,7 +21,11 @@ public record ToolCall(String tool, String resource, List<String> arguments) {
     public static final Result OK = new Result(0, "");
 
     static Result of(String output) {
-      return new Result(0, output);
+      return new Result(ExitCodes.OK, output);
+    }
+
+    static Result notFound(String message) {
+      return new Result(ExitCodes.NO_SUCH_THING, message);
     }
   }
 }

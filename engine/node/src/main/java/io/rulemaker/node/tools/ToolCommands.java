@@ -1,22 +1,21 @@
 package io.rulemaker.node.tools;
 
+import io.rulemaker.admin.Admin;
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.cib.edit.EditException;
 import io.rulemaker.cib.value.Durations;
 import io.rulemaker.cib.value.Require;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.common.command.ToolOptions;
 import io.rulemaker.common.command.ToolOptions.UsageException;
-import io.rulemaker.controller.Event;
-import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
-import io.rulemaker.node.tools.AttributeChanges.Kind;
+import io.rulemaker.node.tools.AgentChanges.Kind;
+import io.rulemaker.node.tools.AgentChanges.Update;
 import io.rulemaker.node.tools.ToolCall.Result;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /**
  * Implements the tools that agents call: sets and reads node attributes and promotion scores, and
@@ -38,9 +37,6 @@ public final class ToolCommands {
           "crm_resource",
           "crm_simulate");
 
-  static final Result STATE_UNAVAILABLE =
-      new Result(ExitCodes.TEMPORARY, "the cluster state is not available yet");
-
   private static final String ATTRIBUTE_OPTIONS =
       "n/name,attr-name: N/node: U/node: v/update,attr-value: l/lifetime: t/type: d/default:"
           + " s/set-name: p/promotion?"
@@ -51,105 +47,110 @@ public final class ToolCommands {
           + " S/section: s/set: l/lifetime: p/private W/wait: R/refresh V/-,verbose !/-,output-as:";
 
   private final String node;
-  private final AttributeChanges changes;
-  private final BiConsumer<Command, Consumer<Reply>> member;
-  private final Executor views;
-  private final CibQueryTools documents;
-  private final ResourceTool resources;
+  private final Admin admin;
+  private final AgentChanges changes;
 
   /**
-   * Creates the tools.
+   * Creates the tools for the given node.
    *
-   * @param node the name of this node
-   * @param member sends commands to the member
-   * @param views formats the replies, which is too slow for the member thread
+   * @param background sends dampened attribute updates, one at a time and in order
    */
-  public ToolCommands(
-      String node,
-      AttributeChanges changes,
-      BiConsumer<Command, Consumer<Reply>> member,
-      Executor views) {
+  public ToolCommands(String node, Admin admin, Executor background) {
     this.node = node;
-    this.changes = changes;
-    this.member = member;
-    this.views = views;
-    this.documents = new CibQueryTools(this::query, changes);
-    this.resources = new ResourceTool(node, this::query, changes, member);
+    this.admin = admin;
+    this.changes = new AgentChanges(admin, background);
   }
 
-  /** Runs a tool and passes its result to the callback exactly once. */
-  public void perform(ToolCall call, Consumer<Result> done) {
+  /** Runs a tool and waits for its result. */
+  public Result run(ToolCall call) {
     try {
-      switch (call.tool()) {
-        case "crm_attribute" -> attribute(call, false, done);
-        case "crm_master" -> attribute(call, true, done);
-        case "attrd_updater" -> updater(call, done);
-        case "crm_standby" -> standby(call, done);
-        case "crm_failcount" -> failures(call, done);
-        case "crm_node" -> nodes(call, done);
-        case "crmadmin" -> leader(call, done);
-        case "corosync-cmapctl" -> new MembershipTools(this::query).keys(call, done);
-        case "corosync-cfgtool" -> new MembershipTools(this::query).links(call, done);
-        case "cibadmin" -> documents.cib(call, done);
-        case "crm_mon" -> documents.status(call, done);
-        case "crm_simulate" -> documents.transition(call, done);
-        case "crm_resource" -> resources.perform(call, done);
+      return switch (call.tool()) {
+        case "crm_attribute", "crm_master" -> crmAttribute(call);
+        case "attrd_updater" -> attrdUpdater(call);
+        case "crm_standby" -> crmStandby(call);
+        case "crm_failcount" -> crmFailcount(call);
+        case "crm_node" -> crmNode(call);
+        case "crmadmin" -> crmadmin(call);
+        case "corosync-cmapctl" -> new MembershipTools(view()).cmapctl(call);
+        case "corosync-cfgtool" -> new MembershipTools(view()).cfgtool(call);
+        case "cibadmin" -> new CibQueryTools(admin, changes).cibadmin(call);
+        case "crm_mon" -> new CibQueryTools(admin, changes).crmMon(call);
+        case "crm_simulate" -> new CibQueryTools(admin, changes).crmSimulate(call);
+        case "crm_resource" -> new ResourceTool(node, admin, changes).run(call);
         default -> throw new UsageException("this tool is not supported");
-      }
+      };
     } catch (UsageException | Require.InvalidFieldException e) {
-      done.accept(new Result(ExitCodes.USAGE, call.tool() + ": " + e.getMessage()));
+      return new Result(ExitCodes.USAGE, call.tool() + ": " + e.getMessage());
+    } catch (AdminException e) {
+      return new Result(exitCode(e), e.getMessage());
     }
   }
 
-  private void attribute(ToolCall call, boolean master, Consumer<Result> done)
-      throws UsageException {
+  private static int exitCode(AdminException e) {
+    if (e.getCause() instanceof EditException) {
+      return ExitCodes.NO_SUCH_THING;
+    }
+    return switch (e.kind()) {
+      case INVALID_ARGUMENT, INVALID_CONFIGURATION -> e.kind().exitCode();
+      default -> ExitCodes.TEMPORARY;
+    };
+  }
+
+  private StateView view() {
+    return new StateView(admin.state());
+  }
+
+  private Result crmAttribute(ToolCall call) throws UsageException {
     ToolOptions options = ToolOptions.parse(call.arguments(), ATTRIBUTE_OPTIONS);
-    boolean promotion = master || options.has("promotion");
-    String name = promotion ? promotionScore(call, options) : options.get("name");
-    boolean ofNode =
-        promotion || options.has("node") || options.has("lifetime") || options.has("utilization");
-    String type = options.get("type", ofNode ? "nodes" : "crm_config");
+    boolean promotion = call.tool().equals("crm_master") || options.has("promotion");
+    String name = promotion ? promotionScoreName(call, options) : options.get("name");
     if (name == null) {
       throw new UsageException("--name or --promotion is required");
     }
-    boolean changes = options.has("update") || options.has("delete");
-    String value = options.has("delete") ? null : options.get("update");
+    boolean ofNode =
+        promotion || options.has("node") || options.has("lifetime") || options.has("utilization");
+    String type = options.get("type", ofNode ? "nodes" : "crm_config");
     String target = options.get("node", node);
+    String value = newValue(options);
     if (type.equals("crm_config")) {
-      if (changes) {
-        String set = options.get("set-name", "cib-bootstrap-options");
-        this.changes.configure(
-            "Updated the cluster property " + name, edit -> edit.property(set, name, value), done);
-      } else {
-        read(options, name, state -> StateView.of(state).option(name), "crm_config", done);
-      }
-    } else if (options.has("utilization")) {
-      if (changes) {
-        this.changes.configure(
-            "Updated the capacities of " + target,
-            edit -> edit.nodeUtilization(target, name, value),
-            done);
-      } else {
-        read(options, name, state -> StateView.of(state).utilization(target, name), "nodes", done);
-      }
-    } else {
-      String lifetime = promotion || type.equals("status") ? "reboot" : "forever";
-      Kind kind = kind(options.get("lifetime", lifetime));
-      if (changes) {
-        this.changes.set(target, name, value, kind, 0, done);
-      } else {
-        String scope = kind == Kind.PERMANENT ? "nodes" : "status";
-        read(
-            options, name, state -> StateView.of(state).attribute(target, name, kind), scope, done);
-      }
+      String set = options.get("set-name", "cib-bootstrap-options");
+      return isChange(options)
+          ? changes.configure(
+              "Updated the cluster property " + name, edit -> edit.property(set, name, value))
+          : print(options, "crm_config", name, view().property(name));
     }
+    if (options.has("utilization")) {
+      return isChange(options)
+          ? changes.configure(
+              "Updated the capacities of " + target,
+              edit -> edit.nodeUtilization(target, name, value))
+          : print(options, "nodes", name, view().utilization(target, name));
+    }
+    Kind kind =
+        kind(options.get("lifetime", promotion || type.equals("status") ? "reboot" : "forever"));
+    return isChange(options)
+        ? changes.set(new Update(target, name, value, kind, 0))
+        : print(options, scope(kind), name, view().attribute(target, name, kind));
+  }
+
+  private static boolean isChange(ToolOptions options) {
+    return options.has("update") || options.has("delete");
+  }
+
+  private static String newValue(ToolOptions options) {
+    return options.has("delete") ? null : options.get("update", options.get("update-both"));
   }
 
   private static Kind kind(String lifetime) {
     return lifetime.matches("reboot|status") ? Kind.TRANSIENT : Kind.PERMANENT;
   }
 
-  private static String promotionScore(ToolCall call, ToolOptions options) throws UsageException {
+  private static String scope(Kind kind) {
+    return kind == Kind.PERMANENT ? "nodes" : "status";
+  }
+
+  private static String promotionScoreName(ToolCall call, ToolOptions options)
+      throws UsageException {
     String resource = options.get("promotion", "");
     if (resource.isEmpty()) {
       resource = call.resource();
@@ -161,104 +162,70 @@ public final class ToolCommands {
     return "master-" + resource;
   }
 
-  private void read(
-      ToolOptions options,
-      String name,
-      Function<Reply.State, Optional<String>> value,
-      String scope,
-      Consumer<Result> done) {
-    query(
-        state -> {
-          Optional<String> found = value.apply(state).or(() -> absent(options));
-          if (found.isEmpty()) {
-            return new Result(ExitCodes.NO_SUCH_THING, "attribute [" + name + "] is not set");
-          }
-          return Result.of(
-              options.has("quiet")
-                  ? found.get()
-                  : "scope=" + scope + "  name=" + name + " value=" + found.get());
-        },
-        done);
+  private static Result print(
+      ToolOptions options, String scope, String name, Optional<String> found) {
+    String value = found.orElse(options.get("default"));
+    if (value == null) {
+      return Result.notFound("attribute '" + name + "' is not set");
+    }
+    return Result.of(
+        options.has("quiet") ? value : "scope=" + scope + "  name=" + name + " value=" + value);
   }
 
-  private static Optional<String> absent(ToolOptions options) {
-    return Optional.ofNullable(options.get("default"));
-  }
-
-  private void updater(ToolCall call, Consumer<Result> done) throws UsageException {
+  private Result attrdUpdater(ToolCall call) throws UsageException {
     ToolOptions options = ToolOptions.parse(call.arguments(), UPDATER_OPTIONS);
     String name = options.get("name");
     if (options.has("refresh")) {
-      done.accept(Result.OK); // nothing to refresh: attributes are not cached
-      return;
+      return Result.OK; // nothing to refresh: attributes are not cached
     }
     if (name == null) {
       throw new UsageException("--name is required");
     }
     String target = options.get("node", node);
-    Kind kind = options.has("private") ? Kind.PRIVATE : Kind.TRANSIENT;
     if (options.has("query")) {
-      query(state -> values(StateView.of(state), options, target, name), done);
-      return;
+      return printByNode(options, target, name);
     }
-    String value = options.get("update", options.get("update-both"));
-    if (value == null && !options.has("delete")) {
+    if (!isChange(options) && !options.has("update-both")) {
       throw new UsageException("one of --update, --delete or --query is required");
     }
     String delay = options.get("delay", "0");
-    changes.set(target, name, options.has("delete") ? null : value, kind, ms(delay), done);
+    long delayMs =
+        Durations.interval(delay)
+            .orElseThrow(() -> new UsageException("invalid duration '" + delay + "'"));
+    Kind kind = options.has("private") ? Kind.PRIVATE : Kind.TRANSIENT;
+    return changes.set(new Update(target, name, newValue(options), kind, delayMs));
   }
 
-  private static long ms(String delay) throws UsageException {
-    return Durations.interval(delay)
-        .orElseThrow(() -> new UsageException("invalid duration [" + delay + "]"));
-  }
-
-  private static Result values(StateView view, ToolOptions options, String target, String name) {
-    List<String> targets = options.has("all") ? view.nodes() : List.of(target);
-    StringBuilder lines = new StringBuilder();
-    for (String each : targets) {
-      view.attribute(each, name, Kind.TRANSIENT)
-          .or(() -> view.attribute(each, name, Kind.PRIVATE))
-          .ifPresent(
-              value -> {
-                lines.append(lines.isEmpty() ? "" : "\n");
-                lines.append(
-                    options.has("quiet")
-                        ? value
-                        : "name=\"" + name + "\" host=\"" + each + "\" value=\"" + value + "\"");
-              });
+  private Result printByNode(ToolOptions options, String target, String name) {
+    StateView view = view();
+    String format = options.has("quiet") ? "%3$s" : "name=\"%s\" host=\"%s\" value=\"%s\"";
+    List<String> lines = new ArrayList<>();
+    for (String host : options.has("all") ? view.nodes() : List.of(target)) {
+      view.attribute(host, name, Kind.TRANSIENT)
+          .or(() -> view.attribute(host, name, Kind.PRIVATE))
+          .ifPresent(value -> lines.add(format.formatted(name, host, value)));
     }
     return lines.isEmpty()
-        ? new Result(ExitCodes.NO_SUCH_THING, "attribute [" + name + "] is not set")
-        : Result.of(lines.toString());
+        ? Result.notFound("attribute '" + name + "' is not set")
+        : Result.of(String.join("\n", lines));
   }
 
-  private void standby(ToolCall call, Consumer<Result> done) throws UsageException {
+  private Result crmStandby(ToolCall call) throws UsageException {
     ToolOptions options =
         ToolOptions.parse(
             call.arguments(),
             "N/node: U/node: v/update: l/lifetime: G/query,get-value D/delete q/quiet Q/quiet"
-                + " i/-,id:"
-                + " V/-,verbose");
+                + " i/-,id: V/-,verbose");
     String target = options.get("node", node);
     Kind kind = kind(options.get("lifetime", "forever"));
-    if (options.has("update") || options.has("delete")) {
-      String value = options.has("delete") ? null : options.get("update");
-      changes.set(target, "standby", value, kind, 0, done);
-    } else {
-      query(
-          state -> {
-            String value = StateView.of(state).attribute(target, "standby", kind).orElse("off");
-            String scope = kind == Kind.PERMANENT ? "nodes" : "status";
-            return Result.of(
-                options.has("quiet") ? value : "scope=" + scope + "  name=standby value=" + value);
-          },
-          done);
+    if (isChange(options)) {
+      return changes.set(new Update(target, "standby", newValue(options), kind, 0));
     }
+    String value = view().attribute(target, "standby", kind).orElse("off");
+    return print(options, scope(kind), "standby", Optional.of(value));
   }
 
-  private void failures(ToolCall call, Consumer<Result> done) throws UsageException {
+  private Result crmFailcount(ToolCall call) throws UsageException {
     ToolOptions options =
         ToolOptions.parse(
             call.arguments(),
@@ -267,67 +234,54 @@ public final class ToolCommands {
     String resource = options.get("resource", call.resource());
     String target = options.get("node", node);
     if (options.has("delete")) {
-      member.accept(
-          new Command.Happen(new Event.HistoryCleared(resource, target, true)),
-          reply -> done.accept(result(reply)));
-      return;
+      return changes.cleanUp(resource, target);
     }
-    query(
-        state -> {
-          String count = StateView.of(state).failCount(target, resource);
-          return Result.of(
-              options.has("quiet")
-                  ? count
-                  : "scope=status  name=fail-count-" + resource + " value=" + count);
-        },
-        done);
+    String count = view().failCount(target, resource);
+    return print(options, "status", "fail-count-" + resource, Optional.of(count));
   }
 
-  private void nodes(ToolCall call, Consumer<Result> done) throws UsageException {
+  private Result crmNode(ToolCall call) throws UsageException {
     ToolOptions options =
         ToolOptions.parse(
             call.arguments(),
             "n/name q/quorum p/partition l/list i/cluster-id N/name-for-id: V/-,verbose Q/-,quiet"
                 + " f/-,force !/-,output-as:");
     if (options.has("name")) {
-      done.accept(Result.of(node));
+      return Result.of(node);
     } else if (options.has("quorum")) {
-      query(state -> Result.of(state.quorate() ? "1" : "0"), done);
+      return Result.of(admin.state().quorate() ? "1" : "0");
     } else if (options.has("partition")) {
-      query(state -> Result.of(String.join(" ", state.members())), done);
+      return Result.of(String.join(" ", admin.state().members()));
     } else if (options.has("list")) {
-      query(state -> Result.of(StateView.of(state).nodeList(state.members())), done);
+      StateView view = view();
+      return Result.of(
+          view.nodeLines(
+              name ->
+                  view.nodeId(name) + " " + name + (view.isConnected(name) ? " member" : " lost")));
     } else if (options.has("cluster-id")) {
-      query(state -> Result.of(StateView.of(state).nodeId(node)), done);
+      return Result.of(view().nodeId(node));
     } else if (options.has("name-for-id")) {
-      query(state -> Result.of(StateView.of(state).nodeOf(options.get("name-for-id"))), done);
-    } else {
-      throw new UsageException("one of -n, -q, -p, -l, -i or -N is required");
+      return Result.of(view().nodeName(options.get("name-for-id")));
     }
+    throw new UsageException("one of -n, -q, -p, -l, -i or -N is required");
   }
 
-  private void leader(ToolCall call, Consumer<Result> done) throws UsageException {
+  private Result crmadmin(ToolCall call) throws UsageException {
     ToolOptions options =
         ToolOptions.parse(
             call.arguments(), "D/dc_lookup,dc-lookup N/nodes? S/status: q/quiet t/-,timeout:");
-    String prefix = options.has("quiet") ? "" : "Designated Controller is: ";
-    query(
-        state -> {
-          if (options.has("status")) {
-            return controllerStatus(state, options.get("status"), options.has("quiet"));
-          }
-          if (options.has("nodes")) {
-            StateView view = StateView.of(state);
-            return Result.of(
-                view.nodes().stream()
-                    .map(name -> "cluster node: " + name + " (" + view.nodeId(name) + ")")
-                    .collect(Collectors.joining("\n")));
-          }
-          return state.leader() == null
-              ? new Result(ExitCodes.TEMPORARY, "the cluster has no leader")
-              : Result.of(prefix + state.leader());
-        },
-        done);
+    StateView view = view();
+    if (options.has("status")) {
+      return controllerStatus(view.state(), options.get("status"), options.has("quiet"));
+    }
+    if (options.has("nodes")) {
+      return Result.of(
+          view.nodeLines(name -> "cluster node: " + name + " (" + view.nodeId(name) + ")"));
+    }
+    String leader = view.state().leader();
+    return leader == null
+        ? new Result(ExitCodes.TEMPORARY, "the cluster has no leader")
+        : Result.of(options.has("quiet") ? leader : "Designated Controller is: " + leader);
   }
 
   /** Handles {@code crmadmin --status}, from the membership as this node sees it. */
@@ -344,24 +298,5 @@ public final class ToolCommands {
       name = state.settled() ? "S_IDLE" : "S_TRANSITION_ENGINE";
     }
     return Result.of(quiet ? name : "Controller on " + target + " in state " + name + ": ok");
-  }
-
-  private void query(Function<Reply.State, Result> view, Consumer<Result> done) {
-    member.accept(
-        new Command.Query(),
-        reply ->
-            views.execute(
-                () ->
-                    done.accept(
-                        reply instanceof Reply.State state && state.cib() != null
-                            ? view.apply(state)
-                            : STATE_UNAVAILABLE)));
-  }
-
-  /** Converts the reply to a change request into a tool result. */
-  static Result result(Reply reply) {
-    return reply instanceof Reply.Refused refused
-        ? new Result(ExitCodes.TEMPORARY, refused.text())
-        : Result.OK;
   }
 }

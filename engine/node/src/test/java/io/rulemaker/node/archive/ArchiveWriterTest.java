@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ArchiveWriterTest {
   @TempDir Path directory;
 
-  private List<String> left() throws IOException {
+  private List<String> fileNames() throws IOException {
     try (Stream<Path> files = Files.list(directory)) {
       return files.map(file -> file.getFileName().toString()).toList();
     }
@@ -35,13 +35,13 @@ class ArchiveWriterTest {
   @Test
   void deletesIncompleteArchive() throws IOException {
     assertThrows(IOException.class, () -> write(true));
-    assertEquals(List.of(), left());
+    assertEquals(List.of(), fileNames());
   }
 
   @Test
   void renamesCompletedArchiveAndNeverOverwrites() throws IOException {
     write(false);
     assertThrows(FileAlreadyExistsException.class, () -> write(false));
-    assertEquals(List.of("report.tar.gz"), left());
+    assertEquals(List.of("report.tar.gz"), fileNames());
   }
 }

@@ -64,13 +64,13 @@ class LocalServerTest {
     server.close();
   }
 
-  private void answers() throws IOException {
+  private void assertServerResponds() throws IOException {
     try (LiveClient client = LiveClient.connect(socket)) {
       assertEquals(new Reply.Done("confirmed n7"), client.ask(new Command.ConfirmDown("n7")));
     }
   }
 
-  private SocketChannel stranger() throws IOException {
+  private SocketChannel rawClient() throws IOException {
     SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
     channel.connect(UnixDomainSocketAddress.of(socket));
     return channel;
@@ -109,27 +109,27 @@ class LocalServerTest {
 
   @Test
   void rejectsMalformedFrameAndDisconnects() throws IOException {
-    try (SocketChannel unauthorized = stranger()) {
-      unauthorized.write(ByteBuffer.wrap("nonsense\n".getBytes(StandardCharsets.UTF_8)));
+    try (SocketChannel client = rawClient()) {
+      client.write(ByteBuffer.wrap("nonsense\n".getBytes(StandardCharsets.UTF_8)));
       String answer =
-          new String(Channels.newInputStream(unauthorized).readAllBytes(), StandardCharsets.UTF_8);
+          new String(Channels.newInputStream(client).readAllBytes(), StandardCharsets.UTF_8);
       assertTrue(answer.contains("INVALID"), answer);
     }
-    answers();
+    assertServerResponds();
   }
 
   @Test
-  void rejectsMessageThatIsNotCommand() throws IOException {
-    try (SocketChannel unauthorized = stranger()) {
+  void rejectsMessageThatIsNotACommand() throws IOException {
+    try (SocketChannel client = rawClient()) {
       String event =
           "{\"schema\":1,\"sender\":\"x\",\"number\":1,\"body\":"
               + "{\"is\":\"ShutdownRequested\",\"node\":\"n1\"}}\n";
-      unauthorized.write(ByteBuffer.wrap(event.getBytes(StandardCharsets.UTF_8)));
+      client.write(ByteBuffer.wrap(event.getBytes(StandardCharsets.UTF_8)));
       String answer =
-          new String(Channels.newInputStream(unauthorized).readAllBytes(), StandardCharsets.UTF_8);
+          new String(Channels.newInputStream(client).readAllBytes(), StandardCharsets.UTF_8);
       assertTrue(answer.contains("unexpected message type"), answer);
     }
-    answers();
+    assertServerResponds();
   }
 
   @Test
@@ -138,19 +138,19 @@ class LocalServerTest {
     for (int i = 0; i < 300; i++) {
       byte[] bytes = new byte[random.nextInt(500)];
       random.nextBytes(bytes);
-      try (SocketChannel unauthorized = stranger()) {
-        unauthorized.write(ByteBuffer.wrap(bytes));
-        unauthorized.write(ByteBuffer.wrap(new byte[] {'\n'}));
+      try (SocketChannel client = rawClient()) {
+        client.write(ByteBuffer.wrap(bytes));
+        client.write(ByteBuffer.wrap(new byte[] {'\n'}));
       } catch (IOException e) {
-        assertTrue(true, "cut off while writing is as good");
+        continue; // the server may disconnect while the client is still writing
       }
     }
-    answers();
+    assertServerResponds();
   }
 
   @Test
   void disconnectsClientThatSendsOversizedFrame() throws IOException {
-    try (SocketChannel unauthorized = stranger()) {
+    try (SocketChannel client = rawClient()) {
       ByteBuffer chunk = ByteBuffer.allocate(1 << 20);
       assertThrows(
           IOException.class,
@@ -158,34 +158,34 @@ class LocalServerTest {
             for (int i = 0; i <= LiveClient.FRAME_LIMIT_BYTES >> 19; i++) {
               chunk.clear();
               while (chunk.hasRemaining()) {
-                unauthorized.write(chunk);
+                client.write(chunk);
               }
             }
           });
     }
-    answers();
+    assertServerResponds();
   }
 
   @Test
   void doesNotBlockOnStalledClients() throws IOException {
-    List<SocketChannel> lazy = new ArrayList<>();
+    List<SocketChannel> stalled = new ArrayList<>();
     try {
       for (int i = 0; i < 20; i++) { // each requests a large reply and never reads it
-        SocketChannel unauthorized = stranger();
-        lazy.add(unauthorized);
+        SocketChannel client = rawClient();
+        stalled.add(client);
         String query = "{\"schema\":1,\"sender\":\"x\",\"number\":1,\"body\":{\"is\":\"Query\"}}\n";
-        unauthorized.write(ByteBuffer.wrap(query.getBytes(StandardCharsets.UTF_8)));
+        client.write(ByteBuffer.wrap(query.getBytes(StandardCharsets.UTF_8)));
       }
-      SocketChannel half = stranger();
-      lazy.add(half);
+      SocketChannel half = rawClient();
+      stalled.add(half);
       half.write(ByteBuffer.wrap("{\"schema\":".getBytes(StandardCharsets.UTF_8)));
-      answers();
+      assertServerResponds();
     } finally {
-      for (SocketChannel unauthorized : lazy) {
-        unauthorized.close();
+      for (SocketChannel client : stalled) {
+        client.close();
       }
     }
-    answers();
+    assertServerResponds();
   }
 
   @Test
@@ -193,21 +193,21 @@ class LocalServerTest {
     List<SocketChannel> many = new ArrayList<>();
     try {
       for (int i = 0; i < LocalServer.MAX_CLIENTS + 10; i++) {
-        many.add(stranger());
+        many.add(rawClient());
       }
     } finally {
-      for (SocketChannel unauthorized : many) {
-        unauthorized.close();
+      for (SocketChannel client : many) {
+        client.close();
       }
     }
-    answersSoon();
+    awaitServerResponds();
   }
 
   /** Retries the request, because the server needs a moment to notice the closed connections. */
-  private void answersSoon() throws Exception {
+  private void awaitServerResponds() throws Exception {
     for (int attempt = 0; ; attempt++) {
       try {
-        answers();
+        assertServerResponds();
         return;
       } catch (IOException e) {
         if (attempt == 200) {

@@ -56,7 +56,7 @@ class MembersFileTest {
   }
 
   @Test
-  void writesOnlyNamesForBrokerBus() {
+  void writesOnlyMemberNamesForKafkaBus() {
     Map<String, List<String>> names = Map.of("s1", List.of(), "s3", List.of());
     assertEquals(
         "members: [s1, s3]\nbus: x\n",

@@ -85,25 +85,25 @@ class NodeConfigReaderTest {
     assertEquals(List.of("10.0.0.9:7800", "10.1.0.9:7800"), read(executor).addresses());
     String tooMany = GOOD.replace("node: s1", "node: x1\nrole: executor\naddress: [a:1, b:1]");
     ConfigException refused = assertThrows(ConfigException.class, () -> read(tooMany));
-    assertTrue(refused.getMessage().contains("more addresses than members have: [1]"));
+    assertTrue(refused.getMessage().contains("more addresses than the members, which have 1"));
   }
 
   @Test
   void setsWaitForAllOnlyIfExplicitlyConfigured() throws Exception {
     assertEquals(false, read(GOOD).quorum().waitForAll());
-    String patient = GOOD.replace("two_node: true", "two_node: true\n  wait_for_all: true");
-    assertEquals(true, read(patient).quorum().waitForAll());
+    String waitForAll = GOOD.replace("two_node: true", "two_node: true\n  wait_for_all: true");
+    assertEquals(true, read(waitForAll).quorum().waitForAll());
   }
 
   @Test
   void acceptsLastManStandingOnlyWithoutTwoNode() throws Exception {
     String both = GOOD.replace("two_node: true", "two_node: true\n  last_man_standing: true");
     ConfigException refused = assertThrows(ConfigException.class, () -> read(both));
-    assertTrue(refused.getMessage().contains("cannot be used with [two_node]"));
+    assertTrue(refused.getMessage().contains("cannot be used with 'two_node'"));
     String alone = GOOD.replace("two_node: true", "last_man_standing: true");
     assertEquals(10_000, read(alone).quorum().lastManStandingMs());
-    String hasty = alone + "\nquorum_votes: {}\n";
-    assertThrows(ConfigException.class, () -> read(hasty), "quorum_votes belongs to quorum");
+    String misplaced = alone + "\nquorum_votes: {}\n";
+    assertThrows(ConfigException.class, () -> read(misplaced), "quorum_votes belongs to quorum");
   }
 
   private static final String KAFKA =
@@ -193,9 +193,9 @@ class NodeConfigReaderTest {
         "node: s1|node: a b|1|must be a name",
         "cluster: demo|clutser: demo|2|unknown key [clutser] (did you mean [cluster]?)",
         "  s2: 10.0.0.2:7800|  s2: 10.0.0.2|5|invalid address",
-        "  s2: 10.0.0.2:7800|  s2: 10.0.0.1:7800|5|is already used by [s1]",
+        "  s2: 10.0.0.2:7800|  s2: 10.0.0.1:7800|5|is already used by 's1'",
         "  s2: 10.0.0.2:7800|  s2: [10.0.0.2:7800, 10.1.0.2:7800]|5|all need the same number",
-        "  s2: 10.0.0.2:7800|  s2: [10.0.0.2:7800, 10.0.0.2:7800]|5|is already used by [s2]",
+        "  s2: 10.0.0.2:7800|  s2: [10.0.0.2:7800, 10.0.0.2:7800]|5|is already used by 's2'",
         "  s2: 10.0.0.2:7800|  s2: []|5|requires an address",
         "  s2: 10.0.0.2:7800|  s1: 10.0.0.2:7800|5|duplicate key [s1]",
         "  two_node: true|  two_node: perhaps|7|[two_node] must be true or false",
@@ -230,9 +230,8 @@ class NodeConfigReaderTest {
             .getMessage()
             .contains("[members] is required"));
     assertTrue(
-        assertThrows(ConfigException.class, () -> NodeConfigReader.read(file()))
-                .getMessage()
-                .contains("no such file")
-            || Files.exists(file()));
+        assertThrows(ConfigException.class, () -> NodeConfigReader.read(directory.resolve("none")))
+            .getMessage()
+            .contains("no such file"));
   }
 }

@@ -70,12 +70,12 @@ id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member"><l
     try (LowPriorityProcesses idle = new LowPriorityProcesses();
         InputSeries inputs =
             new InputSeries(
-                directory, new ShadowRunner(idle, () -> active, answers::add)::decided)) {
+                directory, new ShadowRunner(idle, () -> active, answers::add)::onSaved)) {
       Element cib = CibReader.parse(CIB, "test");
-      inputs.keep(new MemberOutput.SaveInput(6, "pe-input", -1, cib)); // no policies in shadow mode
+      inputs.save(new MemberOutput.SaveInput(6, "pe-input", -1, cib)); // no policies in shadow mode
       cib = cib.copy();
       ConfiguredPolicies.putShadow(cib.child("configuration"), shadow);
-      inputs.keep(new MemberOutput.SaveInput(7, "pe-input", -1, cib));
+      inputs.save(new MemberOutput.SaveInput(7, "pe-input", -1, cib));
       MemberInput.ShadowDecided reported =
           (MemberInput.ShadowDecided) answers.poll(8, TimeUnit.MINUTES);
       assertEquals(PolicyStore.nameOf(List.of(shadow)), reported.policies());
@@ -89,7 +89,7 @@ id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member"><l
   @Test
   void reportsFailureToleranceUnderActivePolicies() throws Exception {
     List<PolicySource> active = List.of(new PolicySource("site.drl", BAN.formatted("n2")));
-    TaskTimer soon =
+    TaskTimer immediately =
         (delayMs, work) -> {
           new Thread(work).start();
           return () -> {};
@@ -100,21 +100,21 @@ id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member"><l
                 directory,
                 new SurvivalRunner(
                         idle,
-                        soon,
+                        immediately,
                         () -> RuntimeFacts.UNKNOWN,
                         (command, answer) -> answer.accept(new Reply.Done("")),
                         () -> active,
                         answers::add)
-                    ::decided)) {
+                    ::onSaved)) {
       Element cib = CibReader.parse(RUNNING, "test");
-      inputs.keep(new MemberOutput.SaveInput(1, "pe-input", -1, cib));
+      inputs.save(new MemberOutput.SaveInput(1, "pe-input", -1, cib));
       MemberInput.SurvivalFound reported =
           (MemberInput.SurvivalFound) answers.poll(8, TimeUnit.MINUTES);
       assertEquals("0.5", reported.survival().version());
       assertEquals(
           List.of("web"),
           reported.survival().forecasts().get(0).stopped().stream().toList(),
-          "it may not run on n2");
+          "the policy bans web from n2");
     }
   }
 }

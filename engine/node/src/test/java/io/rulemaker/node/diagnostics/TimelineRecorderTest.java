@@ -39,12 +39,12 @@ class TimelineRecorderTest {
   private final TimelineRecorder.Listener listener =
       new TimelineRecorder.Listener() {
         @Override
-        public void happened(long epoch, long step, Recording line, List<TimelineEvent> events) {
+        public void onStep(long epoch, long step, Recording line, List<TimelineEvent> events) {
           events.forEach(each -> notifications.add(epoch + "-" + step + " " + each.text()));
         }
 
         @Override
-        public void ended(Incident incident) {
+        public void onIncident(Incident incident) {
           notifications.add(incident.account());
         }
       };
@@ -67,7 +67,7 @@ class TimelineRecorderTest {
 
   @Test
   void persistsIncidentAndCompletesItAfterRestart() throws Exception {
-    lines.add(beginning(BEGIN_MS));
+    lines.add(segmentStart(BEGIN_MS));
     lines.add(
         new Recording.StepTaken(
             BEGIN_MS + 50_000,
@@ -83,22 +83,22 @@ class TimelineRecorderTest {
     assertTrue(
         incidents.get(0).outages().stream().anyMatch(each -> each.service().equals("apache")),
         incidents.toString());
-    TimelineRecorder later = timelineRecorder();
-    assertEquals(incidents, account(later, null).incidents());
-    assertEquals(2, account(later, incidents.get(0).id()).timeline().events().size());
+    TimelineRecorder restarted = timelineRecorder();
+    assertEquals(incidents, incidents(restarted, null).incidents());
+    assertEquals(2, incidents(restarted, incidents.get(0).id()).timeline().events().size());
     assertInstanceOf(
-        Reply.Refused.class, later.answer(new Command.GetIncidents("../incidents/unfinished")));
+        Reply.Refused.class, restarted.query(new Command.GetIncidents("../incidents/unfinished")));
 
     // The service restarts; in the meantime, all resources have recovered.
     assertTrue(incidents.get(0).ongoing(), incidents.toString());
-    lines.add(beginning(BEGIN_MS + 80_000));
-    Incident over = recorded(2).get(0);
-    assertEquals(incidents.get(0).id(), over.id());
-    assertEquals("n1 was lost: 3 services were down for up to 31.0 s", over.account());
-    assertEquals(List.of(over), account(timelineRecorder(), null).incidents());
+    lines.add(segmentStart(BEGIN_MS + 80_000));
+    Incident resolved = recorded(2).get(0);
+    assertEquals(incidents.get(0).id(), resolved.id());
+    assertEquals("n1 was lost: 3 services were down for up to 31.0 s", resolved.account());
+    assertEquals(List.of(resolved), incidents(timelineRecorder(), null).incidents());
   }
 
-  private Recording beginning(long atMs) {
+  private Recording segmentStart(long atMs) {
     return new Recording.SegmentBegun(
         atMs,
         new Controller.Identity("u-u-i-d", "n2", 3),
@@ -120,12 +120,12 @@ class TimelineRecorderTest {
           < reports) {
         Thread.sleep(20);
       }
-      return account(timelineRecorder, null).incidents();
+      return incidents(timelineRecorder, null).incidents();
     }
   }
 
-  private static Reply.Incidents account(TimelineRecorder timelineRecorder, String id) {
+  private static Reply.Incidents incidents(TimelineRecorder timelineRecorder, String id) {
     return assertInstanceOf(
-        Reply.Incidents.class, timelineRecorder.answer(new Command.GetIncidents(id)));
+        Reply.Incidents.class, timelineRecorder.query(new Command.GetIncidents(id)));
   }
 }

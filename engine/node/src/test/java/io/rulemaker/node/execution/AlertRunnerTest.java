@@ -46,7 +46,7 @@ class AlertRunnerTest {
     long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
     while (!condition.getAsBoolean()) {
       if (System.nanoTime() > endNanos) {
-        fail("it did not come about");
+        fail("the condition was not met in time");
       }
       Thread.sleep(10);
     }
@@ -62,7 +62,7 @@ class AlertRunnerTest {
 
   @Test
   void runsDistributionSampleAgent() throws IOException, InterruptedException {
-    assumeTrue(Files.exists(SAMPLE), "[" + SAMPLE + "] is not installed");
+    assumeTrue(Files.exists(SAMPLE), "'" + SAMPLE + "' is not installed");
     Path agent = Files.copy(SAMPLE, directory.resolve("alert_file.sh"));
     Files.setPosixFilePermissions(agent, PosixFilePermissions.fromString("rwx------"));
     Path log = directory.resolve("alerts.log");
@@ -78,7 +78,7 @@ class AlertRunnerTest {
   @Test
   void passesAlertVariablesAndConfiguredAttributes() throws IOException, InterruptedException {
     Path out = directory.resolve("out");
-    Path agent = program("tell", "env | sort > $0.$$ && mv $0.$$ " + out + "\n");
+    Path agent = program("agent", "env | sort > $0.$$ && mv $0.$$ " + out + "\n");
     try (AlertRunner runner =
         new AlertRunner(() -> List.of(alert(agent, "root", Map.of("mail", "x"))), "7")) {
       runner.dispatch(LOST);
@@ -107,7 +107,7 @@ class AlertRunnerTest {
   @Test
   void skipsAgentForUnselectedEventKind() throws IOException, InterruptedException {
     Path out = directory.resolve("out");
-    Path agent = program("tell", "echo $CRM_alert_kind >> " + out + "\n");
+    Path agent = program("agent", "echo $CRM_alert_kind >> " + out + "\n");
     try (AlertRunner runner = new AlertRunner(() -> List.of(alert(agent, null, Map.of())), "1")) {
       runner.dispatch(new AlertEvent(Kind.FENCING, 0, Map.of()));
       runner.dispatch(LOST);
@@ -123,7 +123,7 @@ class AlertRunnerTest {
     Path busy = Files.createDirectory(directory.resolve("busy"));
     Path agent =
         program(
-            "tell",
+            "agent",
             "touch "
                 + busy
                 + "/$$; sleep 0.05; echo $(ls "
@@ -140,13 +140,13 @@ class AlertRunnerTest {
       await(() -> lines(out).size() == count);
     }
     int max = lines(out).stream().mapToInt(line -> Integer.parseInt(line.strip())).max().orElse(0);
-    assertTrue(max <= AlertRunner.MAX_CONCURRENT_AGENTS, "at once: " + max);
+    assertTrue(max <= AlertRunner.MAX_CONCURRENT_AGENTS, "concurrent agents:  " + max);
   }
 
   @Test
   void deliversNextEventAfterAgentFails() throws IOException, InterruptedException {
     Path out = directory.resolve("out");
-    Path agent = program("tell", "echo x >> " + out + "; echo no mail server >&2; exit 3\n");
+    Path agent = program("agent", "echo x >> " + out + "; echo no mail server >&2; exit 3\n");
     Path missing = directory.resolve("missing");
     try (AlertRunner runner =
         new AlertRunner(

@@ -17,12 +17,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests reading certificates, rejecting invalid ones with a reason, and renewing them without a
- * restart.
- */
+/** Tests the generation and validation of certificates, and the login rate limit. */
 class CertificatesTest {
-  @TempDir static Path shop;
+  @TempDir static Path sharedDirectory;
   private static String first;
   private static String second;
 
@@ -30,10 +27,10 @@ class CertificatesTest {
 
   @BeforeAll
   static void make() throws IOException {
-    ServerCertificate.make(shop.resolve("1"), List.of("s1", "10.0.0.1", "::1"));
-    ServerCertificate.make(shop.resolve("2"), List.of("s1"));
-    first = Files.readString(shop.resolve("1"));
-    second = Files.readString(shop.resolve("2"));
+    ServerCertificate.make(sharedDirectory.resolve("1"), List.of("s1", "10.0.0.1", "::1"));
+    ServerCertificate.make(sharedDirectory.resolve("2"), List.of("s1"));
+    first = Files.readString(sharedDirectory.resolve("1"));
+    second = Files.readString(sharedDirectory.resolve("2"));
   }
 
   private Path write(String text) throws IOException {
@@ -42,20 +39,22 @@ class CertificatesTest {
     return file;
   }
 
-  private String refused(String text) throws IOException {
+  private String readError(String text) throws IOException {
     Path file = write(text);
     return assertThrows(IOException.class, () -> ServerCertificate.read(file)).getMessage();
   }
 
   @Test
   void generatedCertificateContainsNamesAndAddresses() throws Exception {
-    ServerCertificate made = ServerCertificate.read(shop.resolve("1"));
+    ServerCertificate made = ServerCertificate.read(sharedDirectory.resolve("1"));
     String names = made.chain().get(0).getSubjectAlternativeNames().toString();
     assertTrue(names.contains("s1") && names.contains("10.0.0.1"), names);
-    assertTrue(!made.certificateChainPem().contains("PRIVATE"), "what clients get");
+    assertTrue(
+        !made.certificateChainPem().contains("PRIVATE"),
+        "the chain for clients must not contain the key");
     assertEquals(
         "rw-------",
-        PosixFilePermissions.toString(Files.getPosixFilePermissions(shop.resolve("1"))));
+        PosixFilePermissions.toString(Files.getPosixFilePermissions(sharedDirectory.resolve("1"))));
   }
 
   private String run(String command) throws Exception {
@@ -106,17 +105,18 @@ class CertificatesTest {
 
   @Test
   void rejectsInvalidCertificateFileWithReason() throws Exception {
-    assertTrue(refused("nothing").contains("no certificate"));
+    assertTrue(readError("nothing").contains("no certificate"));
     String certificate = first.substring(0, first.indexOf("-----BEGIN PRIVATE"));
-    assertTrue(refused(certificate).contains("no private key"));
+    assertTrue(readError(certificate).contains("no private key"));
     String otherKey = second.substring(second.indexOf("-----BEGIN PRIVATE"));
-    assertTrue(refused(certificate + otherKey).contains("does not match"));
+    assertTrue(readError(certificate + otherKey).contains("does not match"));
     String rsa =
         Pem.write(List.of(KeyPairGenerator.getInstance("RSA").generateKeyPair().getPrivate()));
-    assertTrue(refused(certificate + rsa).contains("does not match"));
-    assertTrue(refused(first.replace("KEY-----\n", "KEY-----\n?")).contains("malformed"));
-    String encrypted = run("openssl pkcs8 -topk8 -passout pass:x -in " + shop.resolve("1"));
-    assertTrue(refused(certificate + encrypted).contains("unencrypted"));
+    assertTrue(readError(certificate + rsa).contains("does not match"));
+    assertTrue(readError(first.replace("KEY-----\n", "KEY-----\n?")).contains("malformed"));
+    String encrypted =
+        run("openssl pkcs8 -topk8 -passout pass:x -in " + sharedDirectory.resolve("1"));
+    assertTrue(readError(certificate + encrypted).contains("unencrypted"));
     Path open = write(first);
     Files.setPosixFilePermissions(open, PosixFilePermissions.fromString("rw-r--r--"));
     String text = assertThrows(IOException.class, () -> ServerCertificate.read(open)).getMessage();

@@ -51,9 +51,9 @@ class IntegrationsTest {
   private final BlockingQueue<JsonNode> received = new LinkedBlockingQueue<>();
   private final List<Integrations> members = new ArrayList<>();
   private final Reasons reasons = new Reasons(PolicySet::builtIn);
-  private volatile int answer = 204;
+  private volatile int httpStatus = 204;
   private volatile String leader = "n1";
-  private CountDownLatch hangs = new CountDownLatch(0);
+  private CountDownLatch unblock = new CountDownLatch(0);
   private HttpServer server;
 
   @BeforeEach
@@ -64,14 +64,14 @@ class IntegrationsTest {
         exchange -> {
           JsonNode json = new ObjectMapper().readTree(exchange.getRequestBody());
           try {
-            hangs.await();
+            unblock.await();
           } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
           }
-          if (answer < 300) {
+          if (httpStatus < 300) {
             received.add(json);
           }
-          exchange.sendResponseHeaders(answer, -1);
+          exchange.sendResponseHeaders(httpStatus, -1);
           exchange.close();
         });
     server.start();
@@ -79,7 +79,7 @@ class IntegrationsTest {
 
   @AfterEach
   void end() {
-    hangs.countDown();
+    unblock.countDown();
     members.forEach(Integrations::close);
     server.stop(0);
   }
@@ -97,26 +97,26 @@ class IntegrationsTest {
             reasons,
             () -> {});
     members.add(member);
-    member.look();
+    member.reconcile();
     return member;
   }
 
   /** Handles a member's commands; integration state is replicated like any other attribute. */
-  private synchronized void ask(Command command, Consumer<Reply> answers) {
-    if (command instanceof Command.Happen injectEvent
-        && injectEvent.event() instanceof AttributeChanged change) {
-      assertTrue(change.forAgents(), "no rule may read it");
+  private synchronized void ask(Command command, Consumer<Reply> callback) {
+    if (command instanceof Command.Happen happen
+        && happen.event() instanceof AttributeChanged change) {
+      assertTrue(change.forAgents(), "the progress attribute must be private");
       Element state = cluster.cib.getOrCreateChild("status").child("node_state");
       String block = StatusDocument.attributeBlockName(true);
       StatusDocument.setTransientAttribute(state, block, change.name(), change.value());
-      answers.accept(new Reply.Done(""));
+      callback.accept(new Reply.Done(""));
     } else {
-      answers.accept(cluster.ask(command));
+      callback.accept(cluster.ask(command));
     }
   }
 
-  private static void happens(Integrations member, int step, String text) {
-    member.happened(
+  private static void recordFailure(Integrations member, int step, String text) {
+    member.onStep(
         3,
         step,
         new Recording.StepTaken(AT_MS, List.of(), List.of()),
@@ -125,27 +125,27 @@ class IntegrationsTest {
 
   private String next() throws InterruptedException {
     JsonNode json = received.poll(20, TimeUnit.SECONDS);
-    assertNotNull(json, "nothing was reported");
+    assertNotNull(json, "the webhook received no event");
     return json.path("id").asText() + " " + json.path("text").asText();
   }
 
   @Test
-  void newLeaderResumesDeliveryWherePreviousStopped() throws Exception {
+  void newLeaderResumesDeliveryWhereThePreviousOneStopped() throws Exception {
     Integrations first = member("n1");
     Integrations second = member("n2");
     for (Integrations each : members) {
-      happens(each, 7, "n3 was lost");
-      happens(each, 8, "web failed");
+      recordFailure(each, 7, "n3 was lost");
+      recordFailure(each, 8, "web failed");
     }
     assertEquals("demo/3-7-0 n3 was lost", next());
     assertEquals("demo/3-8-0 web failed", next());
     while (!CibWriter.write(cluster.cib).contains("3-8-0")) {
-      first.look(); // in production, this is called every second
+      first.reconcile(); // in production, this is called every second
     }
     leader = "n2";
-    first.look();
-    second.look();
-    happens(second, 9, "db failed");
+    first.reconcile();
+    second.reconcile();
+    recordFailure(second, 9, "db failed");
     assertEquals("demo/3-9-0 db failed", next());
     assertNull(received.poll());
   }
@@ -153,39 +153,39 @@ class IntegrationsTest {
   @Test
   void reportsLeaderOncePerTerm() throws Exception {
     Integrations member = member("n1");
-    happens(member, 1, "n1" + TimelineBuilder.BECAME_LEADER);
-    happens(member, 2, "n1" + TimelineBuilder.BECAME_LEADER);
-    happens(member, 3, "web failed");
+    recordFailure(member, 1, "n1" + TimelineBuilder.BECAME_LEADER);
+    recordFailure(member, 2, "n1" + TimelineBuilder.BECAME_LEADER);
+    recordFailure(member, 3, "web failed");
     assertEquals("demo/3-1-0 n1 became the leader", next());
     assertEquals("demo/3-3-0 web failed", next());
   }
 
   @Test
   void retriesRejectedEventAndReportsProblem() throws Exception {
-    answer = 503;
+    httpStatus = 503;
     Integrations member = member("n1");
-    happens(member, 7, "n3 was lost");
+    recordFailure(member, 7, "n3 was lost");
     while (IntegrationStates.problems(cluster.cib).isEmpty()) {
-      member.look();
+      member.reconcile();
     }
     String problem = IntegrationStates.problems(cluster.cib).get("hook");
     assertTrue(problem.contains("503") && problem.contains("1 events queued"), problem);
-    answer = 204;
+    httpStatus = 204;
     assertEquals("demo/3-7-0 n3 was lost", next());
     while (!IntegrationStates.problems(cluster.cib).isEmpty()) {
-      member.look();
+      member.reconcile();
     }
   }
 
   @Test
   void hungReceiverDoesNotBlockMember() throws Exception {
-    hangs = new CountDownLatch(1);
+    unblock = new CountDownLatch(1);
     Integrations member = member("n1");
     long begin = System.nanoTime();
     for (int step = 0; step < 2 * EventDeliveryWorker.MAX_QUEUE_SIZE; step++) {
-      happens(member, step, "failure " + step);
+      recordFailure(member, step, "failure " + step);
     }
-    member.look();
+    member.reconcile();
     long tookMs = (System.nanoTime() - begin) / 1_000_000;
     assertTrue(tookMs < 5_000, tookMs + " ms");
     String state = CibWriter.write(cluster.cib);
@@ -196,7 +196,7 @@ class IntegrationsTest {
   void sendsIncidentWithSummary() throws Exception {
     Integrations member = member("n1");
     List<Incident.Outage> outages = List.of(new Incident.Outage("web", "n1", "n2", 2_300));
-    member.ended(
+    member.onIncident(
         new Incident(
             "2026-12-24T02:15:07Z",
             AT_MS,
@@ -224,16 +224,16 @@ class IntegrationsTest {
         .get(0)
         .set("crmd", "offline")
         .set("in_ccm", "false");
-    reasons.keep(12, before);
-    List<String> does =
+    reasons.addInput(12, before);
+    List<String> actions =
         ExplainedDecision.of(before.copy(), PolicySet.builtIn(), AT_MS / 1000)
             .decision()
             .summary()
             .lines();
     Element graph = new Element("transition_graph");
-    Recording.Decided decided = new Recording.Decided(12, List.of("n1 was lost"), does, graph);
+    Recording.Decided decided = new Recording.Decided(12, List.of("n1 was lost"), actions, graph);
     Recording line = new Recording.StepTaken(AT_MS, List.of(), List.of(decided));
-    member.happened(3, 7, line, new TimelineBuilder(1_000).take(line));
+    member.onStep(3, 7, line, new TimelineBuilder(1_000).take(line));
     JsonNode json = received.poll(20, TimeUnit.SECONDS);
     assertEquals("n1 was lost", json.path("text").asText());
     assertEquals("vip: chose n2: n1 is offline", json.at("/reasons/0").asText());
@@ -241,7 +241,7 @@ class IntegrationsTest {
     // The previous leader made a different decision with this number.
     decided = new Recording.Decided(12, List.of("n2 was lost"), List.of("Stop x"), graph);
     line = new Recording.StepTaken(AT_MS, List.of(), List.of(decided));
-    member.happened(3, 8, line, new TimelineBuilder(1_000).take(line));
+    member.onStep(3, 8, line, new TimelineBuilder(1_000).take(line));
     json = received.poll(20, TimeUnit.SECONDS);
     assertEquals("n2 was lost", json.path("text").asText());
     assertFalse(json.has("reasons"), json.toString());

@@ -50,12 +50,12 @@ class AccessGateTest {
   private static final Reply.Fencing FENCING =
       new Reply.Fencing("n2", "off", "n1", 0, "failed", "login failed for x/sesame", 0);
 
-  private final List<Command> done = new ArrayList<>();
+  private final List<Command> forwarded = new ArrayList<>();
   private Element cib = read(CIB);
 
   private final AccessGate gate =
       new AccessGate(
-          this::member, () -> 0, user -> user.equals("zoe") ? List.of("ops") : List.of());
+          user -> this::member, () -> 0, user -> user.equals("zoe") ? List.of("ops") : List.of());
 
   private static Element read(String text) {
     try {
@@ -65,20 +65,20 @@ class AccessGateTest {
     }
   }
 
-  private void member(String who, Command command, Consumer<Reply> answer) {
+  private void member(Command command, Consumer<Reply> answer) {
     if (command instanceof Command.Query) {
       answer.accept(
           new Reply.State(
               "n1", "n1", 64, true, List.of("n1"), true, cib, List.of("a note"), List.of(FENCING)));
     } else {
-      done.add(command);
+      forwarded.add(command);
       answer.accept(new Reply.Done("done"));
     }
   }
 
   private Reply ask(String user, Command command) throws Exception {
     CompletableFuture<Reply> answer = new CompletableFuture<>();
-    gate.of(user, null).ask(command, answer::complete);
+    gate.local(user).ask(command, answer::complete);
     return answer.get(60, TimeUnit.SECONDS);
   }
 
@@ -109,9 +109,9 @@ class AccessGateTest {
     }
     assertEquals(
         List.of("bob (crm by root)", "crm by bob"),
-        done.stream()
+        forwarded.stream()
             .map(command -> (Command.OnBehalfOf) command)
-            .map(asked -> ((Command.ChangeConfiguration) asked.command()).origin())
+            .map(delegated -> ((Command.ChangeConfiguration) delegated.command()).origin())
             .toList());
   }
 
@@ -119,7 +119,7 @@ class AccessGateTest {
     Reply.Refused refused = assertInstanceOf(Reply.Refused.class, reply);
     assertEquals(Reply.Kind.DENIED, refused.kind());
     assertTrue(refused.text().contains(text), refused.text());
-    assertTrue(done.isEmpty(), done.toString());
+    assertTrue(forwarded.isEmpty(), forwarded.toString());
   }
 
   @Test
@@ -141,9 +141,11 @@ class AccessGateTest {
     assertTrue(text.contains("id=\"web\""), text);
     assertFalse(text.contains("id=\"db\""), text);
     assertEquals(List.of(), state.notes());
-    assertDenied("user [joe] has no read permissions", ask("joe", new Command.Query()));
+    assertDenied("user 'joe' has no read permissions", ask("joe", new Command.Query()));
     assertEquals(
-        List.of("a note"), ((Reply.State) ask("zoe", new Command.Query())).notes(), "a group");
+        List.of("a note"),
+        ((Reply.State) ask("zoe", new Command.Query())).notes(),
+        "the group grants full access");
   }
 
   /** The leader authorizes the command, because only it is certain to have the current ACLs. */
@@ -158,7 +160,7 @@ class AccessGateTest {
             new Command.OnBehalfOf("bob", List.of(), request),
             new Command.OnBehalfOf("zoe", List.of("ops"), request),
             request),
-        done);
+        forwarded);
   }
 
   @Test
@@ -171,7 +173,7 @@ class AccessGateTest {
 
   @Test
   void looksUpSystemGroupsAndReturnsNoneForUnknownUser() {
-    assertTrue(UserGroups.of("root").contains("root"));
-    assertEquals(List.of(), UserGroups.of("nobody-of-that-name"));
+    assertTrue(AccessGate.systemGroups("root").contains("root"));
+    assertEquals(List.of(), AccessGate.systemGroups("nobody-of-that-name"));
   }
 }

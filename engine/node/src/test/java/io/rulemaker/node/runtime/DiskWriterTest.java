@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 class DiskWriterTest {
   private final List<Long> written = new CopyOnWriteArrayList<>();
   private final BlockingQueue<MemberInput> reports = new LinkedBlockingQueue<>();
-  private final CountDownLatch diskTurns = new CountDownLatch(1);
+  private final CountDownLatch diskReady = new CountDownLatch(1);
   private volatile boolean full;
 
   private final ConfigurationStore store =
@@ -38,7 +38,7 @@ class DiskWriterTest {
         @Override
         public void store(MemberDocument document) throws StoreException {
           try {
-            diskTurns.await();
+            diskReady.await();
           } catch (InterruptedException e) {
             throw new StoreException("interrupted", e);
           }
@@ -51,20 +51,20 @@ class DiskWriterTest {
 
   private MemberInput next() throws InterruptedException {
     MemberInput report = reports.poll(30, TimeUnit.SECONDS);
-    assertTrue(report != null, "nothing was reported");
+    assertTrue(report != null, "the writer reported no result");
     return report;
   }
 
   @Test
   void writesNewestQueuedDocumentAndAcknowledgesAll() throws Exception {
     try (DiskWriter writer = new DiskWriter(store, reports::add)) {
-      for (long ticket = 1; ticket <= 5; ticket++) {
-        writer.store(new MemberOutput.Store(ticket, new MemberDocument(ticket, 0, null)));
+      for (long writeId = 1; writeId <= 5; writeId++) {
+        writer.store(new MemberOutput.Store(writeId, new MemberDocument(writeId, 0, null)));
       }
       writer.start();
-      diskTurns.countDown();
-      for (long ticket = 1; ticket <= 5; ticket++) {
-        assertEquals(new MemberInput.Stored(ticket), next());
+      diskReady.countDown();
+      for (long writeId = 1; writeId <= 5; writeId++) {
+        assertEquals(new MemberInput.Stored(writeId), next());
       }
       assertEquals(List.of(5L), written);
     }
@@ -73,7 +73,7 @@ class DiskWriterTest {
   @Test
   void reportsWriteFailureAndRecovers() throws Exception {
     full = true;
-    diskTurns.countDown();
+    diskReady.countDown();
     try (DiskWriter writer = new DiskWriter(store, reports::add)) {
       writer.start();
       writer.store(new MemberOutput.Store(7, new MemberDocument(1, 0, null)));

@@ -31,7 +31,7 @@ class MemberLoopTest {
   private static final MemberInput INPUT =
       new MemberInput.ViewChanged(new ClusterView(1, List.of("a")));
 
-  private static Heartbeat beat(String... followers) {
+  private static Heartbeat heartbeatTo(String... followers) {
     return new Heartbeat(
         64,
         0,
@@ -47,9 +47,9 @@ class MemberLoopTest {
 
   @Test
   void doesNotSendStaleHeartbeatAfterResponseToNewFollower() throws Exception {
-    CountDownLatch thinks = new CountDownLatch(1);
-    CountDownLatch keepaliveListener = new CountDownLatch(1);
-    CountDownLatch notified = new CountDownLatch(1);
+    CountDownLatch stepStarted = new CountDownLatch(1);
+    CountDownLatch heartbeatStarted = new CountDownLatch(1);
+    CountDownLatch responseSent = new CountDownLatch(1);
     CountDownLatch ended = new CountDownLatch(1);
     Participant leader =
         new Participant() {
@@ -59,11 +59,11 @@ class MemberLoopTest {
           public List<MemberOutput> step(MemberInput input, long nowMs) {
             if (!started) {
               started = true;
-              return List.of(new MemberOutput.Broadcast(beat("a")));
+              return List.of(new MemberOutput.Broadcast(heartbeatTo("a")));
             }
-            thinks.countDown();
-            await(keepaliveListener);
-            return List.of(new MemberOutput.Send("b", beat("a", "b")));
+            stepStarted.countDown();
+            await(heartbeatStarted);
+            return List.of(new MemberOutput.Send("b", heartbeatTo("a", "b")));
           }
 
           @Override
@@ -76,19 +76,19 @@ class MemberLoopTest {
         output -> {
           if (output instanceof MemberOutput.Send send) {
             sent.add(((Heartbeat) send.message()).followers());
-            notified.countDown();
-          } else if (thinks.getCount() > 0) {
+            responseSent.countDown();
+          } else if (stepStarted.getCount() > 0) {
             return; // the first heartbeat
           } else {
-            keepaliveListener.countDown();
+            heartbeatStarted.countDown();
             // Gives the other thread time to overtake, if it can.
             try {
-              notified.await(500, TimeUnit.MILLISECONDS);
+              responseSent.await(500, TimeUnit.MILLISECONDS);
             } catch (InterruptedException e) {
               Thread.currentThread().interrupt();
             }
-            Heartbeat sign = (Heartbeat) ((MemberOutput.Broadcast) output).message();
-            sent.add(sign.followers());
+            Heartbeat heartbeat = (Heartbeat) ((MemberOutput.Broadcast) output).message();
+            sent.add(heartbeat.followers());
           }
         };
     try (MemberLoop loop =
@@ -102,9 +102,9 @@ class MemberLoopTest {
       loop.start();
       loop.offer(INPUT);
       loop.offer(INPUT);
-      await(thinks);
+      await(stepStarted);
       loop.heartbeatDuringStep();
-      await(notified);
+      await(responseSent);
     }
     assertEquals(List.of(List.of("a"), List.of("a", "b")), sent);
     assertEquals(1, ended.getCount());
@@ -118,9 +118,9 @@ class MemberLoopTest {
     OperationRequest start =
         new OperationRequest("web", agent, "start", 0, "a", Map.of(), Map.of(), 1, 0);
     FencingRequest off = new FencingRequest("b", "off", 1, 0, 0);
-    List<MemberOutput> pendingRequests =
+    List<MemberOutput> failingOutputs =
         List.of(
-            new MemberOutput.Broadcast(beat("a")),
+            new MemberOutput.Broadcast(heartbeatTo("a")),
             new MemberOutput.Store(7, null),
             new MemberOutput.Decide(8, null, null),
             new MemberOutput.Perform(new Effect.PerformOperation(key, 1, "a", start)),
@@ -128,15 +128,15 @@ class MemberLoopTest {
             new MemberOutput.AdvanceTerm(1));
     List<String> received = Collections.synchronizedList(new ArrayList<>());
     CountDownLatch all = new CountDownLatch(4);
-    List<Throwable> ends = new ArrayList<>();
+    List<Throwable> fatalErrors = new ArrayList<>();
     Participant member =
         new Participant() {
           @Override
           public List<MemberOutput> step(MemberInput input, long nowMs) {
             if (input == INPUT) {
-              return pendingRequests;
+              return failingOutputs;
             }
-            received.add(input.toString().replaceAll("(?s)internal error \\[(.*?)\\].*", "$1"));
+            received.add(input.toString().replaceAll("(?s)internal error '(.*?)'.*", "$1"));
             all.countDown();
             return List.of();
           }
@@ -155,12 +155,12 @@ class MemberLoopTest {
               throw new IllegalStateException("fails");
             },
             leads -> {},
-            ends::add)) {
+            fatalErrors::add)) {
       loop.start();
       loop.offer(INPUT);
       await(all);
     }
-    assertEquals(List.of(), ends);
+    assertEquals(List.of(), fatalErrors);
     assertEquals("StoreFailed[writeId=7, reason=service-2", received.get(0));
     assertEquals("DecisionFailed[requestId=8, reason=service-3", received.get(1));
     assertTrue(

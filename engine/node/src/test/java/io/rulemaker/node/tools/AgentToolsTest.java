@@ -3,6 +3,7 @@ package io.rulemaker.node.tools;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.rulemaker.admin.Admin;
 import io.rulemaker.admin.change.Caller;
 import io.rulemaker.cib.CibReader;
 import io.rulemaker.cib.CibWriter;
@@ -10,13 +11,14 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Event;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
-import io.rulemaker.node.runtime.NodeTimers;
+import io.rulemaker.node.channel.MemberClient;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -57,30 +59,29 @@ class AgentToolsTest {
 
   @TempDir Path directory;
   private final List<Command> commands = new CopyOnWriteArrayList<>();
-  private final NodeTimers timers = new NodeTimers(1);
-  private volatile int refusals;
+  private volatile Executor background = Runnable::run;
+  private volatile int rejections;
   private Element cib;
   private AgentTools tools;
 
-  private record Ran(int exitCode, String output) {}
+  private record ToolOutput(int exitCode, String output) {}
 
   @BeforeEach
   void open() throws Exception {
     cib = CibReader.parse(CIB, "test");
-    AttributeChanges changes =
-        new AttributeChanges(this::ask, timers, Runnable::run, Caller.local());
+    MemberClient member = this::ask;
+    Admin admin = new Admin(member.connection(), Caller.local());
     tools =
         new AgentTools(
             directory.resolve("tools"),
             directory.resolve("pipes"),
-            new ToolCommands("n1", changes, this::ask, Runnable::run)::perform);
+            new ToolCommands("n1", admin, task -> background.execute(task))::run);
     tools.start();
   }
 
   @AfterEach
   void close() throws IOException {
     tools.close();
-    timers.close();
   }
 
   private void ask(Command command, Consumer<Reply> answer) {
@@ -88,8 +89,8 @@ class AgentToolsTest {
       answer.accept(
           new Reply.State(
               "n1", "n2", 65, true, List.of("n2", "n1"), true, cib, List.of(), List.of()));
-    } else if (refusals > 0) {
-      refusals--;
+    } else if (rejections > 0) {
+      rejections--;
       answer.accept(new Reply.Refused(Reply.Kind.NO_LEADER, "no leader"));
     } else {
       commands.add(command);
@@ -98,26 +99,27 @@ class AgentToolsTest {
   }
 
   /** Runs a tool with the agent environment, merging standard output and standard error. */
-  private Ran run(String... words) throws Exception {
+  private ToolOutput run(String... words) throws Exception {
     List<String> command = new ArrayList<>(List.of(words));
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-    builder.environment().putAll(tools.environment());
+    builder.environment().putAll(AgentTools.environment(directory.resolve("tools")));
     builder.environment().put("OCF_RESOURCE_INSTANCE", "db");
     command.set(0, directory.resolve("tools").resolve(words[0]).toString());
     Process process = builder.start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertTrue(process.waitFor(60, TimeUnit.SECONDS));
-    return new Ran(process.exitValue(), output);
+    return new ToolOutput(process.exitValue(), output);
   }
 
   @Test
-  void reportsOnlyConnectedNodesAsOk() throws Exception {
-    assertEquals(new Ran(0, "Controller on n2 in state S_IDLE: ok\n"), run("crmadmin", "-S", "n2"));
-    assertEquals(new Ran(102, "Node n3 is not connected.\n"), run("crmadmin", "-S", "n3"));
+  void reportsControllerStatusOnlyForConnectedNodes() throws Exception {
+    assertEquals(
+        new ToolOutput(0, "Controller on n2 in state S_IDLE: ok\n"), run("crmadmin", "-S", "n2"));
+    assertEquals(new ToolOutput(102, "Node n3 is not connected.\n"), run("crmadmin", "-S", "n3"));
   }
 
   @Test
-  void printsMembershipTimesAsWords() throws Exception {
+  void printsMembershipTimestampsAsBooleanWords() throws Exception {
     cib.child("status").child("node_state").set("in_ccm", "1700000000").set("crmd", "0");
 
     String output = run("cibadmin", "-Q").output();
@@ -126,7 +128,7 @@ class AgentToolsTest {
   }
 
   @Test
-  void doesNotSendCibFileChangeToCluster() throws Exception {
+  void doesNotContactClusterWhenCibFileIsSet() throws Exception {
     ProcessBuilder builder =
         new ProcessBuilder(
             directory.resolve("tools/cibadmin").toString(),
@@ -152,7 +154,7 @@ class AgentToolsTest {
           {"crm_attribute", "-l", "reboot", "--name=master-db", "--update", "10", "-N", "n1"}
         }) {
       commands.clear();
-      assertEquals(new Ran(0, ""), run(call));
+      assertEquals(new ToolOutput(0, ""), run(call));
       assertEquals(
           List.of(new Command.Happen(new Event.AttributeChanged("n1", "master-db", "10"))),
           commands);
@@ -161,22 +163,23 @@ class AgentToolsTest {
 
   @Test
   void skipsUpdateThatChangesNothing() throws Exception {
-    assertEquals(new Ran(0, ""), run("crm_master", "-l", "reboot", "-v", "5"));
-    assertEquals(new Ran(0, ""), run("attrd_updater", "-n", "pingd", "-D"));
+    assertEquals(new ToolOutput(0, ""), run("crm_master", "-l", "reboot", "-v", "5"));
+    assertEquals(new ToolOutput(0, ""), run("attrd_updater", "-n", "pingd", "-D"));
     assertEquals(List.of(), commands);
   }
 
   @Test
   void removesPromotionScore() throws Exception {
-    assertEquals(new Ran(0, ""), run("crm_attribute", "--promotion", "-D"));
+    assertEquals(new ToolOutput(0, ""), run("crm_attribute", "--promotion", "-D"));
     assertEquals(
         List.of(new Command.Happen(new Event.AttributeChanged("n1", "master-db", null))), commands);
   }
 
   @Test
   void incrementsScore() throws Exception {
-    assertEquals(new Ran(0, ""), run("attrd_updater", "-n", "master-db", "-U", "value++"));
-    assertEquals(new Ran(0, ""), run("attrd_updater", "-n", "master-db", "-U", "value+=INFINITY"));
+    assertEquals(new ToolOutput(0, ""), run("attrd_updater", "-n", "master-db", "-U", "value++"));
+    assertEquals(
+        new ToolOutput(0, ""), run("attrd_updater", "-n", "master-db", "-U", "value+=INFINITY"));
     assertEquals(
         List.of(
             new Command.Happen(new Event.AttributeChanged("n1", "master-db", "6")),
@@ -186,23 +189,38 @@ class AgentToolsTest {
 
   @Test
   void retriesWhileThereIsNoLeader() throws Exception {
-    refusals = 2;
-    assertEquals(new Ran(0, ""), run("attrd_updater", "-n", "pingd", "-U", "1000"));
+    rejections = 2;
+    assertEquals(new ToolOutput(0, ""), run("attrd_updater", "-n", "pingd", "-U", "1000"));
     assertEquals(1, commands.size());
   }
 
   @Test
   void sendsDelayedUpdateAsDampenCommand() throws Exception {
-    assertEquals(new Ran(0, ""), run("attrd_updater", "-n", "pingd", "-U", "0", "-d", "2s"));
+    assertEquals(new ToolOutput(0, ""), run("attrd_updater", "-n", "pingd", "-U", "0", "-d", "2s"));
     assertEquals(
         List.of(new Command.Dampen(new Event.AttributeChanged("n1", "pingd", "0"), 2000)),
         commands);
   }
 
   @Test
+  void returnsBeforeSendingDampenedUpdateAndSkipsSupersededOne() throws Exception {
+    List<Runnable> queued = new CopyOnWriteArrayList<>();
+    background = queued::add;
+    assertEquals(new ToolOutput(0, ""), run("attrd_updater", "-n", "pingd", "-U", "0", "-d", "2s"));
+    assertEquals(new ToolOutput(0, ""), run("attrd_updater", "-n", "pingd", "-U", "9", "-d", "2s"));
+    assertEquals(List.of(), commands);
+
+    queued.forEach(Runnable::run);
+
+    assertEquals(
+        List.of(new Command.Dampen(new Event.AttributeChanged("n1", "pingd", "9"), 2000)),
+        commands);
+  }
+
+  @Test
   void storesPermanentAttributeInConfiguration() throws Exception {
     assertEquals(
-        new Ran(0, ""), run("crm_attribute", "-l", "forever", "-n", "rack", "-v", "a b\nc"));
+        new ToolOutput(0, ""), run("crm_attribute", "-l", "forever", "-n", "rack", "-v", "a b\nc"));
     Command.ChangeConfiguration change = (Command.ChangeConfiguration) commands.get(0);
     assertEquals("0.7", change.expected());
     assertEquals("configuration", change.configuration().name());
@@ -211,38 +229,38 @@ class AgentToolsTest {
 
   @Test
   void readsAttributes() throws Exception {
-    assertEquals(new Ran(0, "5\n"), run("crm_master", "-G", "-q"));
+    assertEquals(new ToolOutput(0, "5\n"), run("crm_master", "-G", "-q"));
     assertEquals(
-        new Ran(0, "scope=nodes  name=rack value=r 1\n"),
+        new ToolOutput(0, "scope=nodes  name=rack value=r 1\n"),
         run("crm_attribute", "-l", "forever", "-n", "rack", "-G"));
     assertEquals(
-        new Ran(0, "name=\"master-db\" host=\"n1\" value=\"5\"\n"),
+        new ToolOutput(0, "name=\"master-db\" host=\"n1\" value=\"5\"\n"),
         run("attrd_updater", "-Q", "-n", "master-db"));
     assertEquals(105, run("attrd_updater", "-Q", "-n", "nothing").exitCode());
-    assertEquals(new Ran(0, "9\n"), run("crm_attribute", "-n", "x", "-G", "-q", "-d", "9"));
+    assertEquals(new ToolOutput(0, "9\n"), run("crm_attribute", "-n", "x", "-G", "-q", "-d", "9"));
     assertEquals(
-        new Ran(0, "true\n"),
+        new ToolOutput(0, "true\n"),
         run("crm_attribute", "--type=crm_config", "--name=stonith-enabled", "--query", "--quiet"));
-    assertEquals(new Ran(0, "INFINITY\n"), run("crm_failcount", "-r", "db", "-G", "-q"));
+    assertEquals(new ToolOutput(0, "INFINITY\n"), run("crm_failcount", "-r", "db", "-G", "-q"));
   }
 
   @Test
   void reportsMembershipAndQuorum() throws Exception {
-    assertEquals(new Ran(0, "n1\n"), run("crm_node", "-n"));
-    assertEquals(new Ran(0, "1\n"), run("crm_node", "-q"));
-    assertEquals(new Ran(0, "n2 n1\n"), run("crm_node", "-p"));
-    assertEquals(new Ran(0, "1 n1 member\n2 n2 member"), run("crm_node", "-l"));
+    assertEquals(new ToolOutput(0, "n1\n"), run("crm_node", "-n"));
+    assertEquals(new ToolOutput(0, "1\n"), run("crm_node", "-q"));
+    assertEquals(new ToolOutput(0, "n2 n1\n"), run("crm_node", "-p"));
+    assertEquals(new ToolOutput(0, "1 n1 member\n2 n2 member"), run("crm_node", "-l"));
     assertTrue(run("cibadmin", "-Q").output().contains("<nodes>"));
   }
 
   /** Agents of replicated databases parse these attributes from the status. */
   @Test
-  void printsStatusXmlInFormatAgentsParse() throws Exception {
+  void printsStatusXmlInTheFormatThatAgentsParse() throws Exception {
     for (String[] call :
         new String[][] {
           {"crm_mon", "-1", "--output-as=xml"}, {"crm_mon", "-1X"}, {"crm_mon", "-r", "--as-xml"}
         }) {
-      Ran status = run(call);
+      ToolOutput status = run(call);
       assertEquals(0, status.exitCode(), status.output());
       assertTrue(
           status
@@ -266,28 +284,28 @@ class AgentToolsTest {
   @Test
   void queriesAndUpdatesResources() throws Exception {
     assertEquals(
-        new Ran(0, "true\n"),
+        new ToolOutput(0, "true\n"),
         run("crm_resource", "--resource", "db:0", "--meta", "--get-parameter", "notify"));
     assertEquals(
-        new Ran(0, "resource db is running on: n1 Master\n"),
+        new ToolOutput(0, "resource db is running on: n1 Master\n"),
         run("crm_resource", "-r", "db", "-W"));
     assertTrue(run("crm_resource", "-O", "-N", "n1").output().endsWith("rc=0): complete\n"));
     assertEquals(105, run("crm_resource", "-Q", "-r", "db", "-z", "-g", "cpu").exitCode());
     assertEquals(0, run("crm_resource", "-r", "db", "-z", "-p", "cpu", "-v", "4").exitCode());
-    assertTrue(changed().contains("name=\"cpu\" value=\"4\""));
+    assertTrue(lastConfiguration().contains("name=\"cpu\" value=\"4\""));
   }
 
   @Test
-  void changesOptionsAndUtilization() throws Exception {
+  void changesClusterPropertiesAndUtilization() throws Exception {
     String[] option = {"crm_attribute", "-t", "crm_config", "-n", "db_REPL", "-s", "repl"};
     assertEquals(
-        new Ran(0, ""),
+        new ToolOutput(0, ""),
         run(Stream.concat(Stream.of(option), Stream.of("-v", "n1")).toArray(String[]::new)));
-    assertTrue(changed().contains("<cluster_property_set id=\"repl\">"));
+    assertTrue(lastConfiguration().contains("<cluster_property_set id=\"repl\">"));
     assertEquals(
         0,
         run("crm_attribute", "-t", "nodes", "-N", "n1", "-z", "-n", "cpu", "-v", "8").exitCode());
-    assertTrue(changed().contains("<utilization id=\"nodes-1-utilization\">"));
+    assertTrue(lastConfiguration().contains("<utilization id=\"nodes-1-utilization\">"));
   }
 
   @Test
@@ -295,14 +313,14 @@ class AgentToolsTest {
     String[] set = {
       "attrd_updater", "--private", "--lifetime", "reboot", "--name", "lsn", "--update", "7"
     };
-    assertEquals(new Ran(0, ""), run(set));
+    assertEquals(new ToolOutput(0, ""), run(set));
     assertEquals(
         List.of(new Command.Happen(new Event.AttributeChanged("n1", "lsn", "7", true))), commands);
   }
 
   @Test
   void queriesCibByXpathAndScope() throws Exception {
-    Ran found = run("cibadmin", "-Q", "--xpath", "//node_state//nvpair[@name='master-db']");
+    ToolOutput found = run("cibadmin", "-Q", "--xpath", "//node_state//nvpair[@name='master-db']");
     assertEquals("<nvpair id=\"s1\" name=\"master-db\" value=\"5\"/>", found.output().strip());
     assertEquals(
         2,
@@ -322,11 +340,11 @@ class AgentToolsTest {
         "<rsc_location rsc=\"dbs\" id=\"drbd-fence\"><rule role=\"Master\" score=\"-INFINITY\""
             + " id=\"r\"><expression attribute=\"#uname\" operation=\"ne\" value=\"n1\""
             + " id=\"e\"/></rule></rsc_location>";
-    assertEquals(new Ran(0, ""), run("cibadmin", "-C", "-o", "constraints", "-X", ban));
-    assertTrue(changed().contains("drbd-fence"));
+    assertEquals(new ToolOutput(0, ""), run("cibadmin", "-C", "-o", "constraints", "-X", ban));
+    assertTrue(lastConfiguration().contains("drbd-fence"));
     commands.clear();
     assertEquals(
-        new Ran(0, ""),
+        new ToolOutput(0, ""),
         run("cibadmin", "-D", "-X", ban)); // deleting a constraint that does not exist is a no-op
     assertEquals(List.of(), commands);
     assertEquals(64, run("cibadmin", "-C", "-X", "<primitive id=\"x\"/>").exitCode());
@@ -337,7 +355,7 @@ class AgentToolsTest {
     assertTrue(run("crm_simulate", "-Ls").output().startsWith("Transition Summary:\n"));
   }
 
-  private String changed() {
+  private String lastConfiguration() {
     Command.ChangeConfiguration last =
         (Command.ChangeConfiguration) commands.get(commands.size() - 1);
     return CibWriter.write(last.configuration());
@@ -345,7 +363,7 @@ class AgentToolsTest {
 
   @Test
   void rejectsUnknownOption() throws Exception {
-    Ran refused = run("crm_attribute", "--frobnicate");
+    ToolOutput refused = run("crm_attribute", "--frobnicate");
     assertEquals(64, refused.exitCode());
     assertEquals(1, refused.output().lines().count());
   }
@@ -354,6 +372,6 @@ class AgentToolsTest {
   void exitsWithNotConnectedWhenServiceIsDown() throws Exception {
     tools.close();
     assertEquals(102, run("crm_node", "-n").exitCode());
-    open(); // so that there is something to close after the test
+    open(); // the teardown closes the tools again
   }
 }

@@ -16,7 +16,7 @@ const state = {
   connected: false,
   error: '', // why the status is unavailable
   filter: '',
-  route: [''], // of the page, which may be covered by a dialog
+  route: [''], // the route of the page, which a dialog may cover
   policies: [], // the files for a `policy load` command
   values: [], // recipe arguments, which may be secret and must stay out of the URL
   done: null, // the last change: {text, undo}

@@ -148,7 +148,7 @@ function ticketDialog([id], {status, user}) {
   ];
 }
 
-/** A form for valueForm a value, such as migration-threshold=3. */
+/** A form for setting a value, such as migration-threshold=3. */
 function valueForm(what, id, kinds) {
   return h('form', {
     onSubmit: event => {

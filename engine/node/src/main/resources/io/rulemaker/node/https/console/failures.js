@@ -4,7 +4,7 @@ import {path} from './links.js';
 import {get} from './server.js';
 import {t} from './messages.js';
 
-/** Keeps rendering fast; the search cell finds the other services. */
+/** Keeps rendering fast; the search field finds the other services. */
 const MAX_COLUMNS = 60;
 
 /** The failure report, computed by the cluster after each change. */
@@ -55,7 +55,7 @@ export class Failures extends Component {
   }
 }
 
-/** Summarizes whether the cluster resilienceText every single failure. */
+/** Summarizes whether the cluster survives every single failure. */
 export const resilienceText = ({unsurvivedFailures, simulatedFailures}) =>
   unsurvivedFailures > 0 ? t('unsurvivedFailures', unsurvivedFailures, simulatedFailures) : t('survivesAll');
 

@@ -7,7 +7,7 @@ const CONTEXT_MS = 15000;
 
 /**
  * Renders the `timeline` of /api/v1/timeline.
- * @param timeline.fromMs small for a simulation, whose times are shown relative to its start
+ * @param timeline.fromMs the start time; near 0 for a simulation, whose times are shown as offsets
  */
 export class Timeline extends Component {
   constructor({timeline}) {

@@ -1,0 +1,126 @@
+package io.rulemaker.node;
+
+import io.rulemaker.controller.Members;
+import io.rulemaker.controller.port.ClusterLink;
+import io.rulemaker.controller.port.ClusterView;
+import io.rulemaker.controller.port.Message;
+import io.rulemaker.controller.port.PeerLink;
+import io.rulemaker.controller.port.TaskTimer;
+import io.rulemaker.membership.MemberInput;
+import io.rulemaker.membership.MemberOutput;
+import io.rulemaker.node.config.NodeConfig;
+import io.rulemaker.node.diagnostics.EventLogger;
+import io.rulemaker.node.diagnostics.HostReport;
+import io.rulemaker.node.diagnostics.HostReports;
+import io.rulemaker.node.runtime.CurrentConfiguration;
+import io.rulemaker.node.runtime.MemberLoop;
+import io.rulemaker.scheduler.config.FailureTimeout;
+import io.rulemaker.transport.CamelClusterLink;
+import io.rulemaker.transport.witness.WitnessLink;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Connects the member to the other nodes and to the witness, and tracks the state of the links. */
+final class NodeNetwork implements ClusterLink.Listener {
+  /** The witness connection is reopened after this many failure timeouts without a response. */
+  private static final int WITNESS_RECONNECT_TIMEOUTS = 2;
+
+  final ClusterLink link;
+  final WitnessLink witness;
+  final HostReports reports;
+  private final MemberLoop loop;
+  private final CurrentConfiguration current;
+  private final Consumer<ClusterView> viewListener;
+  private volatile Set<String> members;
+  private volatile List<PeerLink> hostLinks = List.of();
+
+  /** Prepares the connections. The listener receives each view before the member does. */
+  NodeNetwork(
+      NodeConfig config,
+      MemberLoop loop,
+      CurrentConfiguration current,
+      TaskTimer timers,
+      HostReport.Source report,
+      Consumer<ClusterView> viewListener) {
+    this.loop = loop;
+    this.current = current;
+    this.viewListener = viewListener;
+    this.members = config.members().keySet();
+    this.link = new CamelClusterLink(config.node(), config.bus().channel(config));
+    this.witness =
+        new WitnessLink(
+            config.key(),
+            config.node(),
+            WITNESS_RECONNECT_TIMEOUTS * config.lossDetectionMs(),
+            response -> loop.offer(new MemberInput.WitnessResponded(response)));
+    this.reports =
+        new HostReports(config, sender -> members.contains(sender), report, timers, link);
+  }
+
+  /** Executes an output that sends a message; returns false for any other output. */
+  boolean handle(MemberOutput output) {
+    if (output instanceof MemberOutput.Send send) {
+      link.send(send.to(), send.message());
+    } else if (output instanceof MemberOutput.Broadcast broadcast) {
+      link.broadcast(broadcast.message());
+    } else if (output instanceof MemberOutput.SendToWitness send) {
+      witness.ask(send.address(), send.request());
+    } else {
+      return false;
+    }
+    return true;
+  }
+
+  void setMembers(Members updated) {
+    members = updated.names();
+    link.know(updated.addresses());
+  }
+
+  void setFailureTimeout(FailureTimeout timeout) {
+    link.setFailureTimeout((int) timeout.ms());
+    witness.setResponseTimeout(WITNESS_RECONNECT_TIMEOUTS * timeout.ms());
+  }
+
+  /** Keeps the witness connection open, even while its vote is not needed. */
+  void maintainWitnessConnection() {
+    current.witness().ifPresentOrElse(witness::keepAlive, witness::clearState);
+  }
+
+  /** Returns all links. A connected witness that has no vote yet is marked as awaited. */
+  List<PeerLink> links() {
+    List<PeerLink> all = new ArrayList<>(hostLinks);
+    PeerLink toWitness = witness.state();
+    if (toWitness != null && toWitness.up() && !current.hasWitnessVote()) {
+      all.add(toWitness.awaited("no vote yet: all members must be connected first"));
+    } else if (toWitness != null) {
+      all.add(toWitness);
+    }
+    return all;
+  }
+
+  @Override
+  public void viewed(ClusterView view) {
+    viewListener.accept(view);
+    loop.offer(new MemberInput.ViewChanged(view));
+  }
+
+  @Override
+  public void linked(List<PeerLink> links) {
+    EventLogger.linksChanged(hostLinks, links);
+    hostLinks = links;
+  }
+
+  @Override
+  public void outranked(String reason) {
+    loop.offer(new MemberInput.Outranked(reason));
+  }
+
+  @Override
+  public void received(String sender, Message message) {
+    if (!reports.handle(sender, message)) {
+      loop.offer(new MemberInput.MessageReceived(sender, message));
+    }
+  }
+}

@@ -1,0 +1,43 @@
+package io.rulemaker.node.channel;
+
+import static io.rulemaker.admin.common.AdminException.Kind.UNREACHABLE;
+
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.connection.LiveConnection;
+import io.rulemaker.membership.Command;
+import io.rulemaker.membership.Reply;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** Sends commands to the local member, or to a component in front of it. */
+@FunctionalInterface
+public interface MemberClient {
+  /** Sends a command without blocking. The callback is invoked once, on any thread. */
+  void ask(Command command, Consumer<Reply> callback);
+
+  /** Sends a command and waits for the reply. Returns null on timeout or if interrupted. */
+  default Reply await(Command command, long timeoutMs) {
+    BlockingQueue<Reply> reply = new LinkedBlockingQueue<>();
+    ask(command, reply::add);
+    try {
+      return reply.poll(timeoutMs, TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return null;
+    }
+  }
+
+  /** Returns a blocking connection for the admin API, which the member thread must not use. */
+  default LiveConnection connection() {
+    return command -> {
+      Reply reply = await(command, LiveClient.TIMEOUT_MS);
+      if (reply == null) {
+        throw new AdminException(
+            UNREACHABLE, "The member timed out; the request may or may not have succeeded.");
+      }
+      return reply;
+    };
+  }
+}

@@ -1,0 +1,33 @@
+package io.rulemaker.node.runtime;
+
+import java.io.IOException;
+import java.util.concurrent.TimeUnit;
+
+/** Runs the short system commands that replace calls that Java lacks, such as {@code mkfifo}. */
+public final class HostCommand {
+  private static final long TIMEOUT_SECONDS = 10;
+
+  private HostCommand() {}
+
+  /** Runs a command; if it fails, throws an exception whose message is its error output. */
+  public static void run(String... command) throws IOException {
+    Process process = await(command);
+    if (process.exitValue() != 0) {
+      throw new IOException(String.join(" ", process.errorReader().lines().toList()));
+    }
+  }
+
+  /** Runs a command whose output fits into a pipe, and returns the terminated process. */
+  public static Process await(String... command) throws IOException {
+    Process process = new ProcessBuilder(command).start();
+    try {
+      if (process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+        return process;
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    process.destroyForcibly();
+    throw new IOException("'" + command[0] + "' timed out or was interrupted");
+  }
+}
