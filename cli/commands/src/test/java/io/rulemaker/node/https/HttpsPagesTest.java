@@ -225,6 +225,21 @@ class HttpsPagesTest extends HttpsTest {
   }
 
   @Test
+  void rejectsUnknownQueryParameterOnEveryGetRoute() throws Exception {
+    Router router = new Router(null);
+    new HttpsApi("n1", null, null, null).addRoutes(router);
+    for (Router.Route route : router.routes()) {
+      if (route.method().equals("GET")) {
+        String path = route.path().replaceAll("\\{\\w+}", "vip") + "?node=n1";
+        HttpResponse<String> response =
+            send(request(path).header("Authorization", basic("alice", alicesToken)));
+        assertEquals(400, response.statusCode(), path);
+        assertTrue(response.body().contains("Invalid query parameter 'node=n1'"), response.body());
+      }
+    }
+  }
+
+  @Test
   void rejectsUnknownPathsAndMethods() throws Exception {
     assertEquals(404, get("/etc/passwd").statusCode());
     assertEquals(400, get("/..%2f..%2fetc/passwd").statusCode());

@@ -124,9 +124,7 @@ final class Router extends Handler.Abstract {
     Map<String, String> parameters =
         ((UriTemplatePathSpec) match.getPathSpec()).getPathParams(path);
     Exchange exchange = new Exchange(request, response, user, parameters, bodyMemory);
-    if (route.method().equals("POST") || path.endsWith("/status")) {
-      exchange.requireOnlyFlags(route.flags());
-    }
+    exchange.requireOnlyFlags(route.flags());
     if (user == null) {
       route.endpoint().handle(exchange);
     } else {
