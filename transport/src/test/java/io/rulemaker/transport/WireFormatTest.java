@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.AgentId;
 import io.rulemaker.cib.value.ExecutionStatus;
@@ -225,7 +224,6 @@ class WireFormatTest {
     Element cib = cib();
     Element configuration = cib().child("configuration");
     return Stream.of(
-        new Effect.WriteConfiguration(CibVersion.of(cib), cib),
         new Event.ConfigurationChanged(configuration, "test", "root"),
         new Command.ChangeConfiguration("0.4", configuration, "test", "root"),
         new Reply.State(

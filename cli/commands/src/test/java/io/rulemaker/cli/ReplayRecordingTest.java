@@ -67,7 +67,7 @@ class ReplayRecordingTest {
     Recording.SegmentBegun beginning = controller.checkpoint(NOW_MS);
     List<Event> events =
         List.of(new Event.MembershipChanged("n1", List.of("n1", "n2"), List.of(), List.of(), true));
-    Effect.Decided decided = controller.step(events, NOW_MS).decisions().get(0);
+    Effect.Decided decided = controller.step(events, NOW_MS).of(Effect.Decided.class).get(0);
     Recording.Decided decision =
         new Recording.Decided(
             decided.transition(),

@@ -9,7 +9,6 @@ import io.rulemaker.scheduler.transition.GraphAction;
 final class ActionRequestFactory {
   private ActionRequestFactory() {}
 
-  /** Returns the request for a resource operation of a graph. */
   static OperationRequest operation(GraphAction action) {
     GraphAction.Instance primitive = action.primitive();
     return new OperationRequest(
@@ -20,20 +19,11 @@ final class ActionRequestFactory {
         action.node(),
         action.parameters(),
         action.meta(),
-        timeoutMs(action),
+        action.metaNumber("timeout", OperationRequest.DEFAULT_TIMEOUT_MS),
         action.metaNumber("start_delay", 0));
   }
 
-  /** Returns the timeout of an action, in ms. */
-  static long timeoutMs(GraphAction action) {
-    return action.metaNumber("timeout", OperationRequest.DEFAULT_TIMEOUT_MS);
-  }
-
-  /**
-   * Returns the request for a fencing action of a graph (L-18).
-   *
-   * @param fencingTimeoutMs the {@code fencing-timeout} option, in ms
-   */
+  /** Returns the request for a fencing action, given the {@code fencing-timeout} option (L-18). */
   static FencingRequest fencing(GraphAction action, long fencingTimeoutMs, long watchdogMs) {
     long delayMs = 1000 * action.metaNumber("priority_fencing_delay", 0);
     return new FencingRequest(

@@ -18,9 +18,13 @@ import java.util.Objects;
  */
 final class ActionStarter {
   private final Controller controller;
+  private final WorkingCib cib;
+  private final long term;
 
   ActionStarter(Controller controller) {
     this.controller = controller;
+    this.cib = controller.working();
+    this.term = controller.identity().epoch();
   }
 
   /** Starts an action, and confirms it immediately if it needs no response. */
@@ -34,7 +38,7 @@ final class ActionStarter {
     if (action.isResourceOperation()) {
       if (isObsolete(action)) {
         controller.transition().confirm(action.id());
-      } else if (action.is(Task.NOTIFY) && !cib().isMember(action.executor())) {
+      } else if (action.is(Task.NOTIFY) && !cib.isMember(action.executor())) {
         // An aborted transition still sends its notifications, but a lost node would never respond.
         controller.transition().fail(action.id());
       } else {
@@ -49,9 +53,8 @@ final class ActionStarter {
     switch (action.type()) {
       case DO_SHUTDOWN -> controller.allowToLeave(action.node());
       case CLEAR_FAILCOUNT -> clearFailures(action);
-      case LRM_DELETE ->
-          cib().status().removeResourceHistory(state(action), action.primitive().id());
-      default -> step.wants(new Effect.Note("skipped unknown action [" + action.key() + "]"));
+      case LRM_DELETE -> cib.status().removeResourceHistory(state(action), action.primitive().id());
+      default -> step.add(new Effect.Note("skipped unknown action '" + action.key() + "'"));
     }
     controller.transition().confirm(action.id());
   }
@@ -63,49 +66,41 @@ final class ActionStarter {
    * started in the meantime.
    */
   private boolean isObsolete(GraphAction action) {
-    GraphAction.Instance now = action.primitive();
+    GraphAction.Instance primitive = action.primitive();
     return action.is(Task.DELETE)
-        && cib().isConfigured(now.id())
-        && cib().status().histories(state(action), now.id()).stream()
+        && cib.isConfigured(primitive.id())
+        && cib.status().histories(state(action), primitive.id()).stream()
             .anyMatch(
                 history ->
-                    Objects.equals(now.agentClass(), history.get("class"))
-                        && Objects.equals(now.provider(), history.get("provider"))
-                        && Objects.equals(now.type(), history.get("type")));
+                    Objects.equals(primitive.agentClass(), history.get("class"))
+                        && Objects.equals(primitive.provider(), history.get("provider"))
+                        && Objects.equals(primitive.type(), history.get("type")));
   }
 
   private void perform(GraphAction action, Step step) {
     TransitionKey key = controller.key(action.id(), action.expectedExitCode());
     OperationRequest request = ActionRequestFactory.operation(action);
-    controller.records().begun(action, key, step.nowSeconds());
-    step.wants(
-        new PerformOperation(key, controller.identity().epoch(), action.executor(), request));
-    if (expectsNoResponse(action)) {
+    controller.records().recordPending(action, key, step.nowSeconds());
+    step.add(new PerformOperation(key, term, action.executor(), request));
+    if ("true".equals(action.meta().get("op_no_wait"))) {
       controller.transition().confirm(action.id());
-      return;
+    } else {
+      expectResponse(action, request.timeoutMs() + request.startDelayMs(), step);
     }
-    expectResponse(action, request.timeoutMs() + request.startDelayMs(), step);
-  }
-
-  private static boolean expectsNoResponse(GraphAction action) {
-    return "true".equals(action.meta().get("op_no_wait"));
   }
 
   private void fence(GraphAction action, Step step) {
     FencingRequest request =
         ActionRequestFactory.fencing(
             action, controller.settings().fencingTimeoutMs(), controller.watchdogMs(action.node()));
-    step.wants(
-        new FenceNode(controller.key(action.id(), 0), controller.identity().epoch(), request));
+    step.add(new FenceNode(controller.key(action.id(), 0), term, request));
     expectResponse(action, request.timeoutMs(), step);
   }
 
   private void expectResponse(GraphAction action, long timeoutMs, Step step) {
-    long number = controller.transitions();
-    step.wants(
-        new SetTimer(
-            new ControllerTimer(Kind.ACTION, controller.identity().epoch(), number, action.id()),
-            timeoutMs + controller.settings().clusterDelayMs()));
+    ControllerTimer timer =
+        new ControllerTimer(Kind.ACTION, term, controller.transitions(), action.id());
+    step.add(new SetTimer(timer, timeoutMs + controller.settings().clusterDelayMs()));
   }
 
   /**
@@ -114,10 +109,10 @@ final class ActionStarter {
    */
   private void clearFailures(GraphAction action) {
     String resource = action.primitive().id();
-    boolean failed = FailCountAttributes.forget(cib().status(), state(action), resource);
-    cib().statusChanged();
+    boolean failed = FailCountAttributes.forget(cib.status(), state(action), resource);
+    cib.statusChanged();
     if (failed) {
-      controller.happened(resource + ": failure on " + action.node() + " was cleared");
+      controller.abortAndDecide(resource + ": failure on " + action.node() + " was cleared");
     }
   }
 
@@ -125,16 +120,11 @@ final class ActionStarter {
     action
         .maintenance()
         .forEach(
-            (id, on) ->
-                cib().status().nodeState(id, id).set("node_in_maintenance", on ? "1" : "0"));
-    cib().statusChanged();
+            (id, on) -> cib.status().nodeState(id, id).set("node_in_maintenance", on ? "1" : "0"));
+    cib.statusChanged();
   }
 
   private Element state(GraphAction action) {
-    return cib().status().nodeState(action.node(), action.nodeId());
-  }
-
-  private WorkingCib cib() {
-    return controller.working();
+    return cib.status().nodeState(action.node(), action.nodeId());
   }
 }

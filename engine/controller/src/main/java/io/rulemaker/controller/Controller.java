@@ -48,17 +48,14 @@ public final class Controller {
 
   private Settings settings = new Settings(Options.DEFAULT);
   private Decision decision;
-  private Question question;
+  private PendingDecision pendingDecision;
   private TransitionRun transition;
   private OperationHistoryWriter records;
   private final Set<String> leaving = new LinkedHashSet<>();
   private long transitions;
-  private boolean wanted;
+  private boolean decisionDue;
 
-  /**
-   * Whether the current transition was computed only because the previous one left actions
-   * unexecuted.
-   */
+  /** Whether the current transition exists only because the previous one skipped actions. */
   private boolean isRetryForUnexecutedActions;
 
   /**
@@ -66,7 +63,7 @@ public final class Controller {
    *
    * @param id the ID used in transition keys; a UUID in a live cluster
    * @param node its node, the designated controller
-   * @param epoch the epoch of its leadership, higher than that of any earlier leader
+   * @param epoch the term of its leadership, higher than that of any earlier leader
    */
   public record Identity(String id, String node, long epoch) {
     public Identity {
@@ -88,7 +85,7 @@ public final class Controller {
   }
 
   /** A pending decision request: the time of the step that made it, and its causes. */
-  private record Question(long atMs, List<String> causes) {}
+  private record PendingDecision(long atMs, List<String> causes) {}
 
   /**
    * Creates the controller of a new leader. It makes no decision before the first event, which is
@@ -155,11 +152,7 @@ public final class Controller {
     return WatchdogPromise.of(cib.status().find(node));
   }
 
-  /**
-   * Returns the time after which a node is guaranteed to have been reset by its own watchdog.
-   *
-   * @return the time in ms; 0 if the watchdog cannot be relied on
-   */
+  /** Returns how long a node's watchdog may take to reset it, in ms; 0 if it is not relied on. */
   public long watchdogMs(String node) {
     return watchdogPromise(node).map(settings::watchdogWaitMs).orElse(0L);
   }
@@ -178,25 +171,19 @@ public final class Controller {
 
   /** Returns whether no transition is in progress and no decision is due or pending. */
   public boolean idle() {
-    return transition == null && !wanted && question == null;
+    return transition == null && !decisionDue && pendingDecision == null;
   }
 
-  /** Returns whether a decision is being computed. */
   public boolean decides() {
-    return question != null;
+    return pendingDecision != null;
   }
 
   /** Returns whether a new decision is due and is waiting only for in-flight actions. */
   public boolean waits() {
-    return transition != null && wanted;
+    return transition != null && decisionDue;
   }
 
-  /**
-   * Processes an event.
-   *
-   * @param nowMs the time, in ms since the Unix epoch
-   * @return the effects, to be executed in order
-   */
+  /** Processes an event at a time in ms since the Unix epoch. */
   public Effects step(Event event, long nowMs) {
     return step(List.of(event), nowMs);
   }
@@ -207,28 +194,22 @@ public final class Controller {
    * these events.
    *
    * @param nowMs the time, in ms since the Unix epoch
-   * @return the effects, to be executed in order
    */
   public Effects step(List<Event> batch, long nowMs) {
-    if (question != null) {
-      question.causes().forEach(this::requestDecision);
-      question = null;
+    if (pendingDecision != null) {
+      pendingDecision.causes().forEach(this::requestDecision);
+      pendingDecision = null;
     }
     Step step = new Step(nowMs);
-    batch.forEach(event -> take(event, step));
+    batch.forEach(event -> handle(event, step));
     advance(step);
     return step.effects();
   }
 
-  /**
-   * Accepts an asynchronously computed decision and resumes the step that requested it, using that
-   * step's time.
-   *
-   * @return the effects, to be executed in order
-   */
-  public Effects decided(Decision made) {
-    Step step = new Step(question.atMs());
-    executeDecision(made, step);
+  /** Resumes the step that requested an asynchronous decision, with the time of that step. */
+  public Effects decided(Decision result) {
+    Step step = new Step(pendingDecision.atMs());
+    executeDecision(result, step);
     advance(step);
     return step.effects();
   }
@@ -236,12 +217,10 @@ public final class Controller {
   /**
    * Handles a failed attempt to compute a decision. The results of the last transition are kept.
    * The decision is retried after a delay, or on the next event that needs one.
-   *
-   * @return the effects, to be executed in order
    */
   public Effects undecided() {
-    Step step = new Step(question.atMs());
-    question = null;
+    Step step = new Step(pendingDecision.atMs());
+    pendingDecision = null;
     timer.scheduleRetry(settings, decision, step);
     return step.effects();
   }
@@ -261,24 +240,24 @@ public final class Controller {
     return cib.status().drainRemovedNodes();
   }
 
-  private void take(Event event, Step step) {
+  private void handle(Event event, Step step) {
     if (event instanceof Event.TimerFired fired) {
-      fired(fired.timer(), step);
+      handleTimer(fired.timer(), step);
     } else {
-      events.take(event, step);
+      events.handle(event, step);
     }
   }
 
-  private void fired(ControllerTimer fired, Step step) {
+  private void handleTimer(ControllerTimer fired, Step step) {
     if (fired.epoch() != identity.epoch()) {
       return; // set by an earlier leader
     }
     switch (fired.kind()) {
-      case ACTION -> results.overdue(fired, step);
+      case ACTION -> results.handleTimeout(fired, step);
       case DECIDE -> timer.markBatchDelayElapsed();
       case RECHECK -> {
         if (timer.isNewest(fired) && transition == null) {
-          happened("recheck timer expired");
+          abortAndDecide("recheck timer expired");
         }
       }
     }
@@ -288,7 +267,7 @@ public final class Controller {
    * Aborts the transition and requests a new decision because of an external event. Actions that
    * have not started may now be wrong or even harmful (L-16).
    */
-  void happened(String cause) {
+  void abortAndDecide(String cause) {
     if (transition != null) {
       transition.abort(Score.INFINITY);
     }
@@ -297,22 +276,19 @@ public final class Controller {
 
   /** Requests a new decision, to be made once no action is in flight. */
   void requestDecision(String cause) {
-    wanted = true;
+    decisionDue = true;
     if (!causes.contains(cause)) {
       causes.add(cause);
     }
   }
 
-  /**
-   * Makes as much progress as possible: starts actions, ends the transition, and makes the next
-   * decision.
-   */
+  /** Starts actions, ends the transition and makes the next decision, as far as possible. */
   private void advance(Step step) {
     while (true) {
       if (transition != null) {
-        List<GraphAction> begun = transition.begin();
-        begun.forEach(action -> starter.start(action, step));
-        if (!begun.isEmpty()) {
+        List<GraphAction> started = transition.begin();
+        started.forEach(action -> starter.start(action, step));
+        if (!started.isEmpty()) {
           continue;
         }
         releaseLeavingNodes(false, step);
@@ -324,7 +300,7 @@ public final class Controller {
         }
         end(step);
       }
-      if (question != null || !wanted || !timer.mayDecide(settings, step)) {
+      if (pendingDecision != null || !decisionDue || !timer.mayDecide(settings, step)) {
         return;
       }
       decide(step);
@@ -332,21 +308,21 @@ public final class Controller {
   }
 
   private void decide(Step step) {
-    wanted = false;
-    question = new Question(step.nowMs(), List.copyOf(causes));
+    decisionDue = false;
+    pendingDecision = new PendingDecision(step.nowMs(), List.copyOf(causes));
     causes.clear();
-    Decision made = decider.decide(new ClusterSnapshot(cib.element(), step.nowSeconds()));
-    if (made != null) {
-      executeDecision(made, step);
+    Decision result = decider.decide(new ClusterSnapshot(cib.element(), step.nowSeconds()));
+    if (result != null) {
+      executeDecision(result, step);
     }
   }
 
-  private void executeDecision(Decision made, Step step) {
-    List<String> why = question.causes();
-    isRetryForUnexecutedActions = why.equals(List.of(UNEXECUTED_ACTIONS_CAUSE));
-    question = null;
+  private void executeDecision(Decision result, Step step) {
+    List<String> reasons = pendingDecision.causes();
+    isRetryForUnexecutedActions = reasons.equals(List.of(UNEXECUTED_ACTIONS_CAUSE));
+    pendingDecision = null;
     timer.decided();
-    decision = made;
+    decision = result;
     settings = new Settings(decision.cluster().options());
     transitions++;
     TransitionGraph graph = decision.graph();
@@ -356,8 +332,8 @@ public final class Controller {
     transition = new TransitionRun(PromotionBarrier.addTo(graph), settings.limits());
     records =
         new OperationHistoryWriter(
-            cib, new ActionNames(decision.cluster()), problem -> step.wants(new Note(problem)));
-    step.wants(new Decided(transitions, why, decision.summary().lines(), transition.actions()));
+            cib, new ActionNames(decision.cluster()), problem -> step.add(new Note(problem)));
+    step.add(new Decided(transitions, reasons, decision.summary().lines(), transition.actions()));
   }
 
   private void end(Step step) {
@@ -368,8 +344,8 @@ public final class Controller {
     releaseLeavingNodes(true, step);
     leaving.clear();
     transition = null;
-    step.wants(ended);
-    if (!wanted) {
+    step.add(ended);
+    if (!decisionDue) {
       timer.scheduleRecheck(settings, decision, step);
     }
   }
@@ -377,7 +353,8 @@ public final class Controller {
   /**
    * Handles actions that wait for each other, or for an action that the decision omitted. The
    * executed actions changed the state, so a second decision may succeed. If that one also leaves
-   * actions over, they are reported in a note. Pseudo-actions delay nothing else.
+   * actions over, they are reported in a note. Pseudo-actions are ignored, because no other action
+   * waits for them.
    */
   private void handleUnexecutedActions(List<GraphAction> actions, Step step) {
     if (actions.isEmpty()) {
@@ -388,25 +365,26 @@ public final class Controller {
       return;
     }
     String names = actions.stream().map(GraphAction::toString).collect(Collectors.joining(", "));
-    step.wants(new Note("skipped actions with a dependency cycle: " + names));
+    step.add(new Note("skipped actions with a dependency cycle: " + names));
   }
 
-  /** Returns the transition key for an action of the current transition. */
   TransitionKey key(int action, int targetRc) {
     return new TransitionKey(action, transitions, targetRc, identity.id());
   }
 
-  /** Returns whether a key belongs to the current transition. */
-  boolean isCurrent(TransitionKey key) {
-    return transition != null
-        && key != null
-        && key.transition() == transitions
-        && key.controller().equals(identity.id());
+  /** Returns whether the result of an action that was deferred is still awaited. */
+  public boolean isAwaitingResult(PerformOperation operation) {
+    return actionInFlight(operation.key()) != null;
   }
 
-  /** Returns whether the result of an action that was held back is still awaited. */
-  public boolean isAwaitingResult(PerformOperation operation) {
-    return isCurrent(operation.key()) && transition.underWay(operation.key().action()) != null;
+  /** Returns the action with a key if it is in flight in the current transition; otherwise null. */
+  GraphAction actionInFlight(TransitionKey key) {
+    boolean current =
+        transition != null
+            && key != null
+            && key.transition() == transitions
+            && key.controller().equals(identity.id());
+    return current ? transition.underWay(key.action()) : null;
   }
 
   /** Allows a node to leave as soon as no action is in flight on it. */
@@ -426,7 +404,7 @@ public final class Controller {
         leaving.remove(node);
         cib.nodeState(node).set("expected", "down");
         cib.statusChanged();
-        step.wants(new LetLeave(key(0, 0), identity.epoch(), node));
+        step.add(new LetLeave(key(0, 0), identity.epoch(), node));
       }
     }
   }

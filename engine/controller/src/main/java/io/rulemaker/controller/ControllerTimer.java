@@ -5,8 +5,7 @@ import io.rulemaker.cib.value.Require;
 /**
  * A timer of the controller.
  *
- * @param kind its purpose
- * @param epoch the epoch of the leader that set it
+ * @param epoch the term of the leader that set it
  * @param number distinguishes it from earlier timers; a timer with an outdated number is ignored
  * @param action the action whose result is awaited; 0 for other kinds
  */
@@ -22,8 +21,7 @@ public record ControllerTimer(Kind kind, long epoch, long number, int action) {
     /** The delay for batching events before a decision has elapsed (L-2, transition-delay). */
     DECIDE,
     /**
-     * Time-based rules or timeouts may have changed the desired state (L-2,
-     * cluster-recheck-interval).
+     * Time-based rules or timeouts may now have a different result (L-2, cluster-recheck-interval).
      */
     RECHECK
   }

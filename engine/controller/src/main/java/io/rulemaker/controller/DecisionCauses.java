@@ -11,26 +11,17 @@ import java.util.List;
 final class DecisionCauses {
   private DecisionCauses() {}
 
-  /**
-   * Describes the result of an operation, such as {@code web: monitor on s1 returned not running}.
-   */
+  /** Describes a result, such as {@code web: monitor on s1 returned 'Not running'}. */
   static String of(OperationRequest request, OperationResult result) {
     String outcome =
         result.status() == ExecutionStatus.TIMEOUT
             ? "timed out"
             : "returned '" + ExitText.of(result.exitCode()) + "'";
     String reason = result.exitReason().isEmpty() ? "" : " (" + result.exitReason() + ")";
-    return request.resource()
-        + ": "
-        + (request.probes() ? "probe" : request.task())
-        + " on "
-        + request.node()
-        + " "
-        + outcome
-        + reason;
+    String task = request.probes() ? "probe" : request.task();
+    return "%s: %s on %s %s%s".formatted(request.resource(), task, request.node(), outcome, reason);
   }
 
-  /** Describes a ticket change. */
   static String of(Event.TicketChanged event) {
     List<String> changes = new ArrayList<>(2);
     if (event.granted() != null) {
@@ -42,20 +33,16 @@ final class DecisionCauses {
     return "ticket " + event.ticket() + " was " + String.join(" and ", changes);
   }
 
-  /** Describes a cleanup or refresh of resource history. */
   static String of(Event.HistoryCleared event) {
-    return (event.failuresOnly() ? "failures" : "history")
-        + " of "
-        + (event.resource() == null ? "all resources" : event.resource())
-        + (event.node() == null ? "" : " on " + event.node())
-        + (event.failuresOnly() ? " were cleaned up" : " was cleared");
+    String resource = event.resource() == null ? "all resources" : event.resource();
+    String scope = resource + (event.node() == null ? "" : " on " + event.node());
+    return event.failuresOnly()
+        ? "failures of " + scope + " were cleaned up"
+        : "history of " + scope + " was cleared";
   }
 
-  /** Describes a node attribute change. */
   static String of(Event.AttributeChanged event) {
-    return event.name()
-        + (event.value() == null ? " was removed" : " is now [" + event.value() + "]")
-        + " on "
-        + event.node();
+    String change = event.value() == null ? " was removed" : " is now '" + event.value() + "'";
+    return event.name() + change + " on " + event.node();
   }
 }

@@ -14,21 +14,16 @@ final class DecisionTimer {
 
   private static final int MAX_BACKOFF_DOUBLINGS = 5;
 
-  private final long epoch;
+  private final long term;
   private long timers;
   private boolean batching;
-  private boolean gathered;
+  private boolean batchDelayElapsed;
 
-  /** The number of consecutive failed decisions. */
-  private int undecided;
+  /** The number of decisions that have failed since the last successful one. */
+  private int failedDecisions;
 
-  /**
-   * Creates an instance with no timers set.
-   *
-   * @param epoch the epoch of the controller's leadership
-   */
-  DecisionTimer(long epoch) {
-    this.epoch = epoch;
+  DecisionTimer(long term) {
+    this.term = term;
   }
 
   /** Restores the timer count of a recorded controller. */
@@ -43,19 +38,18 @@ final class DecisionTimer {
 
   /** Returns whether the batching delay has elapsed. If not, sets a timer for it. */
   boolean mayDecide(Settings settings, Step step) {
-    boolean may = settings.transitionDelayMs() == 0 || gathered;
-    gathered = false;
-    if (!may && !batching) {
+    boolean allowed = settings.transitionDelayMs() == 0 || batchDelayElapsed;
+    batchDelayElapsed = false;
+    if (!allowed && !batching) {
       batching = true;
       set(Kind.DECIDE, settings.transitionDelayMs(), step);
     }
-    return may;
+    return allowed;
   }
 
-  /** Marks the batching delay as elapsed. */
   void markBatchDelayElapsed() {
     batching = false;
-    gathered = true;
+    batchDelayElapsed = true;
   }
 
   /** Returns whether a timer is the most recently set one. */
@@ -65,19 +59,21 @@ final class DecisionTimer {
 
   /** Resets the failure count after a successful decision. */
   void decided() {
-    undecided = 0;
+    failedDecisions = 0;
   }
 
-  /** Returns whether a decision is needed and the last attempt to compute it failed. */
   boolean needsDecisionRetry() {
-    return undecided > 0;
+    return failedDecisions > 0;
   }
 
   /** Sets a timer to retry a failed decision, with exponential backoff. */
   void scheduleRetry(Settings settings, Decision last, Step step) {
     scheduleRecheck(
-        settings, last, INITIAL_RETRY_DELAY_MS << Math.min(undecided, MAX_BACKOFF_DOUBLINGS), step);
-    undecided++;
+        settings,
+        last,
+        INITIAL_RETRY_DELAY_MS << Math.min(failedDecisions, MAX_BACKOFF_DOUBLINGS),
+        step);
+    failedDecisions++;
   }
 
   /** Sets a timer to re-evaluate an idle cluster, whose decision may change with time alone. */
@@ -98,6 +94,6 @@ final class DecisionTimer {
   }
 
   private void set(Kind kind, long delayMs, Step step) {
-    step.wants(new SetTimer(new ControllerTimer(kind, epoch, ++timers, 0), delayMs));
+    step.add(new SetTimer(new ControllerTimer(kind, term, ++timers, 0), delayMs));
   }
 }

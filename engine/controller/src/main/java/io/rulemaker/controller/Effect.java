@@ -1,12 +1,12 @@
 package io.rulemaker.controller;
 
-import io.rulemaker.cib.CibVersion;
-import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Require;
 import io.rulemaker.cib.value.TransitionKey;
 import io.rulemaker.controller.port.FencingRequest;
+import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.port.OperationRequest;
+import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.scheduler.transition.TransitionRun;
 import java.util.List;
 
@@ -28,6 +28,11 @@ public sealed interface Effect extends Message {
       Require.name(node, "node");
       Require.present(request, "request");
     }
+
+    /** Returns the event that reports the result of this action. */
+    public Event.OperationFinished finished(OperationResult result) {
+      return new Event.OperationFinished(key, node, request, result);
+    }
   }
 
   /**
@@ -40,6 +45,11 @@ public sealed interface Effect extends Message {
     public FenceNode {
       Require.present(request, "request");
     }
+
+    /** Returns the event that reports the result of this action. */
+    public Event.FencingFinished finished(FencingResult result) {
+      return new Event.FencingFinished(key, request, result);
+    }
   }
 
   /** Allows a node whose resources have stopped to leave the cluster. */
@@ -48,9 +58,6 @@ public sealed interface Effect extends Message {
       Require.name(node, "node");
     }
   }
-
-  /** Persists a CIB and replicates it to all members. */
-  record WriteConfiguration(CibVersion version, Element cib) implements Effect {}
 
   /** Sets a timer that delivers {@link Event.TimerFired} after a delay, in ms. */
   record SetTimer(ControllerTimer timer, long delayMs) implements Effect {}

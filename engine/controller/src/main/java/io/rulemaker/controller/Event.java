@@ -8,7 +8,9 @@ import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /** An input event of the controller. */
 public sealed interface Event extends Message {
@@ -80,11 +82,7 @@ public sealed interface Event extends Message {
     }
   }
 
-  /**
-   * A fencing operation finished.
-   *
-   * @param key the key of the action that requested it; null if no action did
-   */
+  /** A fencing operation finished; the key is null unless an action requested it. */
   record FencingFinished(TransitionKey key, FencingRequest request, FencingResult result)
       implements Event {
     public FencingFinished {
@@ -132,15 +130,25 @@ public sealed interface Event extends Message {
     }
   }
 
-  /**
-   * A ticket was changed.
-   *
-   * @param granted the new value; null if unchanged
-   * @param standby the new value; null if unchanged
-   */
+  /** A ticket was changed; a null value means that the property is unchanged. */
   record TicketChanged(String ticket, Boolean granted, Boolean standby) implements Event {
     public TicketChanged {
       Require.name(ticket, "ticket");
+    }
+
+    /** Returns the attributes to set in the ticket's state. A grant also records its time. */
+    Map<String, String> attributes(long nowSeconds) {
+      Map<String, String> attributes = new LinkedHashMap<>();
+      if (granted != null) {
+        attributes.put("granted", granted.toString());
+      }
+      if (Boolean.TRUE.equals(granted)) {
+        attributes.put("last-granted", Long.toString(nowSeconds));
+      }
+      if (standby != null) {
+        attributes.put("standby", standby.toString());
+      }
+      return attributes;
     }
   }
 
@@ -165,10 +173,8 @@ public sealed interface Event extends Message {
   }
 
   /**
-   * An executor started or reconnected. It is probed, and the failures of its connection are
-   * cleared.
-   *
-   * @param node its name, which is also the ID of its connection resource
+   * An executor started or reconnected. It is probed, and the failures of its connection resource,
+   * which has the same name, are cleared.
    */
   record RemoteJoined(String node) implements Event {
     public RemoteJoined {
@@ -196,11 +202,7 @@ public sealed interface Event extends Message {
     }
   }
 
-  /**
-   * A different set of user policies is now active.
-   *
-   * @param policies the content-derived name of the set; empty for none
-   */
+  /** Another set of user policies is now active, named by its content; empty for none. */
   record PoliciesChanged(String policies) implements Event {
     public PoliciesChanged {
       Require.present(policies, "policies");

@@ -2,7 +2,6 @@ package io.rulemaker.controller;
 
 import io.rulemaker.cib.CibException;
 import io.rulemaker.controller.Effect.Note;
-import io.rulemaker.controller.Effect.WriteConfiguration;
 import java.time.Instant;
 
 /** Applies an event to the working CIB and requests a new decision if needed. */
@@ -23,9 +22,9 @@ final class EventHandler {
   }
 
   /** Handles any event except a timer event. */
-  void take(Event event, Step step) {
+  void handle(Event event, Step step) {
     if (event instanceof Event.MembershipChanged e) {
-      members(e, step);
+      changeMembership(e, step);
     } else if (event instanceof Event.ShutdownRequested e) {
       shutDown(e.node(), step);
     } else if (event instanceof Event.ConfigurationChanged e) {
@@ -33,54 +32,54 @@ final class EventHandler {
     } else if (event instanceof Event.AttributeChanged e) {
       setAttribute(e);
     } else if (event instanceof Event.TicketChanged e) {
-      cib.setTicket(e.ticket(), e.granted(), e.standby(), step.nowSeconds());
-      controller.happened(DecisionCauses.of(e));
+      cib.setTicket(e, step.nowSeconds());
+      controller.abortAndDecide(DecisionCauses.of(e));
     } else if (event instanceof Event.HistoryCleared e) {
       cib.clearHistory(e.resource(), e.node(), e.failuresOnly());
-      controller.happened(DecisionCauses.of(e));
+      controller.abortAndDecide(DecisionCauses.of(e));
     } else if (event instanceof Event.RemoteJoined e) {
       results.abandon(e.node());
       cib.remoteJoined(e.node());
-      controller.happened("executor " + e.node() + " joined");
+      controller.abortAndDecide("executor " + e.node() + " joined");
     } else if (event instanceof Event.RemoteLost e) {
       results.abandon(e.node());
       cib.remoteLost(e.node(), e.unknown(), step.nowSeconds());
     } else if (event instanceof Event.RemoteLeft e) {
       results.abandon(e.node());
-      controller.happened("executor " + e.node() + " left");
+      controller.abortAndDecide("executor " + e.node() + " left");
     } else if (event instanceof Event.OperationFinished e) {
-      results.operation(e, step);
+      results.handleOperation(e, step);
     } else if (event instanceof Event.FencingFinished e) {
-      results.fencing(e, step);
+      results.handleFencing(e, step);
     } else if (event instanceof Event.ClockStepped) {
-      controller.happened("the system clock changed");
+      controller.abortAndDecide("the system clock changed");
     } else if (event instanceof Event.PoliciesChanged) {
-      controller.happened("the active policies changed");
+      controller.abortAndDecide("the active policies changed");
     }
   }
 
-  private void members(Event.MembershipChanged event, Step step) {
+  private void changeMembership(Event.MembershipChanged event, Step step) {
     for (String node : event.lost()) {
       results.abandon(node);
-      cib.lose(node);
-      controller.happened(node + " was lost");
+      cib.markNodeLost(node);
+      controller.abortAndDecide(node + " was lost");
     }
     for (String node : event.left()) {
       results.abandon(node);
       cib.markNodeDown(cib.nodeState(node));
-      controller.happened(node + " left");
+      controller.abortAndDecide(node + " left");
     }
     for (String node : event.joined()) {
       results.abandon(node);
       boolean joined = cib.join(node, event.historyOf(node), step.nowSeconds());
-      controller.happened(joined ? node + " joined" : event.leader() + BECAME_LEADER);
+      controller.abortAndDecide(joined ? node + " joined" : event.leader() + BECAME_LEADER);
     }
     cib.stopUnprobed(step.nowSeconds());
     if (cib.setLeader(event.leader(), FEATURE_SET)) {
-      controller.happened(event.leader() + BECAME_LEADER);
+      controller.abortAndDecide(event.leader() + BECAME_LEADER);
     }
     if (cib.setQuorate(event.quorate())) {
-      controller.happened(event.quorate() ? "quorum was acquired" : "quorum was lost");
+      controller.abortAndDecide(event.quorate() ? "quorum was acquired" : "quorum was lost");
     }
   }
 
@@ -90,11 +89,11 @@ final class EventHandler {
    */
   private void shutDown(String node, Step step) {
     if (!cib.isMember(node)) {
-      step.wants(new Note(node + " cannot leave because it is not a member"));
+      step.add(new Note(node + " cannot leave because it is not a member"));
       return;
     }
     cib.setAttribute(node, "shutdown", Long.toString(step.nowSeconds()));
-    controller.happened(node + " requested shutdown");
+    controller.abortAndDecide(node + " requested shutdown");
   }
 
   private void configure(Event.ConfigurationChanged event, Step step) {
@@ -102,18 +101,17 @@ final class EventHandler {
       cib.replaceConfiguration(
           event.configuration(), event.origin(), Instant.ofEpochMilli(step.nowMs()));
     } catch (CibException e) {
-      step.wants(new Note("the new configuration was rejected: " + e.getMessage()));
+      step.add(new Note("the new configuration was rejected: " + e.getMessage()));
       return;
     }
-    step.wants(new WriteConfiguration(cib.version(), cib.element().copy()));
-    controller.happened(event.what());
+    controller.abortAndDecide(event.what());
   }
 
   private void setAttribute(Event.AttributeChanged event) {
     cib.setAttribute(event);
     // Attributes of a node that has left do not affect the decision.
     if (!event.forAgents() && !cib.expectedDown(event.node())) {
-      controller.happened(DecisionCauses.of(event));
+      controller.abortAndDecide(DecisionCauses.of(event));
     }
   }
 }

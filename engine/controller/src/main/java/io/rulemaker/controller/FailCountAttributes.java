@@ -43,15 +43,10 @@ public final class FailCountAttributes {
   /** Records a failure in the fail count, as determined by the policies. */
   void count(
       Element nodeState, OperationRequest request, boolean startFailureIsFatal, long nowSeconds) {
-    FailureCount count =
-        policies.askOne(
-            Phase.CONTROL,
-            new EndedBadly(
-                request.task(),
-                request.recurring(),
-                "ignore".equals(request.meta().get("on_fail")),
-                startFailureIsFatal),
-            FailureCount.class);
+    boolean ignored = "ignore".equals(request.meta().get("on_fail"));
+    EndedBadly failure =
+        new EndedBadly(request.task(), request.recurring(), ignored, startFailureIsFatal);
+    FailureCount count = policies.askOne(Phase.CONTROL, failure, FailureCount.class);
     if (count == null) {
       return;
     }
@@ -70,24 +65,16 @@ public final class FailCountAttributes {
     StatusDocument.setTransientAttribute(nodeState, TIME + operation, Long.toString(nowSeconds));
   }
 
-  /** Returns whether a resource has a fail count on a node. */
   static boolean any(Element nodeState, String resource) {
     return !names(nodeState, resource, COUNT).isEmpty();
   }
 
-  /**
-   * Removes the fail count and last-failure attributes of a resource on a node, and returns whether
-   * there were any.
-   */
+  /** Removes a resource's fail count and last-failure attributes; returns whether any existed. */
   static boolean clear(Element nodeState, String resource) {
-    boolean any = false;
-    for (String prefix : List.of(COUNT, TIME)) {
-      for (String name : names(nodeState, resource, prefix)) {
-        StatusDocument.setTransientAttribute(nodeState, name, null);
-        any = true;
-      }
-    }
-    return any;
+    List<String> names = names(nodeState, resource, COUNT);
+    names.addAll(names(nodeState, resource, TIME));
+    names.forEach(name -> StatusDocument.setTransientAttribute(nodeState, name, null));
+    return !names.isEmpty();
   }
 
   /**
@@ -100,18 +87,18 @@ public final class FailCountAttributes {
   public static boolean forget(StatusDocument status, Element state, String resource) {
     boolean any = clear(state, resource);
     for (Element record : status.histories(state, resource)) {
-      List<Element> entries = List.copyOf(record.children("lrm_rsc_op"));
+      List<Element> entries = record.children("lrm_rsc_op");
       for (Element failure : entries) {
         if (!(resource + "_last_failure_0").equals(failure.id())) {
           continue;
         }
         failure.detach();
         any = true;
-        String before = failure.get("operation_key");
+        String failedOperation = failure.get("operation_key");
         for (Element entry : entries) {
           boolean recurring = !"0".equals(entry.get("interval", "0"));
           boolean older = HistoryWriter.callId(entry) < HistoryWriter.callId(failure);
-          if (recurring && older && entry.id().equals(before)) {
+          if (recurring && older && entry.id().equals(failedOperation)) {
             entry.detach();
           }
         }

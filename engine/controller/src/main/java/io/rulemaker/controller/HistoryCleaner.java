@@ -1,7 +1,10 @@
 package io.rulemaker.controller;
 
+import static io.rulemaker.cib.value.InstanceIds.stripInstanceNumber;
+
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.ExitCode;
+import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.status.HistoryWriter;
 import io.rulemaker.controller.status.OperationRecord;
 import io.rulemaker.controller.status.StatusDocument;
@@ -23,12 +26,7 @@ final class HistoryCleaner {
 
   private List<String> bundles;
 
-  /**
-   * Creates a cleaner that is valid until the configuration changes.
-   *
-   * @param cib the whole CIB
-   * @param status its status section, which is modified in place
-   */
+  /** Creates a cleaner for the status of a CIB; it is valid until the configuration changes. */
   HistoryCleaner(Element cib, StatusDocument status) {
     this.cib = cib;
     this.status = status;
@@ -47,39 +45,36 @@ final class HistoryCleaner {
     List<String> ids = resource == null ? null : primitives(resource);
     for (Element state : status.nodeStates()) {
       if (node == null || node.equals(state.get("uname"))) {
-        for (String id : recorded(state)) {
+        for (Element history : StatusDocument.historiesOf(state)) {
+          String id = history.id();
+          boolean selected = ids == null || ids.contains(stripInstanceNumber(id));
           if (ids == null && !isConfigured(id)) {
             resetToRunning(state, id);
-            continue;
-          }
-          if (ids != null && !ids.contains(stripInstanceNumber(id))) {
-            continue;
-          }
-          if (!failuresOnly || failed(state, id)) {
-            if (isConfigured(id)) {
-              status.clearOperationHistory(state, id);
-            } else {
-              status.removeResourceHistory(state, id);
-            }
-            FailCountAttributes.clear(state, id);
-            FailCountAttributes.clear(state, stripInstanceNumber(id));
+          } else if (selected && (!failuresOnly || failed(state, id))) {
+            clear(state, id);
           }
         }
       }
     }
   }
 
-  /**
-   * Returns whether a resource in the history is configured: directly, as part of a bundle, or as a
-   * connection.
-   */
+  private void clear(Element state, String id) {
+    if (isConfigured(id)) {
+      status.clearOperationHistory(state, id);
+    } else {
+      status.removeResourceHistory(state, id);
+    }
+    FailCountAttributes.clear(state, id);
+    FailCountAttributes.clear(state, stripInstanceNumber(id));
+  }
+
+  /** Returns whether a resource is configured: directly, in a bundle, or as a connection. */
   boolean isConfigured(String instance) {
     if (configured == null) {
       configured = new HashSet<>();
       bundles = new ArrayList<>();
       status.nodeStates().forEach(node -> configured.add(node.get("uname")));
-      cib.getOrCreateChild("configuration")
-          .getOrCreateChild("resources")
+      resources()
           .walk(
               each -> {
                 configured.add(each.id());
@@ -100,11 +95,9 @@ final class HistoryCleaner {
    */
   void stopUnprobed(long nowSeconds) {
     for (Element state : status.nodeStates()) {
-      for (String id : recorded(state)) {
-        for (Element history : List.copyOf(status.histories(state, id))) {
-          if (history.child("lrm_rsc_op") == null && !isConfigured(id)) {
-            recordAsRunning(state, history, nowSeconds);
-          }
+      for (Element history : StatusDocument.historiesOf(state)) {
+        if (history.child("lrm_rsc_op") == null && !isConfigured(history.id())) {
+          recordAsRunning(state, history, nowSeconds);
         }
       }
     }
@@ -114,40 +107,18 @@ final class HistoryCleaner {
     OperationRecord.Agent agent =
         new OperationRecord.Agent(
             history.id(), history.get("class"), history.get("provider"), history.get("type"));
-    OperationRecord.Ending found =
-        new OperationRecord.Ending(ExitCode.OK, "", 0, 0, null, nowSeconds, null);
-    new HistoryWriter(status)
-        .record(
-            state,
-            history.id(),
-            new OperationRecord(
-                agent,
-                "monitor",
-                0,
-                ExitCode.OK,
-                state.get("uname"),
-                null,
-                null,
-                null,
-                null,
-                null,
-                found));
-  }
-
-  private static List<String> recorded(Element state) {
-    List<String> ids = new ArrayList<>();
-    Element lrm = state.child("lrm");
-    Element resources = lrm == null ? null : lrm.child("lrm_resources");
-    if (resources != null) {
-      resources.children("lrm_resource").forEach(resource -> ids.add(resource.id()));
-    }
-    return ids;
+    OperationRecord.Ending found = OperationRecord.Ending.simulated(ExitCode.OK, "", nowSeconds);
+    String node = state.get("uname");
+    OperationRecord probe =
+        new OperationRecord(
+            agent, "monitor", 0, ExitCode.OK, node, null, null, null, null, null, found);
+    new HistoryWriter(status).record(state, history.id(), probe);
   }
 
   private static boolean isFailedStop(Element operation) {
     return "stop".equals(operation.get("operation"))
         && !"0".equals(operation.get("rc-code"))
-        && !"-1".equals(operation.get("op-status"));
+        && !HistoryWriter.isPending(operation);
   }
 
   private static boolean isFailure(Element operation, String resource) {
@@ -157,52 +128,41 @@ final class HistoryCleaner {
   /** Clears a resource's failures and rewrites a failed stop as a probe that found it running. */
   private void resetToRunning(Element state, String resource) {
     FailCountAttributes.clear(state, resource);
-    for (Element history : status.histories(state, resource)) {
-      for (Element operation : List.copyOf(history.children("lrm_rsc_op"))) {
-        if (isFailure(operation, resource)) {
-          operation.detach();
-        } else if (isFailedStop(operation)) {
-          operation
-              .set("operation", "monitor")
-              .set("operation_key", resource + "_monitor_0")
-              .set("rc-code", "0")
-              .set("op-status", "0")
-              .set("transition-magic", "0:0;" + operation.get("transition-key"));
-        }
+    for (Element operation : status.operations(state, resource)) {
+      if (isFailure(operation, resource)) {
+        operation.detach();
+      } else if (isFailedStop(operation)) {
+        HistoryWriter.rewriteAsSuccess(operation, resource, Task.MONITOR);
       }
     }
   }
 
   private boolean failed(Element state, String resource) {
-    if (FailCountAttributes.any(state, resource)
-        || FailCountAttributes.any(state, stripInstanceNumber(resource))) {
-      return true;
-    }
-    for (Element history : status.histories(state, resource)) {
-      for (Element operation : history.children("lrm_rsc_op")) {
-        // The failure record may have expired before the resource was recovered.
-        if (isFailedStop(operation) || isFailure(operation, resource)) {
-          return true;
-        }
-      }
-    }
-    return false;
+    // A failed stop counts too, because its failure record may have expired before recovery.
+    return FailCountAttributes.any(state, resource)
+        || FailCountAttributes.any(state, stripInstanceNumber(resource))
+        || status.operations(state, resource).stream()
+            .anyMatch(operation -> isFailedStop(operation) || isFailure(operation, resource));
   }
 
   /** Returns the IDs of the primitives that make up a configured resource. */
   private List<String> primitives(String resource) {
     List<String> ids = new ArrayList<>();
-    Element resources = cib.getOrCreateChild("configuration").getOrCreateChild("resources");
-    resources.walk(
-        element -> {
-          if (element.is("primitive") && isSelfOrDescendant(element, resource)) {
-            ids.add(element.id());
-          }
-        });
+    resources()
+        .walk(
+            element -> {
+              if (element.is("primitive") && isSelfOrDescendant(element, resource)) {
+                ids.add(element.id());
+              }
+            });
     if (ids.isEmpty()) {
       ids.add(stripInstanceNumber(resource)); // the resource exists only in the history
     }
     return ids;
+  }
+
+  private Element resources() {
+    return cib.getOrCreateChild("configuration").getOrCreateChild("resources");
   }
 
   private static boolean isSelfOrDescendant(Element element, String id) {
@@ -212,12 +172,5 @@ final class HistoryCleaner {
       }
     }
     return false;
-  }
-
-  static String stripInstanceNumber(String instance) {
-    int colon = instance.lastIndexOf(':');
-    return colon > 0 && instance.substring(colon + 1).matches("\\d+")
-        ? instance.substring(0, colon)
-        : instance;
   }
 }

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -27,27 +27,20 @@ import java.util.stream.Collectors;
  * @param twoNode whether one of two votes suffices while there are two members
  */
 public record Members(Map<String, MemberEntry> all, int next, boolean twoNode) {
-  /**
-   * The exclusive upper bound of ranks. Epochs of the same election round differ by the candidate's
-   * rank.
-   */
+  /** The exclusive upper bound of ranks, which tell apart the terms of one election round. */
   public static final int RANK_LIMIT = 64;
 
   private static final String ATTRIBUTE = "members";
   private static final String NEXT = "next=";
   private static final String TWO_NODE = "two_node";
-  private static final Pattern ONE = Pattern.compile("([^#\\s]+)#(\\d{1,9})([+-]?)=(\\S*)");
+  private static final Pattern ENTRY = Pattern.compile("([^#\\s]+)#(\\d{1,9})([+-]?)=(\\S*)");
 
-  /** The state of a member. */
   public enum State {
     /** The member was added and does not have a vote yet. */
     NEW("+"),
     /** The member has been given a vote. */
     MEMBER(""),
-    /**
-     * The member is being removed: it loses its vote, shuts down gracefully, and is then deleted
-     * from the list.
-     */
+    /** The member is being removed: it loses its vote, shuts down, and is then deleted. */
     REMOVED("-");
 
     private final String sign;
@@ -64,7 +57,7 @@ public record Members(Map<String, MemberEntry> all, int next, boolean twoNode) {
   /**
    * An entry of the member list.
    *
-   * @param number distinguishes its epochs from those of all other members, including former ones
+   * @param number distinguishes its terms from those of all other members, including former ones
    * @param addresses its listen addresses, one {@code host:port} per link; empty if the bus needs
    *     none
    */
@@ -73,7 +66,7 @@ public record Members(Map<String, MemberEntry> all, int next, boolean twoNode) {
       addresses = List.copyOf(addresses);
     }
 
-    private MemberEntry in(State other) {
+    private MemberEntry withState(State other) {
       return new MemberEntry(number, addresses, other);
     }
   }
@@ -91,13 +84,10 @@ public record Members(Map<String, MemberEntry> all, int next, boolean twoNode) {
   public static Members first(
       Collection<String> names, Map<String, List<String>> addresses, boolean twoNode) {
     Map<String, MemberEntry> all = new TreeMap<>();
-    names.stream()
-        .sorted()
-        .forEach(
-            name -> {
-              List<String> where = addresses.getOrDefault(name, List.of());
-              all.put(name, new MemberEntry(all.size(), where, State.MEMBER));
-            });
+    for (String name : new TreeSet<>(names)) {
+      List<String> links = addresses.getOrDefault(name, List.of());
+      all.put(name, new MemberEntry(all.size(), links, State.MEMBER));
+    }
     return new Members(all, all.size(), twoNode);
   }
 
@@ -112,16 +102,16 @@ public record Members(Map<String, MemberEntry> all, int next, boolean twoNode) {
     int next = 0;
     boolean twoNode = false;
     for (String word : text == null ? new String[0] : text.split(" ")) {
-      Matcher one = ONE.matcher(word);
+      Matcher member = ENTRY.matcher(word);
       if (word.equals(TWO_NODE)) {
         twoNode = true;
       } else if (word.matches(NEXT + "\\d{1,9}")) {
         next = Integer.parseInt(word.substring(NEXT.length()));
-      } else if (one.matches()) {
+      } else if (member.matches()) {
         List<String> addresses =
-            one.group(4).isEmpty() ? List.of() : List.of(one.group(4).split(","));
-        int number = Integer.parseInt(one.group(2));
-        all.put(one.group(1), new MemberEntry(number, addresses, State.of(one.group(3))));
+            member.group(4).isEmpty() ? List.of() : List.of(member.group(4).split(","));
+        int number = Integer.parseInt(member.group(2));
+        all.put(member.group(1), new MemberEntry(number, addresses, State.of(member.group(3))));
       } else {
         return Optional.empty();
       }
@@ -131,15 +121,13 @@ public record Members(Map<String, MemberEntry> all, int next, boolean twoNode) {
 
   /** Serializes the list as one line, for {@link #parse}. */
   public String text() {
-    String start = NEXT + next + (twoNode ? " " + TWO_NODE : "");
-    return all.entrySet().stream()
-        .map(
-            entry -> {
-              MemberEntry one = entry.getValue();
-              String where = String.join(",", one.addresses());
-              return entry.getKey() + "#" + one.number() + one.state().sign + "=" + where;
-            })
-        .collect(Collectors.joining(" ", start + " ", ""));
+    StringBuilder text = new StringBuilder(NEXT + next + (twoNode ? " " + TWO_NODE : ""));
+    all.forEach(
+        (name, member) -> {
+          String links = String.join(",", member.addresses());
+          text.append(" " + name + "#" + member.number() + member.state().sign + "=" + links);
+        });
+    return text.toString();
   }
 
   /** Writes the list to the CIB root. */
@@ -156,7 +144,6 @@ public record Members(Map<String, MemberEntry> all, int next, boolean twoNode) {
     return all.keySet();
   }
 
-  /** Returns the names of the members in the given state. */
   public Set<String> names(State state) {
     return all.entrySet().stream()
         .filter(entry -> entry.getValue().state() == state)
@@ -164,7 +151,6 @@ public record Members(Map<String, MemberEntry> all, int next, boolean twoNode) {
         .collect(Collectors.toSet());
   }
 
-  /** Returns the addresses of all members, by name. */
   public Map<String, List<String>> addresses() {
     return all.entrySet().stream()
         .collect(Collectors.toMap(Map.Entry::getKey, entry -> entry.getValue().addresses()));
@@ -173,90 +159,73 @@ public record Members(Map<String, MemberEntry> all, int next, boolean twoNode) {
   /**
    * Returns a copy with members added or their addresses changed.
    *
-   * @param places the addresses of each new or changed member, by name
+   * @param addresses the addresses of each new or changed member, by name
    * @throws Require.InvalidFieldException if a member is being removed, an address is used twice,
    *     or the members' numbers of addresses differ
    */
-  public Members with(Map<String, List<String>> places) {
-    Members others = this;
-    for (Map.Entry<String, List<String>> place : new TreeMap<>(places).entrySet()) {
-      others = others.with(place.getKey(), place.getValue());
+  public Members with(Map<String, List<String>> addresses) {
+    Members changed = this;
+    for (String name : new TreeSet<>(addresses.keySet())) {
+      changed = changed.with(name, addresses.get(name));
     }
-    others.check();
-    return others;
+    changed.checkAddresses();
+    return changed;
   }
 
   private Members with(String name, List<String> addresses) {
     MemberEntry known = all.get(name);
     if (known != null && known.state() == State.REMOVED) {
       throw new Require.InvalidFieldException(
-          "[" + name + "] is being removed; add it again after the removal completes");
+          "'" + name + "' is being removed; add it again after the removal completes");
     }
     if (known != null) {
-      return changed(name, old -> new MemberEntry(old.number(), addresses, old.state()), next);
+      return withEntry(name, new MemberEntry(known.number(), addresses, known.state()), next);
     }
     int number = next;
     while (isTaken(number % RANK_LIMIT)) {
       number++;
     }
-    MemberEntry added = new MemberEntry(number, addresses, State.NEW);
-    return changed(name, none -> added, number + 1);
+    return withEntry(name, new MemberEntry(number, addresses, State.NEW), number + 1);
   }
 
-  private void check() {
+  private void checkAddresses() {
     Map<String, String> owners = new TreeMap<>();
     String first = all.keySet().iterator().next();
     int links = all.get(first).addresses().size();
-    all.forEach(
-        (name, one) -> {
-          if (one.addresses().size() != links) {
-            throw new Require.InvalidFieldException(
-                "["
-                    + first
-                    + "] has ["
-                    + links
-                    + "] addresses but ["
-                    + name
-                    + "] has ["
-                    + one.addresses().size()
-                    + "]; every member needs one address per network, in the same order");
-          }
-          for (String address : one.addresses()) {
-            String owner = owners.put(address, name);
-            if (owner != null) {
-              throw new Require.InvalidFieldException(
-                  "address ["
-                      + address
-                      + "] cannot be assigned to both ["
-                      + owner
-                      + "] and ["
-                      + name
-                      + "]");
-            }
-          }
-        });
+    for (String name : all.keySet()) {
+      List<String> addresses = all.get(name).addresses();
+      if (addresses.size() != links) {
+        throw new Require.InvalidFieldException(
+            ("'%s' has %d addresses but '%s' has %d; every member needs one address per network,"
+                    + " in the same order")
+                .formatted(first, links, name, addresses.size()));
+      }
+      for (String address : addresses) {
+        String owner = owners.put(address, name);
+        if (owner != null) {
+          throw new Require.InvalidFieldException(
+              "address '%s' cannot be assigned to both '%s' and '%s'"
+                  .formatted(address, owner, name));
+        }
+      }
+    }
   }
 
   private boolean isTaken(int rank) {
-    return all.values().stream().anyMatch(one -> one.number() % RANK_LIMIT == rank);
+    return all.values().stream().anyMatch(member -> member.number() % RANK_LIMIT == rank);
   }
 
-  /**
-   * Returns the rank that distinguishes a member's epochs from those of others: from 0 to {@link
-   * #RANK_LIMIT}, exclusive.
-   */
+  /** Returns the rank that distinguishes a member's terms from those of the others. */
   public int rank(String name) {
     return all.get(name).number() % RANK_LIMIT;
   }
 
-  /** Returns the list with one member marked as being removed. */
   public Members withMemberRemoving(String name) {
-    return changed(name, one -> one.in(State.REMOVED), next);
+    return withEntry(name, all.get(name).withState(State.REMOVED), next);
   }
 
-  /** Returns the list without a member. */
   public Members without(String name) {
-    return changed(name, one -> null, next);
+    return withEntry(name, null, next);
   }
 
   /**
@@ -265,11 +234,11 @@ public record Members(Map<String, MemberEntry> all, int next, boolean twoNode) {
    */
   public Members withVotersPromoted(Voters voters) {
     Map<String, MemberEntry> others = new TreeMap<>(all);
-    others.replaceAll(
-        (name, one) ->
-            one.state() == State.NEW && voters.before() == null && voters.members().contains(name)
-                ? one.in(State.MEMBER)
-                : one);
+    for (String name : names(State.NEW)) {
+      if (voters.before() == null && voters.members().contains(name)) {
+        others.put(name, all.get(name).withState(State.MEMBER));
+      }
+    }
     return new Members(others, next, twoNode);
   }
 
@@ -286,14 +255,10 @@ public record Members(Map<String, MemberEntry> all, int next, boolean twoNode) {
     return twoNode && names(State.MEMBER).size() <= 2;
   }
 
-  private Members changed(String name, Function<MemberEntry, MemberEntry> how, int nextNumber) {
-    Map<String, MemberEntry> others = new TreeMap<>(all);
-    MemberEntry one = how.apply(others.get(name));
-    if (one == null) {
-      others.remove(name);
-    } else {
-      others.put(name, one);
-    }
-    return new Members(others, nextNumber, twoNode);
+  /** Returns a copy with an entry added or replaced, or removed if it is null. */
+  private Members withEntry(String name, MemberEntry entry, int nextNumber) {
+    Map<String, MemberEntry> copy = new TreeMap<>(all);
+    copy.compute(name, (key, old) -> entry);
+    return new Members(copy, nextNumber, twoNode);
   }
 }

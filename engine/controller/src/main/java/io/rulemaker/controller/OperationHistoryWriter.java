@@ -1,6 +1,8 @@
 package io.rulemaker.controller;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.AgentId;
+import io.rulemaker.cib.value.ExecutionStatus;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.cib.value.TransitionKey;
@@ -24,8 +26,6 @@ final class OperationHistoryWriter {
   private static final Set<Task> TASKS_WITHOUT_PENDING_ENTRY =
       Set.of(Task.CANCEL, Task.DELETE, Task.META_DATA, Task.NOTIFY);
 
-  private final WorkingCib cib;
-
   /**
    * Operations that run with the parameters with which the resource was started. If those differ
    * from the configured ones, a restart is due, and a decision made before that restart must still
@@ -33,58 +33,58 @@ final class OperationHistoryWriter {
    */
   private static final Set<Task> ROLE_CHANGING_TASKS = Set.of(Task.PROMOTE, Task.DEMOTE);
 
+  /** The exit codes that establish whether a resource is running. */
+  private static final Set<Integer> CONCLUSIVE_EXIT_CODES =
+      Set.of(
+          ExitCode.OK,
+          ExitCode.NOT_RUNNING,
+          ExitCode.PROMOTED,
+          ExitCode.DEGRADED,
+          ExitCode.DEGRADED_PROMOTED);
+
+  private final WorkingCib cib;
   private final HistoryEffects history;
 
-  /**
-   * Creates the recorder for one transition.
-   *
-   * @param names the scheduler's names for the resources
-   * @param problems receives a message for each operation that cannot be recorded in the history
-   */
+  /** Creates the writer for one transition; {@code problems} receives what cannot be recorded. */
   OperationHistoryWriter(WorkingCib cib, ActionNames names, Consumer<String> problems) {
     this.cib = cib;
     this.history = new HistoryEffects(cib.status(), names, problems);
   }
 
   /** Records an operation as pending. The entry remains if no result ever arrives. */
-  void begun(GraphAction action, TransitionKey key, long nowSeconds) {
+  void recordPending(GraphAction action, TransitionKey key, long nowSeconds) {
     if (!TASKS_WITHOUT_PENDING_ENTRY.contains(action.type())
         && !"false".equals(action.meta().get("record_pending"))) {
       for (Element record :
           cib.status().histories(history.nodeState(action), action.primitive().id())) {
-        cib.remember(key, record);
+        cib.saveHistory(key, record);
       }
       history.record(action, action.expectedExitCode(), Ending.pending(key.toString(), nowSeconds));
       cib.statusChanged();
     }
   }
 
-  /**
-   * Records the result of an operation of the transition, using the request as it was actually
-   * executed.
-   */
-  void ended(GraphAction action, OperationFinished event, long nowSeconds) {
+  /** Records the result of an action, with the request as it was actually executed. */
+  void recordResult(GraphAction action, OperationFinished event, long nowSeconds) {
     cib.takeSavedHistory(event.key());
     Element state = history.nodeState(action);
     OperationResult result = event.result();
-    boolean otherwise = !ActionRequestFactory.operation(action).isFor(event.request());
-    if (event.request().probes() && otherwise) {
-      foreign(cib, event, result.exitCode(), nowSeconds);
+    boolean definitionChanged = !ActionRequestFactory.operation(action).isFor(event.request());
+    if (event.request().probes() && definitionChanged) {
+      recordForeign(cib, event, result.exitCode(), nowSeconds);
       return;
     }
-    if (otherwise && ROLE_CHANGING_TASKS.contains(action.type())) {
-      foreign(cib, event, expected(action, result), nowSeconds);
-      for (Element record : cib.status().histories(state, event.request().resource())) {
-        for (Element entry : record.children("lrm_rsc_op")) {
-          if (event.key().toString().equals(entry.get("transition-key"))) {
-            entry.set(ConfigurationChanges.STARTED_WITH_OLD_DEFINITION, "true");
-          }
+    if (definitionChanged && ROLE_CHANGING_TASKS.contains(action.type())) {
+      recordForeign(cib, event, expected(action, result), nowSeconds);
+      for (Element entry : cib.status().operations(state, event.request().resource())) {
+        if (event.key().toString().equals(entry.get("transition-key"))) {
+          entry.set(ConfigurationChanges.STARTED_WITH_OLD_DEFINITION, "true");
         }
       }
       return;
     }
     switch (action.type()) {
-      case CANCEL -> removeHistoryEntry(state, action.primitive().id(), cancelledEntry(action));
+      case CANCEL -> removeCancelledEntry(state, action);
       case DELETE -> cib.status().removeResourceHistory(state, action.primitive().id());
       case META_DATA -> {}
       default -> {
@@ -95,41 +95,19 @@ final class OperationHistoryWriter {
     cib.statusChanged();
   }
 
-  /**
-   * Returns the expected exit code. For a probe, any code that establishes whether the resource is
-   * running counts as expected.
-   */
+  /** Returns the expected exit code. For a probe, any conclusive code counts as expected. */
   private static int expected(GraphAction action, OperationResult result) {
-    boolean found =
-        switch (result.exitCode()) {
-          case ExitCode.OK,
-                  ExitCode.NOT_RUNNING,
-                  ExitCode.PROMOTED,
-                  ExitCode.DEGRADED,
-                  ExitCode.DEGRADED_PROMOTED ->
-              true;
-          default -> false;
-        };
-    return action.isProbe() && found ? result.exitCode() : action.expectedExitCode();
+    boolean conclusive = action.isProbe() && CONCLUSIVE_EXIT_CODES.contains(result.exitCode());
+    return conclusive ? result.exitCode() : action.expectedExitCode();
   }
 
-  private static String cancelledEntry(GraphAction action) {
-    String task = action.meta().get("operation");
-    return action.primitive().id()
-        + "_"
-        + (task == null ? "monitor" : task)
-        + "_"
-        + action.intervalMs();
-  }
-
-  void removeHistoryEntry(Element state, String resource, String entry) {
-    for (Element record : cib.status().histories(state, resource)) {
-      for (Element operation : record.children("lrm_rsc_op")) {
-        if (entry.equals(operation.id())) {
-          operation.detach();
-        }
-      }
-    }
+  private void removeCancelledEntry(Element state, GraphAction cancel) {
+    String resource = cancel.primitive().id();
+    String task = cancel.meta().getOrDefault("operation", "monitor");
+    String id = resource + "_" + task + "_" + cancel.intervalMs();
+    cib.status().operations(state, resource).stream()
+        .filter(entry -> id.equals(entry.id()))
+        .forEach(Element::detach);
   }
 
   /**
@@ -140,26 +118,19 @@ final class OperationHistoryWriter {
    * impossible to probe the node. Otherwise the history is cleared, so that the resource is probed.
    * A resource that is no longer configured is never probed: it is treated as running and stopped.
    */
-  static void refused(WorkingCib cib, OperationFinished event, long nowSeconds) {
+  static void recordRejected(WorkingCib cib, OperationFinished event, long nowSeconds) {
     TransitionKey key = event.key();
     OperationRequest request = event.request();
     Element state = cib.nodeState(request.node());
-    for (Element record : cib.status().histories(state, request.resource())) {
-      Element beginning =
-          record.children("lrm_rsc_op").stream()
-              .filter(entry -> key.toString().equals(entry.get("transition-key")))
-              .findFirst()
-              .orElse(null);
-      boolean begun = beginning != null;
-      Element before = begun && event.result().wasUndelivered() ? cib.takeSavedHistory(key) : null;
-      if (before != null) {
-        restoreReplacedEntry(record, beginning, before);
-        cib.statusChanged();
-        return;
-      }
-      if (begun) {
-        cib.status().clearOperationHistory(state, record.id());
-        cib.stopUnprobed(nowSeconds);
+    for (Element entry : cib.status().operations(state, request.resource())) {
+      if (key.toString().equals(entry.get("transition-key"))) {
+        Element before = event.result().wasUndelivered() ? cib.takeSavedHistory(key) : null;
+        if (before != null) {
+          restoreReplacedEntry(entry.parent(), entry, before);
+        } else {
+          cib.status().clearOperationHistory(state, request.resource());
+          cib.stopUnprobed(nowSeconds);
+        }
         cib.statusChanged();
         return;
       }
@@ -194,14 +165,14 @@ final class OperationHistoryWriter {
   }
 
   /** Records the result of an operation that does not belong to the transition. */
-  static void foreign(WorkingCib cib, OperationFinished event, long nowSeconds) {
+  static void recordForeign(WorkingCib cib, OperationFinished event, long nowSeconds) {
     cib.takeSavedHistory(event.key());
     int expected = event.key().targetRc();
     boolean succeededOnce =
         !event.request().recurring() && isExpectedResult(expected, event.result());
     TransitionKey stop = succeededOnce ? laterPendingStop(cib, event) : null;
     if (stop == null) {
-      foreign(cib, event, expected, nowSeconds);
+      recordForeign(cib, event, expected, nowSeconds);
     } else {
       cib.takeSavedHistory(stop); // outdated: if the stop is never delivered, a probe follows
     }
@@ -213,30 +184,33 @@ final class OperationHistoryWriter {
    */
   private static TransitionKey laterPendingStop(WorkingCib cib, OperationFinished event) {
     OperationRequest request = event.request();
-    return cib.status().histories(cib.nodeState(request.node()), request.resource()).stream()
-        .flatMap(history -> history.children("lrm_rsc_op").stream())
+    return cib.status().operations(cib.nodeState(request.node()), request.resource()).stream()
         .filter(entry -> Task.STOP.toString().equals(entry.get("operation")))
-        .filter(entry -> "-1".equals(entry.get("op-status")))
+        .filter(HistoryWriter::isPending)
         .map(entry -> TransitionKey.fromTransitionMagic(entry.get("transition-magic")))
         .filter(key -> key != null && !key.equals(event.key()))
         .findFirst()
         .orElse(null);
   }
 
-  private static void foreign(
+  private static void recordForeign(
       WorkingCib cib, OperationFinished event, int expected, long nowSeconds) {
     OperationRequest request = event.request();
     Element state = cib.nodeState(request.node());
+    AgentId agent = request.agent();
     if (request.probes()) {
-      recordProbeAgent(cib, state, request);
+      // If the resource was started with another agent than the configured one, it is replaced.
+      for (Element history : cib.status().histories(state, request.resource())) {
+        history
+            .set("class", agent.standard())
+            .set("provider", agent.provider())
+            .set("type", agent.type());
+      }
     }
     OperationRecord record =
         new OperationRecord(
             new OperationRecord.Agent(
-                request.resource(),
-                request.agent().standard(),
-                request.agent().provider(),
-                request.agent().type()),
+                request.resource(), agent.standard(), agent.provider(), agent.type()),
             request.task(),
             request.intervalMs(),
             expected,
@@ -252,30 +226,15 @@ final class OperationHistoryWriter {
   }
 
   /**
-   * Records the agent that a probe used. If the resource was started with an agent other than the
-   * configured one, it is then replaced.
-   */
-  private static void recordProbeAgent(WorkingCib cib, Element state, OperationRequest request) {
-    for (Element record : cib.status().histories(state, request.resource())) {
-      record
-          .set("class", request.agent().standard())
-          .set("provider", request.agent().provider())
-          .set("type", request.agent().type());
-    }
-  }
-
-  /**
    * Returns the digest of an operation's parameters. A recurring operation keeps the digest
    * recorded when it began, since its request may come from an earlier leader or from a recording.
    */
   private static ParameterDigest digest(WorkingCib cib, Element state, OperationFinished event) {
     OperationRequest request = event.request();
     if (request.recurring()) {
-      for (Element record : cib.status().histories(state, request.resource())) {
-        for (Element entry : record.children("lrm_rsc_op")) {
-          if (request.key().equals(entry.id()) && entry.has("op-digest")) {
-            return ParameterDigest.known(entry.get("op-digest"));
-          }
+      for (Element entry : cib.status().operations(state, request.resource())) {
+        if (request.key().equals(entry.id()) && entry.has("op-digest")) {
+          return ParameterDigest.known(entry.get("op-digest"));
         }
       }
     }
@@ -308,6 +267,6 @@ final class OperationHistoryWriter {
           case ExitCode.DEGRADED_PROMOTED -> ExitCode.PROMOTED;
           default -> result.exitCode();
         };
-    return result.status() == io.rulemaker.cib.value.ExecutionStatus.DONE && exitCode == expected;
+    return result.status() == ExecutionStatus.DONE && exitCode == expected;
   }
 }

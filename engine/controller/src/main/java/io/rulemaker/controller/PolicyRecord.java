@@ -40,7 +40,6 @@ public record PolicyRecord(
 
   private static final int MAX_REASON_CHARS = 1_000;
 
-  /** The empty record. */
   public static final PolicyRecord NONE =
       new PolicyRecord(null, null, null, List.of(), null, new TreeMap<>());
 
@@ -54,7 +53,6 @@ public record PolicyRecord(
   /**
    * A policy set that is temporarily disabled because a decision with it failed.
    *
-   * @param policies the name of the set
    * @param times how many times it has failed
    * @param untilMs when it will be retried, in ms since the Unix epoch
    * @param why a human-readable reason
@@ -63,12 +61,13 @@ public record PolicyRecord(
     public SetAside {
       why = writable(why);
     }
+
+    private String text() {
+      return policies + " " + times + " " + untilMs + " " + why;
+    }
   }
 
-  /**
-   * Converts a text to one short line without control characters, so that it can be stored in the
-   * CIB.
-   */
+  /** Converts a text to one short line without control characters, for storage in the CIB. */
   private static String writable(String text) {
     String line = text.replaceAll("[^\\x20-\\uD7FF\\uE000-\\uFFFD]+", " ").strip();
     return line.length() <= MAX_REASON_CHARS
@@ -103,23 +102,13 @@ public record PolicyRecord(
     of(cib).unusableBy.keySet().forEach(node -> cib.set(UNUSABLE_BY + node, null));
     unusableBy.forEach((node, why) -> cib.set(UNUSABLE_BY + node, why));
     for (int i = 0; i < MAX_ENTRIES; i++) {
-      SetAside entry = i < setAside.size() ? setAside.get(i) : null;
-      cib.set(
-          QUARANTINED + i,
-          entry == null
-              ? null
-              : entry.policies() + " " + entry.times() + " " + entry.untilMs() + " " + entry.why());
+      cib.set(QUARANTINED + i, i < setAside.size() ? setAside.get(i).text() : null);
     }
   }
 
   /** Returns the recorded failure of a set, or null if there is none. */
   public SetAside setAside(String policies) {
-    for (SetAside entry : setAside) {
-      if (entry.policies().equals(policies)) {
-        return entry;
-      }
-    }
-    return null;
+    return setAside.stream().filter(e -> e.policies().equals(policies)).findFirst().orElse(null);
   }
 
   /** Records that a leader is trying a set, which might crash its service. */
@@ -133,11 +122,7 @@ public record PolicyRecord(
         policies == null ? good : policies, null, null, without(policies), null, unusableBy);
   }
 
-  /**
-   * Clears all earlier failures after a successful decision with the newest set.
-   *
-   * @param newest the newest set; null if the operator removed all policies
-   */
+  /** Clears all failures after a successful decision with the newest set; null means no set. */
   public PolicyRecord withFailuresCleared(String newest) {
     return new PolicyRecord(newest, null, null, List.of(), undecided, unusableBy);
   }
@@ -154,21 +139,13 @@ public record PolicyRecord(
     return new PolicyRecord(good, null, null, setAside, why, unusableBy);
   }
 
-  /**
-   * Records whether a member can use the configured policies.
-   *
-   * @param problem why it cannot use them; null if it can
-   */
+  /** Records why a member cannot use the configured policies; null means that it can. */
   public PolicyRecord usableBy(String node, String problem) {
     if (problem == null && !unusableBy.containsKey(node)) {
       return this;
     }
     SortedMap<String, String> others = new TreeMap<>(unusableBy);
-    if (problem == null) {
-      others.remove(node);
-    } else {
-      others.put(node, writable(problem));
-    }
+    others.compute(node, (name, old) -> problem == null ? null : writable(problem));
     return new PolicyRecord(good, tried, triedBy, setAside, undecided, others);
   }
 

@@ -1,5 +1,6 @@
 package io.rulemaker.controller;
 
+import io.rulemaker.cib.value.InstanceIds;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.scheduler.transition.ActionHead;
 import io.rulemaker.scheduler.transition.GraphAction;
@@ -50,7 +51,7 @@ final class PromotionBarrier {
 
   /** Returns the ID of an action's primitive, without the number of a unique clone instance. */
   private static String resource(GraphAction action) {
-    return HistoryCleaner.stripInstanceNumber(action.primitive().id());
+    return InstanceIds.stripInstanceNumber(action.primitive().id());
   }
 
   private Synapse afterProbes(Synapse synapse) {

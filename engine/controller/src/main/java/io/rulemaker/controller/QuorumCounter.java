@@ -67,20 +67,15 @@ public final class QuorumCounter {
           false);
     }
 
-    /** Returns the members listed in the node's configuration file. */
     public Set<String> members() {
       return votes.keySet();
     }
 
-    /**
-     * Returns the total votes of the given members. A member that was added later has one vote, as
-     * does a witness.
-     */
+    /** Returns the total votes of nodes; a witness or a member that was added later has one. */
     private int votesOf(Collection<String> nodeNames) {
       return nodeNames.stream().mapToInt(name -> votes.getOrDefault(name, 1)).sum();
     }
 
-    /** Returns the tie-breaker node among the counted members. */
     private String breaker(Set<String> counted) {
       return tieBreaker != null && counted.contains(tieBreaker)
           ? tieBreaker
@@ -108,12 +103,10 @@ public final class QuorumCounter {
     return names;
   }
 
-  /** Returns the voters: the members whose votes are expected. */
   public Voters voters() {
     return voters;
   }
 
-  /** Replaces the member list and the voters. */
   public void expect(Members all, Voters others) {
     members = all;
     voters = others;
@@ -128,10 +121,7 @@ public final class QuorumCounter {
     }
   }
 
-  /**
-   * Returns whether the given members have quorum, and records whether they include all established
-   * members.
-   */
+  /** Like {@link #enough}, but also records if all established members are present. */
   public boolean quorate(Collection<String> present) {
     sawAll |= present.containsAll(established());
     return enough(present);
@@ -205,17 +195,17 @@ public final class QuorumCounter {
    * @param stableMs how long the membership has been unchanged, in ms
    */
   public Set<String> wanted(Collection<String> present, Collection<String> leaving, long stableMs) {
-    Set<String> here = new TreeSet<>(present);
-    here.retainAll(members.names());
-    Set<String> staying = new TreeSet<>(here);
+    Set<String> connected = new TreeSet<>(present);
+    connected.retainAll(members.names());
+    Set<String> staying = new TreeSet<>(connected);
     staying.removeAll(leaving);
     Set<String> expected = new TreeSet<>(voters.members());
     expected.removeIf(Voters::isWitness);
-    (settings.allowDownscale() ? staying : here)
+    (settings.allowDownscale() ? staying : connected)
         .stream().filter(name -> !recovering.contains(name)).forEach(expected::add);
-    Set<String> counted = new TreeSet<>(here);
+    Set<String> counted = new TreeSet<>(connected);
     counted.retainAll(expected);
-    ExpectedVotes shape =
+    ExpectedVotes situation =
         new ExpectedVotes(
             settings.lastManStandingMs() > 0,
             settings.allowDownscale(),
@@ -224,9 +214,10 @@ public final class QuorumCounter {
             settings.votesOf(expected),
             settings.votesOf(counted),
             settings.votesOf(counted.stream().filter(staying::contains).toList()));
-    for (LowerExpectedVotes lower : policies.ask(Phase.CONTROL, shape, LowerExpectedVotes.class)) {
+    for (LowerExpectedVotes lower :
+        policies.ask(Phase.CONTROL, situation, LowerExpectedVotes.class)) {
       switch (lower.whose()) {
-        case ABSENT -> expected.retainAll(here);
+        case ABSENT -> expected.retainAll(connected);
         case LEAVING -> expected.removeAll(leaving);
       }
     }

@@ -51,7 +51,6 @@ public sealed interface Recording extends Message {
           atMs, controller, cib, transitions, timers, failedFencings, why, ownPolicies);
     }
 
-    /** Returns a copy with the given number of user rules. */
     public SegmentBegun withUserRuleCount(int rules) {
       return new SegmentBegun(
           atMs, controller, cib, transitions, timers, failedFencings, causes, rules);
@@ -62,7 +61,6 @@ public sealed interface Recording extends Message {
    * One step of the controller.
    *
    * @param atMs the time, in ms since the Unix epoch
-   * @param events the batch of events that it processed
    * @param decisions the decisions made in this step, in order
    */
   record StepTaken(long atMs, List<Event> events, List<Decided> decisions) implements Recording {
@@ -72,14 +70,7 @@ public sealed interface Recording extends Message {
     }
   }
 
-  /**
-   * One decision of the controller.
-   *
-   * @param transition the transition number
-   * @param causes the events that triggered it
-   * @param summary the lines of the transition summary
-   * @param graph the transition graph
-   */
+  /** One decision of the controller; the fields are those of {@link Effect.Decided}. */
   record Decided(long transition, List<String> causes, List<String> summary, Element graph) {
     public Decided {
       causes = Require.copyOrEmpty(causes, "causes");

@@ -1,6 +1,5 @@
 package io.rulemaker.controller;
 
-import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.ExecutionStatus;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.Task;
@@ -19,11 +18,13 @@ import java.util.Map;
 /** Processes the results that executors and fencers report (L-14, L-15, L-18). */
 final class ResultProcessor {
   private final Controller controller;
+  private final WorkingCib cib;
   private final FailCountAttributes failures;
   private final Map<String, Integer> failedFencings = new HashMap<>();
 
   ResultProcessor(Controller controller, PolicySet policies) {
     this.controller = controller;
+    this.cib = controller.working();
     this.failures = new FailCountAttributes(policies);
   }
 
@@ -36,30 +37,26 @@ final class ResultProcessor {
     failedFencings.putAll(fencings);
   }
 
-  /** Processes the result of an operation. */
-  void operation(OperationFinished event, Step step) {
-    GraphAction action =
-        controller.isCurrent(event.key())
-            ? controller.transition().underWay(event.key().action())
-            : null;
+  void handleOperation(OperationFinished event, Step step) {
+    GraphAction action = controller.actionInFlight(event.key());
     if (action != null && action.isResourceOperation()) {
-      ended(action, event, step);
+      handleResult(action, event, step);
     } else {
       handleUnsolicitedResult(event, step);
     }
   }
 
-  private void ended(GraphAction action, OperationFinished event, Step step) {
+  private void handleResult(GraphAction action, OperationFinished event, Step step) {
     OperationRequest request = event.request();
     OperationResult result = event.result();
     if (wasRejected(result)) {
       // Either there is a newer leader or the node is leaving; the next event will report which.
       // Retrying now would only be rejected again, in an endless loop.
-      OperationHistoryWriter.refused(controller.working(), event, step.nowSeconds());
+      OperationHistoryWriter.recordRejected(cib, event, step.nowSeconds());
       controller.transition().fail(action.id());
       return;
     }
-    controller.records().ended(action, event, step.nowSeconds());
+    controller.records().recordResult(action, event, step.nowSeconds());
     boolean harmless = action.is(Task.NOTIFY) || action.is(Task.CANCEL);
     if (harmless || OperationHistoryWriter.isExpectedResult(action.expectedExitCode(), result)) {
       controller.transition().confirm(action.id());
@@ -70,45 +67,39 @@ final class ResultProcessor {
     controller.requestDecision(DecisionCauses.of(request, result));
   }
 
-  /**
-   * Returns whether an operation was rejected. It was then never attempted, so its result reveals
-   * nothing about the resource.
-   */
+  /** Returns whether an operation was never attempted, so that its result reveals nothing. */
   private static boolean wasRejected(OperationResult result) {
     return result.status() == ExecutionStatus.INVALID;
   }
 
   private void countFailure(OperationRequest request, Step step) {
-    failures.count(
-        controller.working().nodeState(request.node()),
-        request,
-        controller.settings().startFailureIsFatal(),
-        step.nowSeconds());
+    boolean fatal = controller.settings().startFailureIsFatal();
+    failures.count(cib.nodeState(request.node()), request, fatal, step.nowSeconds());
   }
 
   /** Processes a changed result of a recurring operation, or a result that is no longer awaited. */
   private void handleUnsolicitedResult(OperationFinished event, Step step) {
     OperationRequest request = event.request();
-    boolean trace = !request.is(Task.CANCEL) && !request.is(Task.DELETE);
-    boolean wanted = event.result().status() == ExecutionStatus.CANCELLED;
+    boolean bookkeeping = request.is(Task.CANCEL) || request.is(Task.DELETE);
+    boolean cancelled = event.result().status() == ExecutionStatus.CANCELLED;
     // An action on a remote node stays pending even if the holder of its connection is lost.
     boolean rejectedRemote = wasRejected(event.result()) && !request.node().equals(event.node());
-    if (!(controller.working().isMember(event.node()) || rejectedRemote) || !trace || wanted) {
+    if (!(cib.isMember(event.node()) || rejectedRemote) || bookkeeping || cancelled) {
       return;
     }
     if (wasRejected(event.result())) {
-      OperationHistoryWriter.refused(controller.working(), event, step.nowSeconds());
+      OperationHistoryWriter.recordRejected(cib, event, step.nowSeconds());
     } else {
-      OperationHistoryWriter.foreign(controller.working(), event, step.nowSeconds());
+      OperationHistoryWriter.recordForeign(cib, event, step.nowSeconds());
       if (!OperationHistoryWriter.isExpectedResult(event.key().targetRc(), event.result())) {
         countFailure(request, step);
       }
     }
-    controller.happened(DecisionCauses.of(request, event.result()));
+    controller.abortAndDecide(DecisionCauses.of(request, event.result()));
   }
 
   /** Handles an action whose result did not arrive in time. */
-  void overdue(ControllerTimer timer, Step step) {
+  void handleTimeout(ControllerTimer timer, Step step) {
     TransitionRun transition = controller.transition();
     if (transition == null || controller.transitions() != timer.number()) {
       return;
@@ -118,17 +109,17 @@ final class ResultProcessor {
       return; // the result has already arrived
     }
     if (action.isFencing()) {
-      FencingResult nothing =
+      FencingResult timedOut =
           new FencingResult(FencingResult.Outcome.FAILED, "the fencer did not respond", null);
-      fencingFailed(action, nothing, step);
+      fencingFailed(action, timedOut, step);
       return;
     }
-    OperationResult lost =
+    OperationResult timedOut =
         OperationResult.failed(
             ExitCode.ERROR, ExecutionStatus.TIMEOUT, "no response from " + action.executor());
     TransitionKey key = controller.key(action.id(), action.expectedExitCode());
     OperationRequest request = ActionRequestFactory.operation(action);
-    ended(action, new OperationFinished(key, action.executor(), request, lost), step);
+    handleResult(action, new OperationFinished(key, action.executor(), request, timedOut), step);
   }
 
   /** Fails all in-flight actions that await a result from a node, because none will arrive. */
@@ -138,26 +129,22 @@ final class ResultProcessor {
       return;
     }
     for (GraphAction action : transition.underWay()) {
-      boolean there =
+      boolean affected =
           action.isResourceOperation()
               && (node.equals(action.node()) || node.equals(action.executor()));
-      if (there) {
+      if (affected) {
         transition.fail(action.id());
       }
     }
   }
 
-  /** Processes the result of a fencing operation. */
-  void fencing(FencingFinished event, Step step) {
-    GraphAction action =
-        controller.isCurrent(event.key())
-            ? controller.transition().underWay(event.key().action())
-            : null;
+  void handleFencing(FencingFinished event, Step step) {
+    GraphAction action = controller.actionInFlight(event.key());
     if (action == null) {
       handleExternalFencing(event, step);
     } else if (event.result().succeeded()) {
       failedFencings.remove(action.node());
-      fenced(action, step);
+      recordFencing(action, step);
       controller.transition().confirm(action.id());
     } else {
       fencingFailed(action, event.result(), step);
@@ -168,14 +155,13 @@ final class ResultProcessor {
     if (event.confirmsTargetDown()) {
       String target = event.request().target();
       abandon(target);
-      controller.working().markNodeDown(controller.working().nodeState(target));
+      cib.markNodeDown(cib.nodeState(target));
       markRemoteFenced(target, step);
-      controller.happened(target + " was fenced");
+      controller.abortAndDecide(target + " was fenced");
     }
   }
 
-  private void fenced(GraphAction action, Step step) {
-    WorkingCib cib = controller.working();
+  private void recordFencing(GraphAction action, Step step) {
     if ("on".equals(action.meta().get("stonith_action"))) {
       String node = action.node();
       cib.setAttribute(node, "#node-unfenced", Long.toString(step.nowSeconds()));
@@ -185,12 +171,7 @@ final class ResultProcessor {
     }
     abandon(action.node());
     cib.markNodeDown(cib.status().nodeState(action.node(), action.nodeId()));
-    for (String id : action.downed()) {
-      Element state = cib.stateWithId(id);
-      if (state != null) {
-        cib.markNodeDown(state);
-      }
-    }
+    action.downed().forEach(id -> cib.stateWithId(id).ifPresent(cib::markNodeDown));
     markRemoteFenced(action.node(), step);
   }
 
@@ -201,7 +182,7 @@ final class ResultProcessor {
     }
     var node = controller.decision().cluster().nodes.named(name);
     if (node != null && node.isRemoteNode()) {
-      controller.working().nodeState(name).set("node_fenced", Long.toString(step.nowSeconds()));
+      cib.nodeState(name).set("node_fenced", Long.toString(step.nowSeconds()));
     }
   }
 
@@ -213,7 +194,7 @@ final class ResultProcessor {
     if (deviceFound && attempts < controller.settings().maxFencingAttempts()) {
       controller.requestDecision(text);
     } else {
-      step.wants(new Effect.Note(text + "; the cluster waits for the next event"));
+      step.add(new Effect.Note(text + "; the cluster waits for the next event"));
       failedFencings.remove(action.node());
     }
   }

@@ -7,15 +7,9 @@ import io.rulemaker.scheduler.model.Options;
 import io.rulemaker.scheduler.transition.ConcurrencyLimits;
 
 /** The cluster options that the controller uses, as of the last decision. */
-final class Settings {
+record Settings(Options options) {
   private static final long DEFAULT_RECHECK_INTERVAL_MS = 15 * 60_000L;
   private static final int MAX_FENCING_ATTEMPTS = 10;
-
-  private final Options options;
-
-  Settings(Options options) {
-    this.options = options;
-  }
 
   boolean startFailureIsFatal() {
     return options.startFailureIsFatal;

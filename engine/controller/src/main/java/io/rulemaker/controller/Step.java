@@ -20,7 +20,7 @@ final class Step {
     return Math.floorDiv(nowMs, 1000L);
   }
 
-  void wants(Effect effect) {
+  void add(Effect effect) {
     effects.add(effect);
   }
 

@@ -1,10 +1,12 @@
 package io.rulemaker.controller;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.controller.status.StatusDocument;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
@@ -22,7 +24,6 @@ public record TicketRecord(Map<String, Map<String, String>> tickets, Map<String,
   private static final String TICKETS = "committed-tickets";
   private static final String HOLDERS = "ticket-holders";
   private static final String GRANTED = "granted";
-  private static final String LAST_GRANTED = "last-granted";
 
   public TicketRecord {
     tickets = Map.copyOf(tickets);
@@ -39,7 +40,6 @@ public record TicketRecord(Map<String, Map<String, String>> tickets, Map<String,
     return new TicketRecord(tickets, decode(cib.get(HOLDERS, "")));
   }
 
-  /** Writes the record to the root of a CIB. */
   public void writeTo(Element cib) {
     Map<String, String> states = new TreeMap<>();
     tickets.forEach((name, state) -> states.put(name, encode(state)));
@@ -49,31 +49,15 @@ public record TicketRecord(Map<String, Map<String, String>> tickets, Map<String,
 
   /** Overwrites the states of the recorded tickets in a {@code status} element. */
   public void applyTo(Element status) {
-    new TreeMap<>(tickets)
-        .forEach(
-            (name, attributes) -> {
-              Element all = status.getOrCreateChild("tickets");
-              Element state =
-                  all.children("ticket_state").stream()
-                      .filter(each -> name.equals(each.id()))
-                      .findFirst()
-                      .orElseGet(() -> all.add(new Element("ticket_state").set("id", name)));
-              new TreeMap<>(attributes).forEach(state::set);
-            });
+    for (String name : new TreeSet<>(tickets.keySet())) {
+      new TreeMap<>(tickets.get(name)).forEach(StatusDocument.ticketState(status, name)::set);
+    }
   }
 
-  /** Returns the record after a change at a time, in seconds since 1970. */
+  /** Returns the record after a change at a time, in seconds since the Unix epoch. */
   public TicketRecord with(Event.TicketChanged change, long nowSeconds) {
     Map<String, String> state = new TreeMap<>(tickets.getOrDefault(change.ticket(), Map.of()));
-    if (change.granted() != null) {
-      state.put(GRANTED, change.granted().toString());
-    }
-    if (Boolean.TRUE.equals(change.granted())) {
-      state.put(LAST_GRANTED, Long.toString(nowSeconds));
-    }
-    if (change.standby() != null) {
-      state.put("standby", change.standby().toString());
-    }
+    state.putAll(change.attributes(nowSeconds));
     Map<String, Map<String, String>> changed = new TreeMap<>(tickets);
     changed.put(change.ticket(), state);
     return new TicketRecord(changed, holders);

@@ -30,7 +30,6 @@ public record UnconfirmedChange(String before, String after, long untilMs) {
         : Optional.empty();
   }
 
-  /** Writes this change to the CIB root. */
   public void writeTo(Element cib) {
     cib.set(BEFORE, before).set(AFTER, after).set(UNTIL, Long.toString(untilMs));
   }

@@ -14,7 +14,6 @@ import java.util.TreeSet;
  * the members that have seen the change and those that have not could both have quorum at the same
  * time.
  *
- * @param members the voters
  * @param before the previous voters, until a quorum has the change; null if no change is in
  *     progress
  */
@@ -28,11 +27,7 @@ public record Voters(Set<String> members, Set<String> before) {
     before = before == null ? null : Set.copyOf(before);
   }
 
-  /**
-   * Reads the voters from the CIB root.
-   *
-   * @param all the members, which are the voters if the CIB lists none
-   */
+  /** Reads the voters from the CIB root; if it lists none, all members are voters. */
   public static Voters of(Element cib, Set<String> all) {
     String now = cib == null ? null : cib.get(NOW);
     String before = cib == null ? null : cib.get(BEFORE);
@@ -71,7 +66,6 @@ public record Voters(Set<String> members, Set<String> before) {
     return names;
   }
 
-  /** Writes the voters to the CIB root. */
   public void writeTo(Element cib) {
     cib.set(NOW, String.join(" ", new TreeSet<>(members)));
     cib.set(BEFORE, before == null ? null : String.join(" ", new TreeSet<>(before)));

@@ -48,11 +48,8 @@ public record WatchdogPromise(long deviceMs, long leaseMs) {
 
   /** Reads the promise from a {@code node_state} element, which may be null. */
   static Optional<WatchdogPromise> of(Element state) {
-    return parse(
-        state == null
-            ? null
-            : StatusDocument.transientAttribute(
-                state, StatusDocument.attributeBlockName(true), ATTRIBUTE));
+    String block = StatusDocument.attributeBlockName(true);
+    return parse(state == null ? null : StatusDocument.transientAttribute(state, block, ATTRIBUTE));
   }
 
   private static Optional<WatchdogPromise> parse(String value) {

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -18,30 +19,23 @@ import java.util.Set;
  * node states (L-6), attributes, tickets and history. Every update increments the version (L-8).
  */
 final class WorkingCib {
-  /**
-   * The maximum number of histories saved for actions that may be rejected; not reached in
-   * practice.
-   */
-  private static final int REMEMBERED = 20_000;
+  /** Bounds the histories saved for actions that may be rejected; not reached in practice. */
+  private static final int MAX_SAVED_HISTORIES = 20_000;
 
-  private final Map<TransitionKey, Element> remembered =
+  private final Map<TransitionKey, Element> savedHistories =
       new LinkedHashMap<>() {
         private static final long serialVersionUID = 1L;
 
         @Override
         protected boolean removeEldestEntry(Map.Entry<TransitionKey, Element> eldest) {
-          return size() > REMEMBERED;
+          return size() > MAX_SAVED_HISTORIES;
         }
       };
 
   private final Element cib;
   private final StatusDocument status;
 
-  /**
-   * Takes ownership of a CIB, which is then modified in place.
-   *
-   * @param cib the CIB, upgraded to the newest schema
-   */
+  /** Takes ownership of a CIB in the newest schema, which is then modified in place. */
   WorkingCib(Element cib) {
     this.cib = cib;
     this.status = new StatusDocument(cib);
@@ -56,46 +50,42 @@ final class WorkingCib {
     return status;
   }
 
-  CibVersion version() {
-    return CibVersion.of(cib);
-  }
-
   /** Saves a copy of a history before an action changes it. */
-  void remember(TransitionKey key, Element history) {
-    remembered.put(key, history.copy());
+  void saveHistory(TransitionKey key, Element history) {
+    savedHistories.put(key, history.copy());
   }
 
   /** Removes and returns the history saved before an action, or null if there is none. */
   Element takeSavedHistory(TransitionKey key) {
-    return remembered.remove(key);
+    return savedHistories.remove(key);
   }
 
   /** Increments the version after a status change. */
   void statusChanged() {
-    version().afterStatusChange().writeTo(cib);
+    CibVersion.of(cib).afterStatusChange().writeTo(cib);
   }
 
   /** Replaces the configuration and records the origin and time of the change in the CIB. */
   void replaceConfiguration(Element configuration, String origin, Instant time)
       throws CibException {
     Element old = cib.child("configuration");
-    Set<String> forgotten = nodes(old);
-    forgotten.removeAll(nodes(configuration));
+    Set<String> removed = nodes(old);
+    removed.removeAll(nodes(configuration));
     if (old != null) {
       old.detach();
     }
     cib.insert(0, configuration.copy());
     SchemaUpgrade.upgrade(cib, notice -> {});
-    version().afterConfigurationChange().writeTo(cib);
-    cib.set("cib-last-written", time.toString()).set("update-client", origin);
+    CibVersion.of(cib).afterConfigurationChange().writeTo(cib);
+    cib.set(CibVersion.WRITTEN, time.toString()).set("update-client", origin);
     status.configurationReplaced();
     syncNodeIds();
     stopUnprobed(time.getEpochSecond());
-    for (String node : forgotten) {
-      boolean gone =
+    for (String node : removed) {
+      boolean isDown =
           status.nodeStates().stream()
               .noneMatch(s -> node.equals(s.get("uname")) && "member".equals(s.get("join")));
-      if (gone) {
+      if (isDown) {
         status.drop(node); // otherwise it would be displayed, and fenced, forever
       }
     }
@@ -123,8 +113,7 @@ final class WorkingCib {
     for (Element state : status.nodeStates()) {
       String name = state.get("uname");
       if (status.configuredId(name) == null && taken.contains(state.id())) {
-        status.drop(
-            name); // otherwise it would be mistaken for the state of the node that now has this ID
+        status.drop(name); // otherwise it would be mistaken for the node that now has this ID
       }
     }
   }
@@ -143,24 +132,19 @@ final class WorkingCib {
   /** Sets the leader and its feature set, and returns whether the leader changed. */
   boolean setLeader(String node, String featureSet) {
     String id = member(node).id();
-    boolean other = !id.equals(cib.get("dc-uuid"));
+    boolean changed = !id.equals(cib.get("dc-uuid"));
     cib.set("dc-uuid", id);
     cib.set("crm_feature_set", featureSet);
     statusChanged();
-    return other;
+    return changed;
   }
 
   /** Sets whether there is quorum; returns whether that changed. */
   boolean setQuorate(boolean quorate) {
-    boolean other = quorate != quorate();
+    boolean changed = quorate != Set.of("1", "true").contains(cib.get("have-quorum", "0"));
     cib.set("have-quorum", quorate ? "1" : "0");
     statusChanged();
-    return other;
-  }
-
-  private boolean quorate() {
-    String value = cib.get("have-quorum", "0");
-    return value.equals("1") || value.equals("true");
+    return changed;
   }
 
   /**
@@ -188,21 +172,18 @@ final class WorkingCib {
     boolean previouslySeen = state.has("in_ccm");
     status.forget(state);
     if (history != null) {
-      status.remember(state, history);
+      status.restoreHistory(state, history);
     }
     // Across a leader change, a member keeps its original join time.
     String known = history == null || previouslySeen ? "" : history.get("in_ccm", "");
-    boolean stayed = known.matches("[1-9]\\d+");
-    String since = stayed ? known : Long.toString(nowSeconds);
+    boolean wasMember = known.matches("[1-9]\\d+");
+    String since = wasMember ? known : Long.toString(nowSeconds);
     state.set("in_ccm", since).set("crmd", since).set("join", "member").set("expected", "member");
     statusChanged();
-    return !stayed;
+    return !wasMember;
   }
 
-  /**
-   * Records that an executor has joined with unknown history, and allows its connection to be
-   * retried.
-   */
+  /** Records that an executor has joined with unknown history; its connection may be retried. */
   void remoteJoined(String node) {
     Element state = status.nodeState(node, node);
     status.forget(state);
@@ -236,7 +217,7 @@ final class WorkingCib {
    * Records that a node was lost. It is marked as an expected member so that it is fenced, even if
    * it had requested shutdown, because it may still be running the resources that it was to stop.
    */
-  void lose(String node) {
+  void markNodeLost(String node) {
     StatusDocument.setTransientAttribute(member(node), "shutdown", null);
     member(node).set("in_ccm", "0").set("crmd", "0").set("join", "down").set("expected", "member");
     statusChanged();
@@ -249,14 +230,8 @@ final class WorkingCib {
     statusChanged();
   }
 
-  /** Returns the state of the node with the given ID, or null if there is none. */
-  Element stateWithId(String id) {
-    for (Element state : status.nodeStates()) {
-      if (id.equals(state.id())) {
-        return state;
-      }
-    }
-    return null;
+  Optional<Element> stateWithId(String id) {
+    return status.nodeStates().stream().filter(state -> id.equals(state.id())).findFirst();
   }
 
   boolean expectedDown(String node) {
@@ -283,18 +258,8 @@ final class WorkingCib {
     statusChanged();
   }
 
-  /** Updates a ticket; a null value is left unchanged. A grant also records its time. */
-  void setTicket(String ticket, Boolean granted, Boolean standby, long nowSeconds) {
-    Element state = status.ticketState(ticket);
-    if (granted != null) {
-      state.set("granted", granted.toString());
-      if (granted) {
-        state.set("last-granted", Long.toString(nowSeconds));
-      }
-    }
-    if (standby != null) {
-      state.set("standby", standby.toString());
-    }
+  void setTicket(Event.TicketChanged change, long nowSeconds) {
+    change.attributes(nowSeconds).forEach(status.ticketState(change.ticket())::set);
     statusChanged();
   }
 
@@ -304,18 +269,12 @@ final class WorkingCib {
     statusChanged();
   }
 
-  /**
-   * Returns whether a resource in the history is configured: directly, as part of a bundle, or as a
-   * connection.
-   */
+  /** See {@link HistoryCleaner#isConfigured}. */
   boolean isConfigured(String instance) {
     return new HistoryCleaner(cib, status).isConfigured(instance);
   }
 
-  /**
-   * Causes unconfigured resources that may be running to be stopped; see {@link
-   * HistoryCleaner#stopUnprobed}.
-   */
+  /** See {@link HistoryCleaner#stopUnprobed}. */
   void stopUnprobed(long nowSeconds) {
     new HistoryCleaner(cib, status).stopUnprobed(nowSeconds);
   }

@@ -34,7 +34,7 @@ class CleanUpTest extends ControllerSteps {
 
     List<Event> events =
         List.of(new Event.HistoryCleared("db", "n2", false), new Event.ShutdownRequested("n2"));
-    open.addAll(controller.step(events, nowMs).actions());
+    open.addAll(controller.step(events, nowMs).of(PerformOperation.class));
     PerformOperation probe =
         open.stream().filter(action -> action.request().probes()).findFirst().orElseThrow();
     open.remove(probe);
@@ -135,7 +135,8 @@ class CleanUpTest extends ControllerSteps {
         new Event.OperationFinished(
             start.key(), start.node(), start.request(), OperationResult.done(0));
     Event refreshed = new Event.HistoryCleared(null, null, false);
-    List<PerformOperation> actions = controller.step(List.of(started, refreshed), nowMs).actions();
+    List<PerformOperation> actions =
+        controller.step(List.of(started, refreshed), nowMs).of(PerformOperation.class);
     assertEquals("stop", actions.get(0).request().task());
   }
 
@@ -153,7 +154,7 @@ class CleanUpTest extends ControllerSteps {
         List.of(
             new Event.HistoryCleared(null, null, false),
             new Event.ConfigurationChanged(configuration, "db was deleted", "test"));
-    List<PerformOperation> actions = controller.step(events, nowMs).actions();
+    List<PerformOperation> actions = controller.step(events, nowMs).of(PerformOperation.class);
     assertEquals(
         List.of("stop db on n1", "stop db on n2"),
         actions.stream()
@@ -194,17 +195,19 @@ class CleanUpTest extends ControllerSteps {
     open.clear();
     Effects own =
         step(new Event.OperationFinished(stop.key(), stop.node(), stop.request(), refused()));
-    assertEquals(List.of(), own.fencings());
-    assertEquals(List.of(), own.actions(), "a retry would be rejected indefinitely");
-    TransitionKey older = new TransitionKey(1, 1, 0, "a leader before");
+    assertEquals(List.of(), own.of(Effect.FenceNode.class));
+    assertEquals(
+        List.of(), own.of(PerformOperation.class), "a retry would be rejected indefinitely");
+    TransitionKey older = new TransitionKey(1, 1, 0, "an-earlier-leader");
     Effects foreign =
         step(new Event.OperationFinished(older, stop.node(), stop.request(), refused()));
-    assertEquals(List.of(), foreign.fencings());
+    assertEquals(List.of(), foreign.of(Effect.FenceNode.class));
     assertFalse(status().contains("last_failure"), status());
     assertFalse(status().contains("fail-count"), status());
     assertTrue(
-        foreign.actions().stream().anyMatch(order -> order.request().key().equals("db_monitor_0")),
-        "what became of it is found out: " + foreign.actions());
+        foreign.of(PerformOperation.class).stream()
+            .anyMatch(action -> action.request().key().equals("db_monitor_0")),
+        "the resource is probed: " + foreign.of(PerformOperation.class));
   }
 
   /**
@@ -235,7 +238,7 @@ class CleanUpTest extends ControllerSteps {
     answer(open.get(0), expected(open.get(0)));
     answer(open("stop", "db"), OperationResult.undelivered("something else happened"));
     Effects again = answer(open("stop", "db"), OperationResult.undelivered("the same"));
-    assertEquals(List.of(), again.decisions());
+    assertEquals(List.of(), again.of(Effect.Decided.class));
     assertFalse(status().contains("last_failure"), status());
   }
 }

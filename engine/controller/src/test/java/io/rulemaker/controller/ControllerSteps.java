@@ -72,7 +72,7 @@ abstract class ControllerSteps {
   Effects step(Event event) {
     nowMs += 100;
     Effects effects = controller.step(event, nowMs);
-    open.addAll(effects.actions());
+    open.addAll(effects.of(PerformOperation.class));
     return effects;
   }
 
@@ -129,6 +129,6 @@ abstract class ControllerSteps {
   }
 
   static OperationResult refused() {
-    return OperationResult.failed(1, ExecutionStatus.INVALID, "a newer leader gave orders");
+    return OperationResult.failed(1, ExecutionStatus.INVALID, "a newer leader has taken over");
   }
 }

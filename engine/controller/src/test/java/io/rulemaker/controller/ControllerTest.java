@@ -82,9 +82,10 @@ class ControllerTest extends ControllerSteps {
         open.stream().filter(action -> action.node().equals("n2")).findFirst().orElseThrow();
     answer(probe, OperationResult.done(0));
     Effects effects = answer(open.get(0), expected(open.get(0)));
-    assertEquals(List.of("db: probe on n2 returned 'OK'"), effects.decisions().get(0).causes());
+    assertEquals(
+        List.of("db: probe on n2 returned 'OK'"), effects.of(Effect.Decided.class).get(0).causes());
     run();
-    assertFalse(status().contains("db_start_0"), "it runs already");
+    assertFalse(status().contains("db_start_0"), "a running resource is not started again");
     assertFalse(
         status().contains("fail-count"), "a probe that reports the actual state is not a failure");
   }
@@ -124,7 +125,8 @@ class ControllerTest extends ControllerSteps {
     run();
     Effects effects = answer(monitor, OperationResult.done(7));
     assertEquals(
-        List.of("db: monitor on n1 returned 'Not running'"), effects.decisions().get(0).causes());
+        List.of("db: monitor on n1 returned 'Not running'"),
+        effects.of(Effect.Decided.class).get(0).causes());
     assertTrue(status().contains("name=\"fail-count-db#monitor_10000\" value=\"1\""));
     assertEquals("stop", open.get(0).request().task());
     run();
@@ -165,7 +167,7 @@ class ControllerTest extends ControllerSteps {
     PerformOperation old =
         new PerformOperation(new TransitionKey(1, 1, 0, "another"), 7, "n1", monitorRequest("n1"));
     OperationResult cancelled = OperationResult.failed(193, ExecutionStatus.CANCELLED, "");
-    assertEquals(List.of(), answer(old, cancelled).decisions());
+    assertEquals(List.of(), answer(old, cancelled).of(Effect.Decided.class));
   }
 
   private static OperationRequest monitorRequest(String node) {
@@ -189,13 +191,13 @@ class ControllerTest extends ControllerSteps {
     String other = node.equals("n1") ? "n2" : "n1";
     Effects effects =
         step(new Event.MembershipChanged(other, List.of(), List.of(node), List.of(), true));
-    assertEquals(node, effects.fencings().get(0).request().target());
+    assertEquals(node, effects.of(Effect.FenceNode.class).get(0).request().target());
     run();
     assertFalse(nodesWithMonitor().contains(other));
     step(
         new Event.FencingFinished(
-            effects.fencings().get(0).key(),
-            effects.fencings().get(0).request(),
+            effects.of(Effect.FenceNode.class).get(0).key(),
+            effects.of(Effect.FenceNode.class).get(0).request(),
             new FencingResult(FencingResult.Outcome.DONE, "", "power")));
     run();
     assertEquals(List.of(other), nodesWithMonitor());
@@ -211,12 +213,13 @@ class ControllerTest extends ControllerSteps {
     Effects failed =
         step(
             new Event.FencingFinished(
-                effects.fencings().get(0).key(),
-                effects.fencings().get(0).request(),
+                effects.of(Effect.FenceNode.class).get(0).key(),
+                effects.of(Effect.FenceNode.class).get(0).request(),
                 new FencingResult(FencingResult.Outcome.NO_DEVICE, "none", null)));
-    assertEquals(List.of(), failed.decisions());
+    assertEquals(List.of(), failed.of(Effect.Decided.class));
     assertTrue(controller.idle());
-    assertEquals(1, step(new Event.AttributeChanged("n1", "x", "1")).fencings().size());
+    assertEquals(
+        1, step(new Event.AttributeChanged("n1", "x", "1")).of(Effect.FenceNode.class).size());
   }
 
   @Test
@@ -241,28 +244,27 @@ class ControllerTest extends ControllerSteps {
         new Event.TimerFired(
             new ControllerTimer(
                 ControllerTimer.Kind.ACTION, 6, start.key().transition(), start.key().action())));
-    assertFalse(status().contains("db_last_failure_0"), "a timer of an older leader");
+    assertFalse(status().contains("db_last_failure_0"), "a timer of an earlier leader is ignored");
     step(
         new Event.TimerFired(
             new ControllerTimer(
                 ControllerTimer.Kind.ACTION, 7, start.key().transition(), start.key().action())));
-    assertTrue(status().contains("op-status=\"2\""), "recorded as a time-out");
+    assertTrue(status().contains("op-status=\"2\""), "the action is recorded as timed out");
     assertTrue(status().contains("no response from n1"));
   }
 
   @Test
-  void configurationChangeIsWrittenAndAbortsTransition() {
+  void configurationChangeIncrementsEpochAndAbortsTransition() {
     cluster(false);
     CibVersion before = CibVersion.of(controller.cib());
     Element configuration = controller.cib().child("configuration").copy();
     Effects effects = step(new Event.ConfigurationChanged(configuration, "something new", "root"));
-    assertEquals(1, effects.writes().size());
-    assertTrue(effects.writes().get(0).version().compareTo(before) > 0);
-    assertEquals(List.of(), effects.decisions(), "in-flight actions are awaited");
+    assertEquals(before.epoch() + 1, CibVersion.of(controller.cib()).epoch());
+    assertEquals(List.of(), effects.of(Effect.Decided.class), "in-flight actions are awaited");
     answer(open.get(0), expected(open.get(0)));
     Effects last = answer(open.get(0), expected(open.get(0)));
-    assertEquals(Outcome.ABORTED, last.endings().get(0).outcome());
-    assertEquals(List.of("something new"), last.decisions().get(0).causes());
+    assertEquals(Outcome.ABORTED, last.of(Effect.TransitionEnded.class).get(0).outcome());
+    assertEquals(List.of("something new"), last.of(Effect.Decided.class).get(0).causes());
   }
 
   @Test
@@ -271,14 +273,14 @@ class ControllerTest extends ControllerSteps {
     run();
     String node = nodesWithMonitor().get(0);
     List<Effect.LetLeave> leaves =
-        new ArrayList<>(step(new Event.ShutdownRequested(node)).leaves());
+        new ArrayList<>(step(new Event.ShutdownRequested(node)).of(Effect.LetLeave.class));
     while (!open.isEmpty()) {
-      leaves.addAll(answer(open.get(0), expected(open.get(0))).leaves());
+      leaves.addAll(answer(open.get(0), expected(open.get(0))).of(Effect.LetLeave.class));
     }
     assertEquals(1, leaves.size());
     assertEquals(node, leaves.get(0).node());
     assertFalse(
-        step(new Event.AttributeChanged(node, "x", "1")).decisions().size() > 0,
+        step(new Event.AttributeChanged(node, "x", "1")).of(Effect.Decided.class).size() > 0,
         "reports from a leaving node are ignored");
   }
 
@@ -287,9 +289,10 @@ class ControllerTest extends ControllerSteps {
     cluster(false);
     run();
     Effects quiet = step(new Event.AttributeChanged("n1", "lsn", "7", true));
-    assertEquals(List.of(), quiet.decisions());
+    assertEquals(List.of(), quiet.of(Effect.Decided.class));
     assertTrue(controller.idle());
-    assertEquals(1, step(new Event.AttributeChanged("n1", "x", "1")).decisions().size());
+    assertEquals(
+        1, step(new Event.AttributeChanged("n1", "x", "1")).of(Effect.Decided.class).size());
     assertEquals("1", controller.decision().cluster().nodes.get(0).attribute("x"));
     assertNull(controller.decision().cluster().nodes.get(0).attribute("lsn"));
     assertTrue(CibWriter.write(controller.cib()).contains("name=\"lsn\" value=\"7\""));

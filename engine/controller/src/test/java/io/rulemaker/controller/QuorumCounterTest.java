@@ -29,7 +29,7 @@ class QuorumCounterTest {
   @Test
   void oneOfTwoSufficesOnceBothWereSeen() {
     QuorumCounter votes = counter(new Settings(Set.of("a", "b"), true, false, false, null));
-    assertFalse(votes.quorate(List.of("a")), "a cold start alone");
+    assertFalse(votes.quorate(List.of("a")), "one member has no quorum after a cold start");
     assertTrue(votes.quorate(List.of("a", "b")));
     assertTrue(votes.quorate(List.of("b")));
   }

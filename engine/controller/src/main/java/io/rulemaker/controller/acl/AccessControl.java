@@ -6,12 +6,15 @@ import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.config.ClusterProperties;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 
 /**
  * Determines what one user may read and change (L-37). The permission on the nearest selected
@@ -32,35 +35,28 @@ public final class AccessControl {
     this.permissions = permissions;
   }
 
-  /** Returns whether access control lists are enabled. */
   public static boolean enabled(ClusterSnapshot snapshot) {
     return ClusterProperties.of(snapshot.cib(), snapshot.now()).flag("enable-acl", false);
   }
 
-  /** Returns whether a user is exempt from ACLs. */
   public static boolean isExempt(String user) {
     return EXEMPT_USERS.contains(user);
   }
 
-  /**
-   * Reads the permissions of a user.
-   *
-   * @param cib the CIB that contains the ACLs, in the newest schema
-   * @param groups the groups of the user
-   */
+  /** Reads the permissions of a user and its groups from a CIB in the newest schema. */
   public static AccessControl of(Element cib, String user, Collection<String> groups) {
     List<AclPermission> permissions = new ArrayList<>();
-    Element configuration = cib.child("configuration");
-    Element section = configuration == null ? null : configuration.child("acls");
+    Element section = sectionOf(cib);
     if (section != null) {
       Set<String> roles = new HashSet<>();
-      for (Element list : section.children()) {
-        boolean suggestion =
-            list.is("acl_target")
-                ? user.equals(list.get("name", list.id()))
-                : list.is("acl_group") && groups.contains(list.get("name", list.id()));
-        if (suggestion) {
-          list.children("role").forEach(role -> roles.add(role.id()));
+      for (Element assignment : section.children()) {
+        boolean applies =
+            assignment.is("acl_target")
+                ? user.equals(assignment.get("name", assignment.id()))
+                : assignment.is("acl_group")
+                    && groups.contains(assignment.get("name", assignment.id()));
+        if (applies) {
+          assignment.children("role").forEach(role -> roles.add(role.id()));
         }
       }
       for (Element role : section.children("acl_role")) {
@@ -72,10 +68,7 @@ public final class AccessControl {
     return new AccessControl(permissions);
   }
 
-  /**
-   * Returns the permission of each element that an ACL selects. The result is cached until the CIB
-   * changes.
-   */
+  /** Returns the permission of each selected element, cached until the CIB changes. */
   private Map<Element, Kind> granted(Element cib) {
     if (cib != document || cib.revision() != revision) {
       grants = granted(cib, cib);
@@ -98,11 +91,10 @@ public final class AccessControl {
     for (AclPermission permission : permissions) {
       boolean mayBeForged = permission.byId() && permission.kind().mayWrite() && cib != before;
       for (Element element : permission.selection().in(searched)) {
-        if (mayBeForged && siblings.counterpart(element, before) == null) {
-          continue;
+        if (!mayBeForged || siblings.counterpart(element, before) != null) {
+          granted.merge(
+              element, permission.kind(), BinaryOperator.minBy(Comparator.naturalOrder()));
         }
-        granted.merge(
-            element, permission.kind(), (one, other) -> one.compareTo(other) < 0 ? one : other);
       }
     }
     return granted;
@@ -116,15 +108,13 @@ public final class AccessControl {
     return Optional.ofNullable(readable(cib, Kind.DENY, granted(cib)));
   }
 
-  private static Element readable(Element element, Kind above, Map<Element, Kind> granted) {
-    Kind kind = granted.getOrDefault(element, above);
-    List<Element> children = new ArrayList<>();
-    for (Element child : element.children()) {
-      Element part = readable(child, kind, granted);
-      if (part != null) {
-        children.add(part);
-      }
-    }
+  private static Element readable(Element element, Kind inherited, Map<Element, Kind> granted) {
+    Kind kind = granted.getOrDefault(element, inherited);
+    List<Element> children =
+        element.children().stream()
+            .map(child -> readable(child, kind, granted))
+            .filter(Objects::nonNull)
+            .toList();
     if (!kind.mayRead() && children.isEmpty()) {
       return null;
     }
@@ -156,10 +146,10 @@ public final class AccessControl {
   private static String restore(
       Element before,
       Element after,
-      Kind above,
+      Kind inherited,
       Map<Element, Kind> granted,
-      ElementMatcher asAsked) {
-    Kind kind = granted.getOrDefault(before, above);
+      ElementMatcher matcher) {
+    Kind kind = granted.getOrDefault(before, inherited);
     boolean bare = !kind.mayRead() && after.attributeCount() == (after.id() == null ? 0 : 1);
     if (bare) {
       before.forEachAttribute(after::set);
@@ -168,17 +158,17 @@ public final class AccessControl {
     }
     int index = 0;
     for (Element child : before.children()) {
-      Element match = asAsked.match(child, after);
+      Element match = matcher.match(child, after);
       boolean hidden = readable(child, kind, granted) == null;
       if (match != null) {
-        String unseen =
+        String violation =
             hidden && !isEmptyPlaceholder(child, match)
                 ? AclChanges.path(child)
-                : restore(child, match, kind, granted, asAsked);
-        if (unseen != null) {
-          return unseen;
+                : restore(child, match, kind, granted, matcher);
+        if (violation != null) {
+          return violation;
         }
-        index = place(match, after.children(), index) + 1;
+        index = indexOf(match, after.children(), index) + 1;
       } else if (hidden) {
         after.insert(index++, child.copy());
       }
@@ -190,7 +180,7 @@ public final class AccessControl {
   }
 
   /** Returns the index of an element, searching from the expected index first. */
-  private static int place(Element element, List<Element> among, int first) {
+  private static int indexOf(Element element, List<Element> among, int first) {
     int at = Math.min(first, among.size() - 1);
     while (among.get(at) != element) {
       at = (at + 1) % among.size();
@@ -206,30 +196,16 @@ public final class AccessControl {
     return before.id() == null && after.attributeCount() == 0 && after.children().isEmpty();
   }
 
-  /**
-   * Restores the original order of sections, because hidden ones may be anywhere in the changed
-   * CIB.
-   */
+  /** Restores the order of sections, because hidden ones may be anywhere in the changed CIB. */
   private static void restoreSectionOrder(Element before, Element after) {
-    ElementMatcher siblings = new ElementMatcher();
-    List<Element> known = new ArrayList<>();
-    for (Element child : before.children()) {
-      Element match = siblings.match(child, after);
-      if (match != null) {
-        known.add(match);
-      }
-    }
+    List<Element> known = new ElementMatcher().matchChildren(before, after);
     known.forEach(Element::detach);
     for (int i = 0; i < known.size(); i++) {
       after.insert(i, known.get(i));
     }
   }
 
-  /**
-   * Checks whether the user may make a change.
-   *
-   * @return the path of the first element whose change is not permitted; empty if there is none
-   */
+  /** Returns the path of the first element that the user may not change; empty if there is none. */
   public Optional<String> refused(Element before, Element after) {
     Map<Element, Kind> grantedAfter = granted(after, before);
     AclChanges changes = new AclChanges(granted(before), grantedAfter);
@@ -241,17 +217,18 @@ public final class AccessControl {
   }
 
   /** Returns whether the user may write the ACLs, and could therefore obtain any permission. */
-  public boolean canWriteAcls(Element cib) {
-    Element configuration = cib.child("configuration");
-    Element lists = configuration == null ? null : configuration.child("acls");
-    return lists != null && mayWrite(cib, lists);
+  private boolean canWriteAcls(Element cib) {
+    Element section = sectionOf(cib);
+    return section != null && mayWrite(cib, section);
   }
 
-  /**
-   * Returns whether setting a node attribute is equivalent to a command that restricted users may
-   * not run.
-   */
-  public static boolean commands(String attribute) {
+  private static Element sectionOf(Element cib) {
+    Element configuration = cib.child("configuration");
+    return configuration == null ? null : configuration.child("acls");
+  }
+
+  /** Returns whether setting a node attribute has the effect of a restricted command. */
+  public static boolean isCommandAttribute(String attribute) {
     return AclEscalationCheck.COMMANDS.contains(attribute);
   }
 

@@ -2,10 +2,8 @@ package io.rulemaker.controller.acl;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.acl.AclPermission.Kind;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.IdentityHashMap;
-import java.util.Iterator;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,35 +22,32 @@ final class AclChanges {
     this.grantedAfter = grantedAfter;
   }
 
-  /**
-   * Compares two versions of an element.
-   *
-   * @return the path of the first element that was changed without permission; null if none
-   */
-  String refused(Element before, Element after, Kind aboveBefore, Kind aboveAfter) {
-    Kind was = grantedBefore.getOrDefault(before, aboveBefore);
-    Kind is = grantedAfter.getOrDefault(after, aboveAfter);
-    boolean free = was.mayWrite() && is.mayWrite();
+  /** Returns the path of the first element that was changed without permission, or null. */
+  String refused(Element before, Element after, Kind inheritedBefore, Kind inheritedAfter) {
+    Kind kindBefore = grantedBefore.getOrDefault(before, inheritedBefore);
+    Kind kindAfter = grantedAfter.getOrDefault(after, inheritedAfter);
+    boolean writable = kindBefore.mayWrite() && kindAfter.mayWrite();
     boolean sameAttributes =
         before.copyWithoutChildren().contentEquals(after.copyWithoutChildren());
-    if (!free && !(sameAttributes && sameOrder(before, after))) {
+    if (!writable && !(sameAttributes && sameOrder(before, after))) {
       return path(before);
     }
-    Set<Element> known = Collections.newSetFromMap(new IdentityHashMap<>());
+    Set<Element> known = new HashSet<>();
     for (Element child : before.children()) {
       Element match = siblings.match(child, after);
       known.add(match);
       String path =
           match != null
-              ? refused(child, match, was, is)
-              : checkSubtreeWritable(child, was, grantedBefore);
+              ? refused(child, match, kindBefore, kindAfter)
+              : checkSubtreeWritable(child, kindBefore, grantedBefore);
       if (path != null) {
         return path;
       }
     }
     for (Element child : after.children()) {
       // A second element with the same ID counts as newly added.
-      String path = known.contains(child) ? null : checkSubtreeWritable(child, is, grantedAfter);
+      String path =
+          known.contains(child) ? null : checkSubtreeWritable(child, kindAfter, grantedAfter);
       if (path != null) {
         return path;
       }
@@ -61,27 +56,17 @@ final class AclChanges {
   }
 
   private boolean sameOrder(Element before, Element after) {
-    Set<Element> matched = Collections.newSetFromMap(new IdentityHashMap<>());
-    List<Element> expected = new ArrayList<>();
-    for (Element child : before.children()) {
-      Element match = siblings.match(child, after);
-      if (match != null && matched.add(match)) {
-        expected.add(match);
-      }
-    }
-    Iterator<Element> next = expected.iterator();
+    Set<Element> expected = new LinkedHashSet<>(siblings.matchChildren(before, after));
     return after.children().stream()
-        .filter(matched::contains)
-        .allMatch(child -> child == next.next());
+        .filter(expected::contains)
+        .toList()
+        .equals(List.copyOf(expected));
   }
 
-  /**
-   * Checks that an added or removed element and all its descendants are writable. Returns the path
-   * of the first that is not, or null.
-   */
+  /** Returns the path of the first element in a subtree that is not writable, or null. */
   private static String checkSubtreeWritable(
-      Element element, Kind above, Map<Element, Kind> granted) {
-    Kind kind = granted.getOrDefault(element, above);
+      Element element, Kind inherited, Map<Element, Kind> granted) {
+    Kind kind = granted.getOrDefault(element, inherited);
     if (!kind.mayWrite()) {
       return path(element);
     }

@@ -21,7 +21,7 @@ final class AclDocument {
   private static final String ORIGIN = "origin";
 
   /** The maximum length of an XPath expression, in characters. */
-  private static final int LONGEST = 2_000;
+  private static final int MAX_LENGTH = 2_000;
 
   /** The maximum number of descendant steps ({@code //}) in an XPath expression. */
   private static final int MAX_DESCENDANT_STEPS = 4;
@@ -41,11 +41,7 @@ final class AclDocument {
     return all(element -> id.equals(element.id()));
   }
 
-  /**
-   * Returns the elements with a tag.
-   *
-   * @param attribute an attribute that they must have; null for none
-   */
+  /** Returns the elements with a tag and, unless it is null, an attribute. */
   Collection<Element> ofType(String tag, String attribute) {
     return all(element -> element.is(tag) && (attribute == null || element.has(attribute)));
   }
@@ -61,14 +57,10 @@ final class AclDocument {
     return found;
   }
 
-  /**
-   * Returns the elements that match an XPath expression.
-   *
-   * @param otherwise the result if the expression is invalid or potentially slow
-   */
-  Collection<Element> at(String path, Collection<Element> otherwise) {
+  /** Evaluates an XPath expression; returns the fallback if it is invalid or potentially slow. */
+  Collection<Element> at(String path, Collection<Element> fallback) {
     if (!hasLinearCost(path)) {
-      return otherwise;
+      return fallback;
     }
     try {
       XPathFactory factory = XPathFactory.newInstance();
@@ -83,7 +75,7 @@ final class AclDocument {
       }
       return found;
     } catch (XPathExpressionException e) {
-      return otherwise;
+      return fallback;
     } catch (XPathFactoryConfigurationException | ParserConfigurationException e) {
       throw new IllegalStateException(e); // every JDK supports both
     }
@@ -95,10 +87,10 @@ final class AclDocument {
    * can rescan the whole document for each element.
    */
   static boolean hasLinearCost(String path) {
-    int open = 0;
+    int depth = 0;
     boolean quoted = false;
     char quote = 0;
-    int deep = 0;
+    int descendantSteps = 0;
     for (int i = 0; i < path.length(); i++) {
       char c = path.charAt(i);
       if (quoted) {
@@ -107,21 +99,21 @@ final class AclDocument {
         quoted = true;
         quote = c;
       } else if (c == '[') {
-        open++;
+        depth++;
       } else if (c == ']') {
-        open--;
+        depth--;
       } else if (path.startsWith("//", i)) {
-        deep++;
-        if (open > 0 || deep > MAX_DESCENDANT_STEPS) {
+        descendantSteps++;
+        if (depth > 0 || descendantSteps > MAX_DESCENDANT_STEPS) {
           return false;
         }
       } else if (path.startsWith("::", i)
           || path.startsWith("..", i) && !path.startsWith("../@", i)
-          || open > 0 && c == '/' && (i == 0 || "[( ,=|".indexOf(path.charAt(i - 1)) >= 0)) {
+          || depth > 0 && c == '/' && (i == 0 || "[( ,=|".indexOf(path.charAt(i - 1)) >= 0)) {
         return false;
       }
     }
-    return path.length() <= LONGEST;
+    return path.length() <= MAX_LENGTH;
   }
 
   private Document translated() throws ParserConfigurationException {

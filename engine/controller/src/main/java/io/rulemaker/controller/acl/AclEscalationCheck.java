@@ -22,28 +22,19 @@ final class AclEscalationCheck {
   private final Map<Element, Kind> granted;
   private final ElementMatcher siblings = new ElementMatcher();
 
-  /**
-   * For each reference target and setting name, whether the user can read all matching elements.
-   */
-  private Map<String, Boolean> seen;
+  /** Whether the user can read all elements with a given reference target or setting name. */
+  private Map<String, Boolean> visibility;
 
-  /**
-   * Creates a check of the change between two versions of the CIB.
-   *
-   * @param granted the permissions of the elements in the changed CIB
-   */
+  /** Creates a check; {@code granted} holds the permissions in the changed CIB. */
   AclEscalationCheck(Element before, Element after, Map<Element, Kind> granted) {
     this.before = before;
     this.after = after;
     this.granted = granted;
   }
 
-  /**
-   * Returns the path of the first element whose effect exceeds the user's permissions, or null if
-   * there is none.
-   */
+  /** Returns the path of the first element whose effect exceeds the permissions, or null. */
   String findEscalation() {
-    if (!same(lists(before), lists(after))) {
+    if (!same(aclSections(before), aclSections(after))) {
       return "/cib/configuration/acls";
     }
     List<Element> commands = commands(after);
@@ -56,7 +47,7 @@ final class AclEscalationCheck {
     after.walk(
         element -> {
           if (found[0] == null
-              && uses(element)
+              && hasReference(element)
               && !existedUnchanged(element)
               && !canReadReferences(element)) {
             found[0] = AclChanges.path(element);
@@ -65,7 +56,7 @@ final class AclEscalationCheck {
     return found[0];
   }
 
-  private static List<Element> lists(Element cib) {
+  private static List<Element> aclSections(Element cib) {
     Element configuration = cib.child("configuration");
     return configuration == null ? List.of() : configuration.children("acls");
   }
@@ -102,10 +93,8 @@ final class AclEscalationCheck {
     return same;
   }
 
-  /**
-   * Returns whether an element references another element or compares against a setting's value.
-   */
-  private static boolean uses(Element element) {
+  /** Returns whether an element refers to another element or to the value of a setting. */
+  private static boolean hasReference(Element element) {
     return element.has("id-ref") || comparesWithSetting(element);
   }
 
@@ -135,15 +124,15 @@ final class AclEscalationCheck {
    * as hidden, so that the response does not reveal which case applies.
    */
   private boolean canReadReferences(Element element) {
-    if (seen == null) {
-      seen = new HashMap<>();
-      look(after, Kind.DENY);
+    if (visibility == null) {
+      visibility = new HashMap<>();
+      indexVisibility(after, Kind.DENY);
     }
     String source =
         comparesWithSetting(element)
             ? setting(element.get("value"))
             : reference(element, element.get("id-ref"));
-    return seen.getOrDefault(source, false);
+    return visibility.getOrDefault(source, false);
   }
 
   private static String setting(String name) {
@@ -154,21 +143,18 @@ final class AclEscalationCheck {
     return element.name() + " " + id;
   }
 
-  /**
-   * Indexes the visibility of a subtree by ID and setting name, and returns whether all of it is
-   * visible.
-   */
-  private boolean look(Element element, Kind above) {
-    Kind kind = granted.getOrDefault(element, above);
+  /** Indexes the visibility of a subtree; returns whether all of it is visible. */
+  private boolean indexVisibility(Element element, Kind inherited) {
+    Kind kind = granted.getOrDefault(element, inherited);
     boolean all = kind.mayRead();
     for (Element child : element.children()) {
-      all &= look(child, kind);
+      all &= indexVisibility(child, kind);
     }
     if (element.id() != null) {
-      seen.merge(reference(element, element.id()), all, Boolean::logicalAnd);
+      visibility.merge(reference(element, element.id()), all, Boolean::logicalAnd);
     }
     if (element.is("nvpair")) {
-      seen.merge(setting(element.get("name")), all, Boolean::logicalAnd);
+      visibility.merge(setting(element.get("name")), all, Boolean::logicalAnd);
     }
     return all;
   }

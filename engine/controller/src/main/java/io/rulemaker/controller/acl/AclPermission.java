@@ -10,21 +10,14 @@ import java.util.regex.Pattern;
 /**
  * Grants or denies access to a set of CIB elements (L-37).
  *
- * @param kind the access level
  * @param selection finds the elements, by {@code xpath}, {@code reference} or {@code object-type}
  * @param byId whether the element is selected by ID alone, which any user with write access could
  *     assign to another element
  */
 record AclPermission(Kind kind, Selection selection, boolean byId) {
-  /**
-   * Matches an XPath that selects by ID regardless of element type, such as {@code //*[@id='web']}.
-   */
+  /** Matches an XPath that selects any element type by ID, such as {@code //*[@id='web']}. */
   private static final Pattern ANYTHING_BY_ID =
       Pattern.compile(".*\\*\\[[^\\[\\]]*@id[^\\[\\]]*\\]");
-
-  private AclPermission(Kind kind, Selection selection) {
-    this(kind, selection, false);
-  }
 
   /** The access levels, in order of precedence when several apply to one element. */
   enum Kind {
@@ -57,22 +50,21 @@ record AclPermission(Kind kind, Selection selection, boolean byId) {
   static AclPermission read(Element permission) {
     Optional<Kind> kind = Kind.of(permission.get("kind"));
     if (kind.isEmpty()) {
-      return new AclPermission(Kind.DENY, document -> List.of(document.root()));
+      return new AclPermission(Kind.DENY, document -> List.of(document.root()), false);
     }
     String type = permission.get("object-type");
     String attribute = permission.get("attribute");
     if (permission.has("xpath")) {
       boolean denies = kind.get() == Kind.DENY; // an invalid expression must not widen access
-      return new AclPermission(
-          kind.get(),
-          document ->
-              document.at(permission.get("xpath"), denies ? List.of(document.root()) : List.of()),
-          ANYTHING_BY_ID.matcher(permission.get("xpath")).matches());
+      String xpath = permission.get("xpath");
+      Selection selection =
+          document -> document.at(xpath, denies ? List.of(document.root()) : List.of());
+      return new AclPermission(kind.get(), selection, ANYTHING_BY_ID.matcher(xpath).matches());
     }
     if (permission.has("reference")) {
       return new AclPermission(
           kind.get(), document -> document.named(permission.get("reference")), true);
     }
-    return new AclPermission(kind.get(), document -> document.ofType(type, attribute));
+    return new AclPermission(kind.get(), document -> document.ofType(type, attribute), false);
   }
 }

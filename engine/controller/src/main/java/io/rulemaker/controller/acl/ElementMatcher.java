@@ -3,7 +3,9 @@ package io.rulemaker.controller.acl;
 import io.rulemaker.cib.Element;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * Finds the counterparts of elements in another version of their document: those with the same tag
@@ -14,11 +16,19 @@ final class ElementMatcher {
   private final Map<Element, Map<String, Element>> children = new IdentityHashMap<>();
 
   /** The positions that identify elements without an id among their siblings. */
-  private final Map<Element, String> places = new IdentityHashMap<>();
+  private final Map<Element, String> positions = new IdentityHashMap<>();
 
   /** Returns the counterpart of an element among the children of another one; null if none. */
   Element match(Element child, Element among) {
     return of(among).get(key(child));
+  }
+
+  /** Returns the counterparts of an element's children among those of another, in order. */
+  List<Element> matchChildren(Element parent, Element among) {
+    return parent.children().stream()
+        .map(child -> match(child, among))
+        .filter(Objects::nonNull)
+        .toList();
   }
 
   /** Returns the counterpart of an element in another document; null if there is none. */
@@ -26,18 +36,18 @@ final class ElementMatcher {
     if (element.parent() == null) {
       return root;
     }
-    Element above = counterpart(element.parent(), root);
-    return above == null ? null : match(element, above);
+    Element parent = counterpart(element.parent(), root);
+    return parent == null ? null : match(element, parent);
   }
 
   private String key(Element child) {
     if (child.id() != null) {
       return child.name() + " " + child.id();
     }
-    if (!places.containsKey(child)) {
+    if (!positions.containsKey(child)) {
       of(child.parent());
     }
-    return places.get(child);
+    return positions.get(child);
   }
 
   private Map<String, Element> of(Element parent) {
@@ -46,10 +56,10 @@ final class ElementMatcher {
 
   private Map<String, Element> read(Element parent) {
     Map<String, Element> found = new HashMap<>();
-    Map<String, Integer> without = new HashMap<>();
+    Map<String, Integer> counts = new HashMap<>();
     for (Element child : parent.children()) {
       if (child.id() == null) {
-        places.put(child, child.name() + "/" + without.merge(child.name(), 1, Integer::sum));
+        positions.put(child, child.name() + "/" + counts.merge(child.name(), 1, Integer::sum));
       }
       found.putIfAbsent(key(child), child);
     }

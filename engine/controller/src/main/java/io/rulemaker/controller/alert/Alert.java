@@ -9,7 +9,6 @@ import java.util.Set;
  *
  * @param id the ID of the {@code alert} element, followed by a slash and the recipient ID if there
  *     is a recipient
- * @param path the path of the program
  * @param recipient the value of {@code CRM_alert_recipient}; null for none
  * @param timeoutMs the time after which the program is killed, in ms
  * @param timestampFormat the format of {@code CRM_alert_timestamp}; see {@link Timestamps}

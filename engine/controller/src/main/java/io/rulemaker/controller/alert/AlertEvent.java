@@ -8,13 +8,11 @@ import java.util.Map;
 /**
  * An event for alert agents (L-36).
  *
- * @param kind the kind of event
  * @param atMs when this node learned of it, in ms since the Unix epoch
  * @param variables the agent's environment variables, without the {@code CRM_alert_} prefix
  */
 public record AlertEvent(Kind kind, long atMs, Map<String, String> variables) {
 
-  /** The kinds of alerts. */
   public enum Kind {
     NODE,
     FENCING,

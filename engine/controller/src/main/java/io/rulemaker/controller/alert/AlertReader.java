@@ -19,9 +19,9 @@ import java.util.Set;
 
 /** Reads the alerts of a configuration (L-36). */
 public final class AlertReader {
-  private static final Set<Kind> USUAL =
+  private static final Set<Kind> DEFAULT_KINDS =
       EnumSet.of(Kind.NODE, Kind.FENCING, Kind.RESOURCE, Kind.INCIDENT);
-  private static final long TIMEOUT_MS = 30_000;
+  private static final long DEFAULT_TIMEOUT_MS = 30_000;
 
   private final Cluster cluster;
   private final List<Alert> alerts = new ArrayList<>();
@@ -72,16 +72,14 @@ public final class AlertReader {
             recipient == null ? alert.id() : alert.id() + "/" + recipient.id(),
             alert.get("path", ""),
             recipient == null ? null : recipient.get("value", ""),
-            Durations.interval(meta.get("timeout")).orElse(TIMEOUT_MS),
+            Durations.interval(meta.get("timeout")).orElse(DEFAULT_TIMEOUT_MS),
             meta.getOrDefault("timestamp-format", Timestamps.DEFAULT),
-            select == null ? USUAL : kinds(select),
+            select == null ? DEFAULT_KINDS : kinds(select),
             select == null ? Set.of() : attributes(select),
             merged(recipient, alert, "instance_attributes")));
   }
 
-  /**
-   * Merges the settings of a recipient with those of its alert. The recipient's take precedence.
-   */
+  /** Merges the settings of a recipient and its alert; the recipient's take precedence. */
   private Map<String, String> merged(Element recipient, Element alert, String tag) {
     Map<String, String> values = new LinkedHashMap<>();
     NvSets.merge(cluster, recipient, tag, RuleInput.none(), values, null);

@@ -4,6 +4,7 @@ import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -12,7 +13,6 @@ import java.util.regex.Pattern;
  * (L-36), such as {@code %H:%M:%S}, or {@code %06N} for six fractional digits of the second.
  */
 public final class Timestamps {
-  /** The default format. */
   public static final String DEFAULT = "%H:%M:%S.%06N";
 
   private static final Pattern DIRECTIVE = Pattern.compile("%(?:0?(\\d))?([A-Za-z%])");
@@ -49,15 +49,12 @@ public final class Timestamps {
 
   /** Formats a time. Text that is not a known directive is copied unchanged. */
   public static String format(String format, ZonedDateTime time) {
-    Matcher matcher = DIRECTIVE.matcher(format);
-    StringBuilder text = new StringBuilder();
-    while (matcher.find()) {
-      matcher.appendReplacement(text, Matcher.quoteReplacement(directive(matcher, time)));
-    }
-    return matcher.appendTail(text).toString();
+    return DIRECTIVE
+        .matcher(format)
+        .replaceAll(match -> Matcher.quoteReplacement(directive(match, time)));
   }
 
-  private static String directive(Matcher matcher, ZonedDateTime time) {
+  private static String directive(MatchResult matcher, ZonedDateTime time) {
     String letter = matcher.group(2);
     return switch (letter) {
       case "N" -> {

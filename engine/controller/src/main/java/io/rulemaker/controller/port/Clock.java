@@ -4,12 +4,10 @@ package io.rulemaker.controller.port;
 @FunctionalInterface
 public interface Clock {
 
-  /** Returns the current time in milliseconds since the epoch. */
+  /** Returns the current time in ms; for a wall clock, since the Unix epoch. */
   long nowMs();
 
-  /**
-   * Returns the current time in whole seconds since the epoch, as recorded in the status section.
-   */
+  /** Returns the current time in whole seconds, as recorded in the status. */
   default long nowSeconds() {
     return Math.floorDiv(nowMs(), 1000L);
   }

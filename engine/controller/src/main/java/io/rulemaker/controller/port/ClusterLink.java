@@ -18,16 +18,10 @@ public interface ClusterLink extends AutoCloseable {
     /** Called for each received message, including this member's own broadcasts. */
     void received(String sender, Message message);
 
-    /**
-     * Called when the bus rejects this leader's messages because another member is the leader, or
-     * there is no leader.
-     */
+    /** Called when the bus rejects this leader's messages because it is no longer the leader. */
     default void outranked(String why) {}
 
-    /**
-     * Called with the state of the links to connected members, if members have several addresses
-     * each.
-     */
+    /** Called with the state of the links, if members have several addresses each. */
     default void linked(List<PeerLink> links) {}
   }
 
@@ -54,16 +48,10 @@ public interface ClusterLink extends AutoCloseable {
    */
   default void know(Map<String, List<String>> members) {}
 
-  /**
-   * Sets how long a node may be unresponsive before it is removed from the view, in ms. Does not
-   * block.
-   */
+  /** Sets how long an unresponsive node stays in the view, in ms. Does not block. */
   default void setFailureTimeout(int ms) {}
 
-  /**
-   * Sets whether this member is the leader. From then on, some buses reject messages from earlier
-   * leaders.
-   */
+  /** Sets whether this member is the leader; some buses then reject earlier leaders. */
   default void lead(boolean leads) {}
 
   /**

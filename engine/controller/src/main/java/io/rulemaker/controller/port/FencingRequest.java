@@ -6,7 +6,6 @@ import java.util.List;
 /**
  * A request to fence or unfence a node (L-18).
  *
- * @param target the name of the node
  * @param action {@code off}, {@code reboot} or {@code on}
  * @param timeoutMs the timeout for the whole request, excluding delays, in ms
  * @param delayMs the initial delay in ms; -1 also disables the delays of the devices (L-30)
@@ -39,7 +38,6 @@ public record FencingRequest(
     return new FencingRequest(target, action, timeoutMs, delayMs, watchdogMs, remaining);
   }
 
-  /** Returns whether this is an unfencing request. */
   public boolean unfences() {
     return action.equals("on");
   }

@@ -35,10 +35,7 @@ public record FencingResult(Outcome outcome, String reason, String device, List<
     FAILED,
     /** No device can fence the target. Its state is unknown, and retrying will not help. */
     NO_DEVICE,
-    /**
-     * Fencing was not attempted because it would not help. The target's state is unknown, and the
-     * operator must intervene.
-     */
+    /** Fencing was skipped as futile. The target's state is unknown; the operator must act. */
     HELD
   }
 
@@ -50,7 +47,6 @@ public record FencingResult(Outcome outcome, String reason, String device, List<
     return WATCHDOG.equals(device);
   }
 
-  /** Returns whether the action succeeded. */
   public boolean succeeded() {
     return outcome == Outcome.DONE;
   }

@@ -5,9 +5,9 @@ import io.rulemaker.cib.Element;
 /**
  * The state that a member persists on disk.
  *
- * @param promised the highest epoch that this member has ever promised; it rejects lower epochs,
- *     even after a restart
- * @param writtenIn the epoch of the leader that wrote the configuration; 0 before the first leader
+ * @param promised the highest term that this member has ever promised; it rejects lower terms, even
+ *     after a restart
+ * @param writtenIn the term of the leader that wrote the configuration; 0 before the first leader
  * @param cib the configuration with its version triple, without status; null if there is none yet
  * @param recovering whether the member may have lost persisted promises or changes; if so, its vote
  *     does not count until it has caught up
@@ -18,9 +18,8 @@ public record MemberDocument(long promised, long writtenIn, Element cib, boolean
     this(promised, writtenIn, cib, false);
   }
 
-  /** Returns a copy with the given promised epoch. */
-  public MemberDocument withPromise(long epoch) {
-    return new MemberDocument(epoch, writtenIn, cib, recovering);
+  public MemberDocument withPromise(long term) {
+    return new MemberDocument(term, writtenIn, cib, recovering);
   }
 
   /** Returns a copy marked as recovering, to be stored when restoring from a backup. */

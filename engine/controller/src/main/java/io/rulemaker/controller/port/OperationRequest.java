@@ -9,10 +9,8 @@ import java.util.Map;
  * A request to execute one agent operation.
  *
  * @param resource the instance id, with {@code :n} for an instance of a unique clone
- * @param agent the agent to call
  * @param task {@code start}, {@code stop}, {@code monitor} …
  * @param intervalMs the repeat interval in ms; 0 for a non-recurring operation
- * @param node the node on which the operation runs
  * @param parameters the agent's parameters and those of the operation, such as {@code
  *     OCF_CHECK_LEVEL}
  * @param meta the operation's meta-attributes, named as in a transition graph but without the
@@ -51,15 +49,11 @@ public record OperationRequest(
     meta = Require.all(meta, "meta");
   }
 
-  /**
-   * Returns {@code RSC_TASK_INTERVALMS}, the operation's key in the history and the transition
-   * graph.
-   */
+  /** Returns the key {@code RSC_TASK_INTERVALMS}, as used in the history and the graph. */
   public String key() {
     return resource + "_" + task + "_" + intervalMs;
   }
 
-  /** Returns a copy with the given agent, parameters and meta-attributes. */
   public OperationRequest with(
       AgentId other, Map<String, String> parameters, Map<String, String> meta) {
     return new OperationRequest(
@@ -81,7 +75,6 @@ public record OperationRequest(
     return Task.of(task);
   }
 
-  /** Returns whether this request is for the given task. */
   public boolean is(Task wanted) {
     return type() == wanted;
   }
@@ -91,7 +84,6 @@ public record OperationRequest(
     return is(Task.MONITOR) && !recurring();
   }
 
-  /** Returns whether this is a recurring operation. */
   public boolean recurring() {
     return intervalMs > 0;
   }

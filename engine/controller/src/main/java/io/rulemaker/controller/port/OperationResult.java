@@ -8,10 +8,8 @@ import io.rulemaker.cib.value.Require;
  * The raw result of an operation, not yet classified as success or failure.
  *
  * @param exitCode the agent's exit code as an OCF code ({@link ExitCode})
- * @param status the execution status
  * @param exitReason the agent's own one-line explanation; empty if there is none
  * @param output the agent's output, limited in size; used for display and for {@code meta-data}
- * @param execTimeMs the execution time in ms
  * @param traits the parameter properties from the agent's metadata; null if unknown
  */
 public record OperationResult(
@@ -43,9 +41,7 @@ public record OperationResult(
     return new OperationResult(exitCode, status, exitReason, "", 0);
   }
 
-  /**
-   * Creates the result of an action that was never delivered to a node and therefore had no effect.
-   */
+  /** Creates the result of an action that never reached a node, and so had no effect. */
   public static OperationResult undelivered(String why) {
     return failed(ExitCode.UNKNOWN, ExecutionStatus.INVALID, why);
   }
@@ -60,7 +56,6 @@ public record OperationResult(
     return new OperationResult(exitCode, status, exitReason, output, ms, traits);
   }
 
-  /** Returns a copy with the given agent traits. */
   public OperationResult withTraits(AgentParameterTraits known) {
     return new OperationResult(exitCode, status, exitReason, output, execTimeMs, known);
   }

@@ -8,7 +8,7 @@ package io.rulemaker.controller.port;
  * @param number the zero-based index of the address, in configured order
  * @param address the address as {@code host:port}
  * @param up whether traffic from the member is received on this link
- * @param sinceMs when the link entered this state, in ms since the epoch
+ * @param sinceMs when the link entered this state, in ms since the Unix epoch
  * @param obstacle why the member is not connected at all; null if it is connected
  */
 public record PeerLink(

@@ -4,11 +4,7 @@ package io.rulemaker.controller.port;
 @FunctionalInterface
 public interface TaskTimer {
 
-  /**
-   * Runs a task once after a delay.
-   *
-   * @param delayMs the delay in ms; with 0 the task runs soon, but never within this call
-   */
+  /** Runs a task once after a delay in ms; with 0 it runs soon, but never within this call. */
   Timer after(long delayMs, Runnable task);
 
   /** A handle for a scheduled task. */

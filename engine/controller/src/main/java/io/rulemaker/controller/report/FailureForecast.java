@@ -1,5 +1,6 @@
 package io.rulemaker.controller.report;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -33,10 +34,13 @@ public record FailureForecast(
     String advice)
     implements Comparable<FailureForecast> {
 
-  /**
-   * Returns whether every service keeps running or recovers automatically, and none can be multiple
-   * active.
-   */
+  private static final Comparator<FailureForecast> SEVERITY =
+      Comparator.comparingInt((FailureForecast each) -> each.stopped.size())
+          .thenComparingInt(each -> each.multipleActive.size())
+          .thenComparingInt(each -> each.restarted.size())
+          .thenComparingLong(FailureForecast::totalDowntimeSeconds);
+
+  /** Returns whether no service stays down and none can be multiple active. */
   public boolean survived() {
     return stopped.isEmpty() && multipleActive.isEmpty();
   }
@@ -83,7 +87,7 @@ public record FailureForecast(
    * multiple active here but stops in the other does not count as additional impact.
    */
   public FailureForecast beyond(FailureForecast other) {
-    return harm(
+    return withImpact(
         stopped.stream().filter(each -> !other.stopped.contains(each)).toList(),
         multipleActive.stream()
             .filter(each -> !other.multipleActive.contains(each) && !other.stopped.contains(each))
@@ -92,12 +96,12 @@ public record FailureForecast(
 
   /** Returns only the impact on the given services. */
   public FailureForecast restrictedToServices(Set<String> services) {
-    return harm(
+    return withImpact(
         stopped.stream().filter(services::contains).toList(),
         multipleActive.stream().filter(services::contains).toList());
   }
 
-  private FailureForecast harm(List<String> stopping, List<String> multipleActive) {
+  private FailureForecast withImpact(List<String> stopping, List<String> multipleActive) {
     return new FailureForecast(
         failure,
         stopping,
@@ -121,26 +125,15 @@ public record FailureForecast(
   /** Orders forecasts by severity, most severe first. */
   @Override
   public int compareTo(FailureForecast other) {
-    int[] order = {
-      Integer.compare(other.stopped.size(), stopped.size()),
-      Integer.compare(other.multipleActive.size(), multipleActive.size()),
-      Integer.compare(other.restarted.size(), restarted.size()),
-      Long.compare(other.totalDowntimeSeconds(), totalDowntimeSeconds())
-    };
-    for (int each : order) {
-      if (each != 0) {
-        return each;
-      }
-    }
-    return failure.compareTo(other.failure);
+    return SEVERITY.reversed().thenComparing(FailureForecast::failure).compare(this, other);
   }
 
-  /**
-   * Returns whether fewer services stop, restart or may be multiple active than in another
-   * forecast.
-   */
+  /** Returns whether fewer services stop, restart or may be multiple active than in another. */
   public boolean isBetterThan(FailureForecast other) {
-    int harm = stopped.size() + multipleActive.size() + restarted.size();
-    return harm < other.stopped.size() + other.multipleActive.size() + other.restarted.size();
+    return affectedCount() < other.affectedCount();
+  }
+
+  private int affectedCount() {
+    return stopped.size() + multipleActive.size() + restarted.size();
   }
 }

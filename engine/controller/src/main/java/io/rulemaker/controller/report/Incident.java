@@ -55,11 +55,9 @@ public record Incident(
    * @param from the node where it last ran
    * @param to the node where it recovered; empty if it is still down; {@link #ON_REQUEST} if it is
    *     no longer supposed to run
-   * @param durationMs the duration in milliseconds
    */
   public record Outage(String service, String from, String to, long durationMs) {}
 
-  /** Returns a copy of this incident with the given remedy. */
   public Incident withRemedy(String command) {
     return new Incident(
         id,
@@ -86,14 +84,11 @@ public record Incident(
       return summary + ": " + describeOngoingOutages();
     }
     long longestMs = outages.stream().mapToLong(Outage::durationMs).max().orElse(0);
-    return summary
-        + (longestMs == 0
-            ? ": no downtime"
-            : ": "
-                + outages.size()
-                + (outages.size() == 1 ? " service was" : " services were")
-                + " down for up to "
-                + seconds(longestMs));
+    if (longestMs == 0) {
+      return summary + ": no downtime";
+    }
+    String services = outages.size() + (outages.size() == 1 ? " service was" : " services were");
+    return summary + ": " + services + " down for up to " + seconds(longestMs);
   }
 
   /** Describes which services are still down, since when (UTC) and, if known, why. */

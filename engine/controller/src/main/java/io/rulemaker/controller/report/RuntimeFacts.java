@@ -19,11 +19,7 @@ public record RuntimeFacts(int links, long detectionMs, long fencingMs) {
     Require.nonNegative(fencingMs, "fencingMs");
   }
 
-  /**
-   * Returns a copy with a measured fencing duration.
-   *
-   * @param recordedMs the duration of recent fencing operations in ms; 0 if there were none
-   */
+  /** Returns a copy with a measured fencing duration in ms; 0 keeps the current value. */
   public RuntimeFacts with(long recordedMs) {
     return recordedMs == 0 ? this : new RuntimeFacts(links, detectionMs, recordedMs);
   }

@@ -43,7 +43,6 @@ public record Timeline(
     return new Timeline(fromMs, Math.max(toMs, nowMs), events, actions, runPeriods);
   }
 
-  /** The kinds of events. */
   public enum Kind {
     /** A node was lost, a resource failed, or a fencing failed. */
     FAILURE,

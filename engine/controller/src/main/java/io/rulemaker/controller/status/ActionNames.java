@@ -26,7 +26,6 @@ public final class ActionNames {
         : primitive.longId();
   }
 
-  /** Returns a one-line description of an action. */
   public String line(GraphAction action) {
     if (action.isPseudo()) {
       return "Pseudo action:   " + action;

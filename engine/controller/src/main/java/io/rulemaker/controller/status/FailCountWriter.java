@@ -1,31 +1,24 @@
 package io.rulemaker.controller.status;
 
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.cib.value.Score;
 import io.rulemaker.cib.value.Task;
 import java.util.function.Consumer;
 
 /** Writes fail counts as transient attributes (SO-36). */
 public final class FailCountWriter {
-  private static final int NOT_RUNNING = 7;
 
   private final boolean startFailureIsFatal;
-  private final Consumer<String> items;
+  private final Consumer<String> log;
 
-  /**
-   * Creates a writer.
-   *
-   * @param startFailureIsFatal whether a failed start sets the fail count to INFINITY
-   * @param items receives a line for each attribute written
-   */
-  public FailCountWriter(boolean startFailureIsFatal, Consumer<String> items) {
+  /** Creates a writer; {@code log} receives a line for each attribute that is written. */
+  public FailCountWriter(boolean startFailureIsFatal, Consumer<String> log) {
     this.startFailureIsFatal = startFailureIsFatal;
-    this.items = items;
+    this.log = log;
   }
 
-  /**
-   * Updates the fail count and last-failure time, unless the exit code does not indicate a failure.
-   */
+  /** Updates the fail count and last-failure time if the exit code indicates a failure. */
   public void count(
       Element nodeState,
       String resource,
@@ -33,7 +26,7 @@ public final class FailCountWriter {
       long intervalMs,
       int exitCode,
       long atSeconds) {
-    if (exitCode == 0 || (exitCode == NOT_RUNNING && intervalMs == 0)) {
+    if (exitCode == 0 || (exitCode == ExitCode.NOT_RUNNING && intervalMs == 0)) {
       return;
     }
     String suffix = resource + "#" + task + "_" + intervalMs;
@@ -64,7 +57,7 @@ public final class FailCountWriter {
   }
 
   private void set(Element nodeState, String name, String value) {
-    items.accept(
+    log.accept(
         "Injecting attribute " + name + "=" + value + " into /node_state '" + nodeState.id() + "'");
     StatusDocument.setTransientAttribute(nodeState, name, value);
   }

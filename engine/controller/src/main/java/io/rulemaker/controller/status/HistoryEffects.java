@@ -16,11 +16,7 @@ public final class HistoryEffects {
   private final ActionNames names;
   private final Consumer<String> errors;
 
-  /**
-   * Creates an instance for one CIB.
-   *
-   * @param errors receives a message for each action that cannot be recorded in the history
-   */
+  /** Creates an instance; {@code errors} receives a message for each unrecordable action. */
   public HistoryEffects(StatusDocument document, ActionNames names, Consumer<String> errors) {
     this.document = document;
     this.histories = new HistoryWriter(document);
@@ -43,46 +39,30 @@ public final class HistoryEffects {
    */
   public boolean apply(GraphAction action, int exitCode, String exitReason, long atSeconds) {
     if (action.isFencing()) {
-      fence(action);
+      if (!"on".equals(action.meta().get("stonith_action"))) {
+        markNodeDown(document, document.nodeState(action.node(), action.nodeId()));
+      }
       return true;
     }
     if (!action.isResourceOperation() || action.isOmittedFromHistory()) {
       return true;
     }
-    return record(
-        action,
-        action.expectedExitCode(),
-        OperationRecord.Ending.simulated(exitCode, exitReason, atSeconds));
+    OperationRecord.Ending ending =
+        OperationRecord.Ending.simulated(exitCode, exitReason, atSeconds);
+    return record(action, action.expectedExitCode(), ending);
   }
 
-  /**
-   * Records a resource operation.
-   *
-   * @param expectedExitCode the exit code for success; any other counts as a failure
-   * @return whether it could be recorded
-   */
+  /** Records an operation, as failed unless it has the expected exit code; false if impossible. */
   public boolean record(GraphAction action, int expectedExitCode, OperationRecord.Ending ending) {
     OperationRecord operation = recordOf(action, expectedExitCode, ending);
     if (histories.record(nodeState(action), names.resource(action), operation)) {
       return true;
     }
+    OperationRecord.Agent agent = operation.agent();
     errors.accept(
-        "Cannot record "
-            + action.key()
-            + ": the resource's agent ["
-            + operation.agent().agentClass()
-            + ":"
-            + operation.agent().type()
-            + "] is not a valid agent");
+        "Cannot record %s: the resource's agent '%s:%s' is not a valid agent"
+            .formatted(action.key(), agent.agentClass(), agent.type()));
     return false;
-  }
-
-  private void fence(GraphAction action) {
-    if ("on".equals(action.meta().get("stonith_action"))) {
-      return;
-    }
-    Element state = document.nodeState(action.node(), action.nodeId());
-    markNodeDown(document, state);
   }
 
   /** Marks a node as down and clears its history. */

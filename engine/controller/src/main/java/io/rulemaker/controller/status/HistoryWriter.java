@@ -25,10 +25,8 @@ public final class HistoryWriter {
    */
   public boolean record(Element nodeState, String shownName, OperationRecord operation) {
     Element history = existing(nodeState, shownName, operation.agent().resource());
-    long callId = operation.pending() ? -1 : 1;
-    if (history != null) {
-      callId = operation.pending() ? -1 : 1 + lastCallId(history);
-    } else {
+    long callId = operation.pending() ? -1 : 1 + lastCallId(history);
+    if (history == null) {
       if (!operation.agent().isValid()) {
         return false;
       }
@@ -40,10 +38,7 @@ public final class HistoryWriter {
     return true;
   }
 
-  /**
-   * Returns the unique history with the display name or, failing that, with the id. Returns null if
-   * neither has exactly one.
-   */
+  /** Returns the only history with the display name or, failing that, with the id; or null. */
   private Element existing(Element nodeState, String shownName, String id) {
     List<Element> found = document.histories(nodeState, shownName);
     if (found.size() != 1) {
@@ -68,11 +63,20 @@ public final class HistoryWriter {
   }
 
   private static long lastCallId(Element history) {
-    long last = 0;
-    for (Element entry : history.children("lrm_rsc_op")) {
-      last = Math.max(last, callId(entry));
-    }
-    return last;
+    List<Element> entries = history == null ? List.of() : history.children("lrm_rsc_op");
+    return entries.stream().mapToLong(HistoryWriter::callId).reduce(0, Math::max);
+  }
+
+  /** Returns whether a history entry records an operation that has not completed. */
+  public static boolean isPending(Element entry) {
+    return "-1".equals(entry.get("op-status"));
+  }
+
+  /** Rewrites a history entry as a successful, non-recurring operation with another task. */
+  public static void rewriteAsSuccess(Element entry, String resource, Task task) {
+    entry.set("operation", task.toString()).set("operation_key", resource + "_" + task + "_0");
+    entry.set("rc-code", "0").set("op-status", "0");
+    entry.set("transition-magic", "0:0;" + entry.get("transition-key"));
   }
 
   /** Returns the call id of a history entry, or 0 if it is missing or invalid. */

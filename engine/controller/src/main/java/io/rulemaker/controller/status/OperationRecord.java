@@ -8,16 +8,13 @@ import io.rulemaker.controller.port.AgentParameterTraits;
  * An executed operation, as recorded in the history (SO-33).
  *
  * @param agent the resource id and agent, as named in the history
- * @param task the operation name
  * @param intervalMs the interval in ms; 0 for non-recurring operations
  * @param expectedExitCode the exit code that counts as success
- * @param node the node on which it ran
  * @param digest the parameter digests; null if they are not recorded
  * @param migrationSource the source node of a migration; null for other tasks
  * @param migrationTarget the target node of a migration; null for other tasks
  * @param notifyType the notification type, such as {@code pre}; null for other tasks
  * @param notifyTask the task that a notification refers to; null for other tasks
- * @param ending the result
  */
 public record OperationRecord(
     Agent agent,
@@ -38,10 +35,8 @@ public record OperationRecord(
   /**
    * The result of an operation.
    *
-   * @param exitCode the agent's exit code
    * @param exitReason a human-readable reason; empty if there is none
    * @param status the numeric execution status (L-21); 0 if the agent ran to completion
-   * @param execTimeMs the execution time in ms
    * @param transitionKey the key of the action that requested the operation; null in simulations
    * @param atSeconds the time of the result in epoch seconds
    * @param traits the parameter properties that the agent declares; null if unknown
@@ -60,29 +55,16 @@ public record OperationRecord(
       return new Ending(exitCode, exitReason, 0, 0, null, atSeconds, null);
     }
 
-    /**
-     * Creates a pending result, which is recorded before an operation starts in case the real
-     * result is lost.
-     */
+    /** Creates the result that is recorded before an operation starts, in case none arrives. */
     public static Ending pending(String transitionKey, long atSeconds) {
       return new Ending(193, "", PENDING, 0, transitionKey, atSeconds, null);
     }
   }
 
-  /**
-   * A resource and the agent that runs it.
-   *
-   * @param resource the resource's id
-   * @param agentClass such as {@code ocf}
-   * @param provider null where the class has none
-   * @param type the agent's name
-   */
+  /** A resource id and its agent; the provider is null if the class has none. */
   public record Agent(String resource, String agentClass, String provider, String type) {
 
-    /**
-     * Returns whether the agent can be recorded in a history: its class is known and it has a
-     * provider if one is required.
-     */
+    /** Returns whether the agent's class is known, and it has a provider if one is required. */
     boolean isValid() {
       return agentClass != null
           && type != null
@@ -95,7 +77,6 @@ public record OperationRecord(
     return !pending() && ending.exitCode() != expectedExitCode;
   }
 
-  /** Returns whether the operation is still in progress. */
   boolean pending() {
     return ending.status() == PENDING;
   }

@@ -15,13 +15,14 @@ import java.util.TreeMap;
  * @param all the digest of all parameters
  * @param restarting the names of the parameters whose change requires a restart; null if every
  *     change does
- * @param ofRestarting the digest of the {@code restarting} parameters; null if every change
+ * @param restartDigest the digest of the {@code restarting} parameters; null if every change
  *     requires a restart
  * @param secret the names of the parameters that must not be displayed; null if there are none
- * @param ofOpen the digest without the secret parameters; null if there are no secret parameters
+ * @param secureDigest the digest without the secret parameters; null if there are no secret
+ *     parameters
  */
 public record ParameterDigest(
-    String all, String restarting, String ofRestarting, String secret, String ofOpen) {
+    String all, String restarting, String restartDigest, String secret, String secureDigest) {
   /** Returns digests for an operation for which only the digest of all parameters is known. */
   public static ParameterDigest known(String all) {
     return new ParameterDigest(all, null, null, null, null);
@@ -73,14 +74,13 @@ public record ParameterDigest(
     return " " + String.join("  ", names) + " ";
   }
 
-  /** Writes the digests to a history entry. */
   void writeTo(Element entry) {
     entry.set("op-digest", all);
-    if (ofRestarting != null) {
-      entry.set("op-force-restart", restarting).set("op-restart-digest", ofRestarting);
+    if (restartDigest != null) {
+      entry.set("op-force-restart", restarting).set("op-restart-digest", restartDigest);
     }
-    if (ofOpen != null) {
-      entry.set("op-secure-params", secret).set("op-secure-digest", ofOpen);
+    if (secureDigest != null) {
+      entry.set("op-secure-params", secret).set("op-secure-digest", secureDigest);
     }
   }
 }

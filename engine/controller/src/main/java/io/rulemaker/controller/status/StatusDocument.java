@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -19,8 +20,8 @@ public final class StatusDocument {
   private final Map<String, Element> stateByName = new HashMap<>();
   private final Map<Element, Map<String, List<Element>>> histories = new HashMap<>();
   private final Map<String, String> nodeIdByName = new HashMap<>();
-  private final Set<Element> touched = new LinkedHashSet<>();
-  private final Set<String> gone = new LinkedHashSet<>();
+  private final Set<Element> accessed = new LinkedHashSet<>();
+  private final Set<String> removed = new LinkedHashSet<>();
 
   /** Opens the status section of a CIB, which is modified in place. */
   public StatusDocument(Element cib) {
@@ -45,11 +46,29 @@ public final class StatusDocument {
     }
   }
 
-  /** Returns the node states that were accessed, and so possibly modified, since the last call. */
+  /** Returns the node states of a CIB that has a status. */
+  public static List<Element> statesOf(Element cib) {
+    return cib.child("status").children("node_state");
+  }
+
+  /** Returns a node's state in a CIB that has a status. */
+  public static Optional<Element> stateOf(Element cib, String node) {
+    return statesOf(cib).stream().filter(state -> node.equals(state.get("uname"))).findFirst();
+  }
+
+  /** Returns the resource histories in a node's state. */
+  public static List<Element> historiesOf(Element nodeState) {
+    return nodeState.children("lrm").stream()
+        .flatMap(lrm -> lrm.children("lrm_resources").stream())
+        .flatMap(resources -> resources.children("lrm_resource").stream())
+        .toList();
+  }
+
+  /** Returns the node states that were accessed, and possibly modified, since the last call. */
   public Set<Element> drainAccessedStates() {
-    Set<Element> taken = new LinkedHashSet<>(touched);
-    touched.clear();
-    return taken;
+    Set<Element> drained = new LinkedHashSet<>(accessed);
+    accessed.clear();
+    return drained;
   }
 
   /**
@@ -58,7 +77,7 @@ public final class StatusDocument {
    */
   public Element nodeState(String name, String id) {
     Element state = findOrCreateState(name, id);
-    touched.add(state);
+    accessed.add(state);
     return state;
   }
 
@@ -70,7 +89,7 @@ public final class StatusDocument {
     for (Element candidate : status.children("node_state")) {
       if (id.equals(candidate.id()) && !belongsToOtherNode(candidate)) {
         if (stateByName.remove(candidate.get("uname"), candidate)) {
-          gone.add(candidate.get("uname"));
+          removed.add(candidate.get("uname"));
         }
         candidate.set("uname", name);
         stateByName.put(name, candidate);
@@ -89,14 +108,12 @@ public final class StatusDocument {
 
   /** Returns the names of the nodes whose state has been removed or renamed since the last call. */
   public List<String> drainRemovedNodes() {
-    List<String> taken = gone.stream().filter(name -> !stateByName.containsKey(name)).toList();
-    gone.clear();
-    return taken;
+    List<String> drained = removed.stream().filter(name -> !stateByName.containsKey(name)).toList();
+    removed.clear();
+    return drained;
   }
 
-  /**
-   * Returns a node's state by name, creating it if necessary. Does not modify the configuration.
-   */
+  /** Returns a node's state, creating it if necessary, without modifying the configuration. */
   public Element nodeState(String name) {
     return nodeState(name, idOf(name));
   }
@@ -117,9 +134,7 @@ public final class StatusDocument {
     return configured != null ? configured : state != null ? state.id() : name;
   }
 
-  /**
-   * Returns the state of a node specified by a user. An unknown node is added to the nodes section.
-   */
+  /** Returns a node's state, and adds the node to the configuration if it is missing there. */
   public Element resolveNodeState(String name) {
     String id = idOf(name);
     if (!nodeIdByName.containsKey(name)) {
@@ -138,14 +153,17 @@ public final class StatusDocument {
         .getOrDefault(resource, List.of());
   }
 
+  /** Returns the operations in all histories with the given resource id on a node. */
+  public List<Element> operations(Element nodeState, String resource) {
+    return histories(nodeState, resource).stream()
+        .flatMap(history -> history.children("lrm_rsc_op").stream())
+        .toList();
+  }
+
   private static Map<String, List<Element>> indexHistories(Element nodeState) {
     Map<String, List<Element>> index = new HashMap<>();
-    for (Element lrm : nodeState.children("lrm")) {
-      for (Element resources : lrm.children("lrm_resources")) {
-        for (Element resource : resources.children("lrm_resource")) {
-          index.computeIfAbsent(resource.id(), r -> new ArrayList<>(1)).add(resource);
-        }
-      }
+    for (Element history : historiesOf(nodeState)) {
+      index.computeIfAbsent(history.id(), r -> new ArrayList<>(1)).add(history);
     }
     return index;
   }
@@ -154,11 +172,7 @@ public final class StatusDocument {
   Element addHistory(Element nodeState, Element history) {
     Map<String, List<Element>> index =
         histories.computeIfAbsent(nodeState, StatusDocument::indexHistories);
-    Element lrm = nodeState.child("lrm");
-    if (lrm == null) {
-      lrm = nodeState.add(new Element("lrm").set("id", nodeState.id()));
-    }
-    lrm.getOrCreateChild("lrm_resources").add(history);
+    getOrCreate(nodeState, "lrm", nodeState.id()).getOrCreateChild("lrm_resources").add(history);
     index.computeIfAbsent(history.id(), r -> new ArrayList<>(1)).add(history);
     return history;
   }
@@ -183,7 +197,7 @@ public final class StatusDocument {
   /** Returns all node states in CIB order. */
   public List<Element> nodeStates() {
     List<Element> states = status.children("node_state");
-    touched.addAll(states);
+    accessed.addAll(states);
     return states;
   }
 
@@ -201,13 +215,13 @@ public final class StatusDocument {
     if (state != null) {
       state.detach();
       histories.remove(state);
-      touched.remove(state);
-      gone.add(node);
+      accessed.remove(state);
+      removed.add(node);
     }
   }
 
   /** Copies history and transient attributes from another copy of a node's state. */
-  public void remember(Element nodeState, Element other) {
+  public void restoreHistory(Element nodeState, Element other) {
     for (String tag : List.of("transient_attributes", "lrm")) {
       other.children(tag).forEach(part -> nodeState.add(part.copy()));
     }
@@ -219,11 +233,7 @@ public final class StatusDocument {
     return transientAttribute(nodeState, attributeBlockName(false), name);
   }
 
-  /**
-   * Returns the value of a transient attribute, or null if it is unset.
-   *
-   * @param block the element name returned by {@link #attributeBlockName}
-   */
+  /** Returns an attribute from the block named by {@link #attributeBlockName}; null if unset. */
   public static String transientAttribute(Element nodeState, String block, String name) {
     Element found = findAttribute(nodeState, block, name);
     return found == null ? null : found.get("value");
@@ -234,21 +244,12 @@ public final class StatusDocument {
     setTransientAttribute(nodeState, attributeBlockName(false), name, value);
   }
 
-  /**
-   * Returns the name of the element that holds transient attributes.
-   *
-   * @param forAgents true for the attributes that are private to agents, which the scheduler does
-   *     not read
-   */
+  /** Returns the tag of the attribute block; the scheduler does not read the one for agents. */
   public static String attributeBlockName(boolean forAgents) {
     return forAgents ? "private_attributes" : "instance_attributes";
   }
 
-  /**
-   * Sets a transient attribute; a null value removes it.
-   *
-   * @param block the element name returned by {@link #attributeBlockName}
-   */
+  /** Sets an attribute in the block named by {@link #attributeBlockName}; null removes it. */
   public static void setTransientAttribute(
       Element nodeState, String block, String name, String value) {
     Element found = findAttribute(nodeState, block, name);
@@ -259,15 +260,9 @@ public final class StatusDocument {
       return;
     }
     if (found == null) {
-      Element attributes = nodeState.child("transient_attributes");
-      if (attributes == null) {
-        attributes = nodeState.add(new Element("transient_attributes").set("id", nodeState.id()));
-      }
-      Element set = attributes.child(block);
-      if (set == null) {
-        String prefix = block.equals(attributeBlockName(false)) ? "status-" : "private-";
-        set = attributes.add(new Element(block).set("id", prefix + nodeState.id()));
-      }
+      Element attributes = getOrCreate(nodeState, "transient_attributes", nodeState.id());
+      String prefix = block.equals(attributeBlockName(false)) ? "status-" : "private-";
+      Element set = getOrCreate(attributes, block, prefix + nodeState.id());
       found = set.add(new Element("nvpair").set("id", set.id() + "-" + name).set("name", name));
     }
     found.set("value", value);
@@ -275,14 +270,21 @@ public final class StatusDocument {
 
   private static Element findAttribute(Element nodeState, String block, String name) {
     Element attributes = nodeState.child("transient_attributes");
-    if (attributes == null) {
-      return null;
-    }
-    return attributes.pair(block, name);
+    return attributes == null ? null : attributes.pair(block, name);
+  }
+
+  private static Element getOrCreate(Element parent, String tag, String id) {
+    Element child = parent.child(tag);
+    return child != null ? child : parent.add(new Element(tag).set("id", id));
   }
 
   /** Returns a ticket's state, creating it if necessary. */
   public Element ticketState(String ticket) {
+    return ticketState(status, ticket);
+  }
+
+  /** Returns a ticket's state in a {@code status} element, creating it if necessary. */
+  public static Element ticketState(Element status, String ticket) {
     Element tickets = status.getOrCreateChild("tickets");
     for (Element state : tickets.children("ticket_state")) {
       if (ticket.equals(state.id())) {

@@ -84,14 +84,14 @@ class AccessControlTest {
   @Test
   void hidesEverythingFromUserWithoutValidPermissions() {
     assertEquals(Optional.empty(), of("joe").readable(read(CIB)));
-    assertEquals(Optional.empty(), of("eve").readable(read(CIB)), "a broken denial denies all");
+    assertEquals(Optional.empty(), of("eve").readable(read(CIB)), "an invalid deny rule hides all");
   }
 
   @Test
   void appliesNearestPermission() {
     Element seen = of("ann").readable(read(CIB)).orElseThrow();
     assertTrue(ids(seen).contains("db-i"));
-    assertFalse(ids(seen).contains("db-p"), "a denial below a permission");
+    assertFalse(ids(seen).contains("db-p"), "a nearer deny rule overrides the read permission");
     assertEquals("7", seen.get("epoch"));
   }
 

@@ -46,7 +46,7 @@ class AlertReaderTest {
         alert);
     assertTrue(alert.wants(event(Kind.NODE, null)));
     assertFalse(
-        alert.wants(event(Kind.ATTRIBUTE, "ping")), "attributes are returned only on request");
+        alert.wants(event(Kind.ATTRIBUTE, "ping")), "attribute events must be selected explicitly");
   }
 
   @Test
