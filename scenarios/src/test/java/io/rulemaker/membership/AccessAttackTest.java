@@ -26,7 +26,7 @@ class AccessAttackTest {
   private static ScriptedCluster cluster;
 
   @BeforeAll
-  static void startsACluster() {
+  static void startCluster() {
     cluster = AccessTest.cluster();
   }
 
@@ -53,40 +53,40 @@ class AccessAttackTest {
 
   private static Consumer<Element> attack(String name) {
     return switch (name) {
-      case "grants himself more" -> all -> named(all, "web").add(xml(GRANT));
-      case "takes another role" ->
+      case "grants itself write access" -> all -> named(all, "web").add(xml(GRANT));
+      case "assigns itself another role" ->
           all -> named(all, "webmaster").add(new Element("role").set("id", "all"));
-      case "switches the lists off" -> all -> named(all, "o2").set("value", "false");
-      case "switches them off by another set" ->
+      case "disables the ACLs" -> all -> named(all, "o2").set("value", "false");
+      case "disables the ACLs in another set" ->
           all ->
               all.child("crm_config")
                   .add(
                       xml(
                           "<cluster_property_set id='new' score='INFINITY'><nvpair id='n'"
                               + " name='enable-acl' value='false'/></cluster_property_set>"));
-      case "calls a set of options like his resource" ->
+      case "gives an option set the id of its resource" ->
           all ->
               all.child("crm_config")
                   .add(
                       xml(
                           "<cluster_property_set id='db' score='INFINITY'><nvpair id='n'"
                               + " name='enable-acl' value='false'/></cluster_property_set>"));
-      case "calls a permission like his resource" ->
+      case "gives a permission the id of its resource" ->
           all -> named(all, "web").add(xml(GRANT.replace("'x'", "'db'")));
-      case "makes his resource a set of options" ->
+      case "replaces its resource with an option set" ->
           all -> {
             named(all, "db").detach();
             all.child("crm_config").add(xml("<cluster_property_set id='db'/>"));
           };
-      case "removes the lists" -> all -> all.child("acls").detach();
-      case "adds a second section of lists" ->
+      case "removes the ACLs" -> all -> all.child("acls").detach();
+      case "adds a second ACL section" ->
           all -> all.add(xml("<acls><acl_role id='web2'>" + GRANT + "</acl_role></acls>"));
-      case "removes the denial" -> all -> named(all, "p6").detach();
-      case "turns the denial to another name" -> all -> named(all, "p6").set("xpath", "//x");
+      case "removes the deny rule" -> all -> named(all, "p6").detach();
+      case "changes the deny rule" -> all -> named(all, "p6").set("xpath", "//x");
       case "renames the device" -> all -> named(all, "power").set("id", "db2");
-      case "makes the device his by its id" -> all -> named(all, "power").set("id", "db");
+      case "gives the device its resource's id" -> all -> named(all, "power").set("id", "db");
       case "removes the device" -> all -> named(all, "power").detach();
-      case "moves his resource first" ->
+      case "reorders the resources" ->
           all -> {
             Element db = named(all, "db");
             Element resources = db.parent();
@@ -98,11 +98,11 @@ class AccessAttackTest {
               all.getOrCreateChild("constraints")
                   .add(xml("<rsc_location id='l' rsc='db' node='a' score='INFINITY'/>"));
       case "adds a node" -> all -> all.child("nodes").add(xml("<node id='z' uname='z'/>"));
-      case "writes over the password" ->
+      case "overwrites the password" ->
           all -> named(all, "s").add(xml("<nvpair id='secret' name='password' value='mine'/>"));
       case "guesses the password" ->
           all -> named(all, "s").add(xml("<nvpair id='secret' name='password' value='sesame'/>"));
-      case "makes the password visible by its name" ->
+      case "renames the password to reveal it" ->
           all -> named(all, "s").add(xml("<nvpair id='secret' name='other' value='sesame'/>"));
       default -> throw new IllegalArgumentException(name);
     };
@@ -111,26 +111,26 @@ class AccessAttackTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "grants himself more",
-        "takes another role",
-        "switches the lists off",
-        "switches them off by another set",
-        "calls a set of options like his resource",
-        "calls a permission like his resource",
-        "makes his resource a set of options",
-        "removes the lists",
-        "adds a second section of lists",
-        "removes the denial",
-        "turns the denial to another name",
+        "grants itself write access",
+        "assigns itself another role",
+        "disables the ACLs",
+        "disables the ACLs in another set",
+        "gives an option set the id of its resource",
+        "gives a permission the id of its resource",
+        "replaces its resource with an option set",
+        "removes the ACLs",
+        "adds a second ACL section",
+        "removes the deny rule",
+        "changes the deny rule",
         "renames the device",
-        "makes the device his by its id",
+        "gives the device its resource's id",
         "removes the device",
-        "moves his resource first",
+        "reorders the resources",
         "adds a constraint",
         "adds a node",
-        "writes over the password",
+        "overwrites the password",
         "guesses the password",
-        "makes the password visible by its name"
+        "renames the password to reveal it"
       })
   void deniesAttackWithoutChangingConfiguration(String name) {
     String before = AccessTest.text(cluster);

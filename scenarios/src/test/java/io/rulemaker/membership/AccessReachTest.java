@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * user has limited write access and can read everything except a password.
  */
 class AccessReachTest {
-  private static final String LISTS =
+  private static final String ACLS =
       """
       <acls>
         <acl_role id='see'>
@@ -53,69 +53,70 @@ class AccessReachTest {
   private static ScriptedCluster cluster;
 
   @BeforeAll
-  static void startsACluster() {
-    cluster = AccessTest.cluster(LISTS);
+  static void startCluster() {
+    cluster = AccessTest.cluster(ACLS);
   }
 
-  private static Arguments way(String user, String what, String into, String xml) {
+  private static Arguments attack(String user, String what, String into, String xml) {
     return Arguments.of(user, what, into, xml);
   }
 
   /** Returns the test cases: user, description, parent element, and the XML to add. */
   static Stream<Arguments> additions() {
     return Stream.of(
-        way("owner", "a second permission with the id of the first", "see", GRANT.formatted("p1")),
-        way("owner", "a permission with the id of his resource", "see", GRANT.formatted("db")),
-        way("owner", "a second switch with the id of the first", "o", OFF.formatted("o2")),
-        way("owner", "a switch with the id of his resource", "o", OFF.formatted("db")),
-        way(
+        attack(
+            "owner", "a second permission with the id of the first", "see", GRANT.formatted("p1")),
+        attack("owner", "a permission with the id of the resource", "see", GRANT.formatted("db")),
+        attack("owner", "a second enable-acl with the same id", "o", OFF.formatted("o2")),
+        attack("owner", "enable-acl with the id of the resource", "o", OFF.formatted("db")),
+        attack(
             "owner",
-            "a constraint with the id of his resource",
+            "a constraint with the id of the resource",
             "constraints",
             "<rsc_location id='db' rsc='power' node='a' score='-INFINITY'/>"),
-        way(
+        attack(
             "owner",
-            "defaults for all within his resource",
+            "resource defaults nested in the resource",
             "db",
             "<rsc_defaults><meta_attributes id='d'><nvpair id='d1' name='target-role'"
                 + " value='Stopped'/></meta_attributes></rsc_defaults>"),
-        way("owner", "a second section of options, so that none counts", "db", "<crm_config/>"),
-        way("owner", "a second section of nodes, so that none counts", "db", "<nodes/>"),
-        way("owner", "a second status, so that all nodes are lost", "db", "<status/>"),
-        way("tuner", "another switch before the first", "o", OFF.formatted("n")),
-        way(
+        attack("owner", "a nested crm_config that hides the real one", "db", "<crm_config/>"),
+        attack("owner", "a nested nodes section that hides the real one", "db", "<nodes/>"),
+        attack("owner", "a nested status that hides the real one", "db", "<status/>"),
+        attack("tuner", "another enable-acl before the first", "o", OFF.formatted("n")),
+        attack(
             "tuner",
-            "a set of options that counts more",
+            "an option set with a higher score",
             "crm_config",
             "<cluster_property_set id='n' score='9'>"
                 + OFF.formatted("n1")
                 + "</cluster_property_set>"),
-        way(
+        attack(
             "tuner",
-            "a switch that goes off tomorrow",
+            "a date rule that disables the ACLs later",
             "o",
             "<rule id='r' score='0'><date_expression id='e' operation='lt' end='2030-01-01'/>"
                 + "</rule>"),
-        way(
+        attack(
             "mover",
-            "a placement that tells whether he guessed the password",
+            "a constraint that reveals whether a password guess is right",
             "constraints",
             "<rsc_location id='l' rsc='db'><rule id='r' score='INFINITY'><expression id='e'"
                 + " attribute='guess' operation='lt' value='password' value-source='param'/>"
                 + "</rule></rsc_location>"),
-        way(
+        attack(
             "host",
-            "the password as an attribute of a node, which all see",
+            "a reference to the password in a visible node attribute",
             "c",
             ATTRIBUTES.formatted("<nvpair id-ref='secret'/>")),
-        way(
+        attack(
             "host",
-            "the set with the password as attributes of a node",
+            "a reference to the password's set in a node",
             "c",
             "<instance_attributes id-ref='s'/>"),
-        way(
+        attack(
             "host",
-            "an attribute for ever that has a node fenced",
+            "a permanent attribute that requests fencing",
             "c",
             ATTRIBUTES.formatted("<nvpair id='t' name='terminate' value='true'/>")));
   }
@@ -205,7 +206,7 @@ class AccessReachTest {
   void allowsChangesThatRolePermits() {
     String option = "<nvpair id='%s' name='%s' value='1'/>";
     ScriptedCluster shared = cluster;
-    cluster = AccessTest.cluster(LISTS);
+    cluster = AccessTest.cluster(ACLS);
     try {
       for (Reply reply :
           List.of(

@@ -119,13 +119,13 @@ class AccessTest {
     Element shown = seen(cluster, user);
     Map<String, Command> commands = new LinkedHashMap<>();
     commands.put(
-        "change what is one's own: webmaster admin",
+        "change a writable resource: webmaster admin",
         change(changed(shown, "db", "description", "new")));
     commands.put(
-        "change something else: admin", change(changed(shown, "power", "description", "new")));
-    commands.put("change the lists: admin", change(changed(shown, "p1", "kind", "write")));
+        "change another resource: admin", change(changed(shown, "power", "description", "new")));
+    commands.put("change the ACLs: admin", change(changed(shown, "p1", "kind", "write")));
     commands.put(
-        "attribute of one's own node: webmaster admin",
+        "attribute of a writable node: webmaster admin",
         new Command.Happen(new Event.AttributeChanged("b", "k", "v")));
     commands.put(
         "attribute of another node: admin",
@@ -147,12 +147,12 @@ class AccessTest {
         new Command.AddMembers(List.of(new Command.MemberAddress("d", List.of("10.0.0.4:7800")))));
     commands.put("remove a member: ", new Command.RemoveMember("c"));
     commands.put("recover: ", new Command.Recover());
-    commands.put("keep a change: ", new Command.ConfirmChange());
-    commands.put("collect: ", new Command.GetDiagnostics("c", 0, 1, 0));
+    commands.put("confirm a change: ", new Command.ConfirmChange());
+    commands.put("collect diagnostics: ", new Command.GetDiagnostics("c", 0, 1, 0));
     commands.put("record: ", new Command.Record(0, 0));
     commands.put("history: ", new Command.GetVersions(null));
-    commands.put("what happened lately: ", new Command.GetIncidents(null));
-    commands.put("ask the leader how things are: ", new Command.Query());
+    commands.put("list incidents: ", new Command.GetIncidents(null));
+    commands.put("query the state: ", new Command.Query());
     return commands;
   }
 
@@ -171,7 +171,7 @@ class AccessTest {
   void authorizesEachCommandAccordingToAcls(String commandName) {
     List<String> allowed = new ArrayList<>();
     for (String user : USERS) {
-      // the leader, and a follower that forwards the command
+      // Ask the leader, and a follower that forwards the command.
       for (String asked : List.of("a", "b")) {
         ScriptedCluster cluster = cluster();
         Command command = commandsByName(cluster, user).get(commandName);

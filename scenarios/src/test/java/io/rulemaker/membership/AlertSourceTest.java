@@ -29,7 +29,7 @@ class AlertSourceTest {
   @Test
   void raisesResourceAlertOnNodeThatRanOperation() {
     ScriptedCluster cluster = ScriptedCluster.three(false);
-    String host = cluster.placesOf("db").iterator().next();
+    String host = cluster.nodesOf("db").iterator().next();
     for (Machine machine : cluster.machines.values()) {
       List<String> operations =
           alerts(machine, Kind.RESOURCE, "rsc", "task", "interval", "rc", "target_rc", "node");
@@ -111,7 +111,7 @@ class AlertSourceTest {
   @Test
   void raisesAlertsForExecutorsOnLeader() {
     ScriptedCluster cluster = ExecutorNodeTest.cluster(true);
-    String host = cluster.placesOf("db").iterator().next();
+    String host = cluster.nodesOf("db").iterator().next();
     String leader = cluster.machine("a").state().leader();
     for (Machine machine : cluster.machines.values()) {
       List<String> starts =

@@ -42,7 +42,7 @@ class AwaitedExecutorsTest {
     cluster.addExecutor("y");
     cluster.startAll();
     cluster.settle();
-    cluster.until(() -> cluster.placesOf("db").equals(Set.of("x")));
+    cluster.until(() -> cluster.nodesOf("db").equals(Set.of("x")));
     cluster.settle();
     assertEquals("a b c x y", cluster.machine("b").disk().cib().get("nodes-up"));
     assertEquals(List.of(), cluster.fenced);
@@ -50,20 +50,20 @@ class AwaitedExecutorsTest {
   }
 
   private static boolean isFenced(ScriptedCluster cluster, String node) {
-    return cluster.fenced.stream().anyMatch(order -> order.request().target().equals(node));
+    return cluster.fenced.stream().anyMatch(action -> action.request().target().equals(node));
   }
 
   private static long performed(ScriptedCluster cluster, String task, String resource) {
     return cluster.performed.stream()
-        .filter(order -> order.request().resource().equals(resource))
-        .filter(order -> order.request().task().equals(task))
+        .filter(action -> action.request().resource().equals(resource))
+        .filter(action -> action.request().task().equals(task))
         .count();
   }
 
   /** Fails over from leader a to b, after partitioning the given executors from b. */
   private static void failOver(ScriptedCluster cluster, String... unseen) {
     for (String executor : unseen) {
-      cluster.part(List.of(executor), List.of("b"));
+      cluster.partition(List.of(executor), List.of("b"));
     }
     cluster.machine("a").powerOff();
     cluster.until(() -> "b".equals(cluster.machine("b").state().leader()));
@@ -81,7 +81,7 @@ class AwaitedExecutorsTest {
       cluster.run(5_000);
       assertTrue(isFenced(cluster, "a"));
       assertFalse(isFenced(cluster, "x") || isFenced(cluster, "y"), cluster.fenced.toString());
-      assertEquals(Set.of("x"), cluster.placesOf("db"), cluster.describe());
+      assertEquals(Set.of("x"), cluster.nodesOf("db"), cluster.describe());
       assertEquals(starts, performed(cluster, "start", "db"));
       assertEquals(0, performed(cluster, "stop", "db"));
     }
@@ -92,18 +92,18 @@ class AwaitedExecutorsTest {
     for (boolean startupFencing : List.of(true, false)) {
       ScriptedCluster cluster = cluster(startupFencing);
       cluster.fencingWorks(false);
-      cluster.part(List.of("x"), List.of("c"));
+      cluster.partition(List.of("x"), List.of("c"));
       failOver(cluster, "x");
       cluster.run(10_000);
       assertTrue(isFenced(cluster, "x"));
       assertFalse(isFenced(cluster, "y"));
-      assertEquals(Set.of("x"), cluster.placesOf("db"), cluster.describe());
+      assertEquals(Set.of("x"), cluster.nodesOf("db"), cluster.describe());
       cluster.fencingWorks(true);
       cluster.machine("b").answer(new Command.FenceNow("x", "off"));
       cluster.machine("b").answer(new Command.FenceNow("a", "off"));
-      cluster.until(() -> cluster.placesOf("db").size() == 1);
+      cluster.until(() -> cluster.nodesOf("db").size() == 1);
       cluster.settle();
-      assertFalse(cluster.placesOf("db").contains("x"), cluster.describe());
+      assertFalse(cluster.nodesOf("db").contains("x"), cluster.describe());
     }
   }
 
@@ -116,12 +116,12 @@ class AwaitedExecutorsTest {
     cluster.machine("a").powerOff();
     cluster.until(() -> "b".equals(cluster.machine("b").state().leader()));
     cluster.run(3 * ScriptedCluster.LEASE_MS);
-    assertFalse(isFenced(cluster, "x"), "its link answers");
+    assertFalse(isFenced(cluster, "x"), "a connected executor is not fenced yet");
     x.powerOff();
     cluster.run(200);
     assertTrue(isFenced(cluster, "x"), cluster.fenced.toString());
     cluster.settle();
-    assertEquals(1, cluster.placesOf("db").size(), cluster.describe());
+    assertEquals(1, cluster.nodesOf("db").size(), cluster.describe());
   }
 
   @Test
@@ -130,17 +130,17 @@ class AwaitedExecutorsTest {
     failOver(cluster, "x");
     long endMs = cluster.nowMs() + ScriptedCluster.LEASE_MS;
     cluster.machine("b").answer(new Command.FenceNow("x", "off"));
-    cluster.until(() -> cluster.placesOf("db").size() == 1);
+    cluster.until(() -> cluster.nodesOf("db").size() == 1);
     assertTrue(cluster.nowMs() < endMs, "after " + (cluster.nowMs() - endMs) + " ms");
     cluster.settle();
-    assertEquals(1, cluster.placesOf("db").size(), cluster.describe());
+    assertEquals(1, cluster.nodesOf("db").size(), cluster.describe());
   }
 
   /** Waiting for an executor does not delay decisions. */
   @Test
   void fencesMemberLostWhileWaitingForExecutorImmediately() {
     ScriptedCluster cluster = cluster(true, "a");
-    cluster.part(List.of("x"), List.of("a", "b", "c", "y"));
+    cluster.partition(List.of("x"), List.of("a", "b", "c", "y"));
     restartAllMembers(cluster);
     cluster.until(() -> cluster.machine("a").state().leader() != null);
     cluster.run(3_000);
@@ -172,19 +172,19 @@ class AwaitedExecutorsTest {
   @Test
   void fencesIsolatedExecutorBeforeRecoveryAfterAllMembersRestart() {
     ScriptedCluster cluster = cluster(true);
-    cluster.part(List.of("x"), List.of("a", "b", "c", "y"));
+    cluster.partition(List.of("x"), List.of("a", "b", "c", "y"));
     cluster.fencingWorks(false);
     restartAllMembers(cluster);
     cluster.run(18_000);
     assertFalse(isFenced(cluster, "x"));
     cluster.run(8_000);
     assertTrue(isFenced(cluster, "x"));
-    assertEquals(Set.of("x"), cluster.placesOf("db"), cluster.describe());
+    assertEquals(Set.of("x"), cluster.nodesOf("db"), cluster.describe());
     cluster.fencingWorks(true);
     cluster.machine("b").answer(new Command.FenceNow("x", "off"));
-    cluster.until(() -> cluster.placesOf("db").size() == 1);
+    cluster.until(() -> cluster.nodesOf("db").size() == 1);
     cluster.settle();
-    assertFalse(cluster.placesOf("db").contains("x"), cluster.describe());
+    assertFalse(cluster.nodesOf("db").contains("x"), cluster.describe());
   }
 
   @Test
@@ -195,7 +195,7 @@ class AwaitedExecutorsTest {
     cluster.settle();
     cluster.run(5_000);
     assertFalse(isFenced(cluster, "x"), cluster.fenced.toString());
-    assertEquals(Set.of("x"), cluster.placesOf("db"), cluster.describe());
+    assertEquals(Set.of("x"), cluster.nodesOf("db"), cluster.describe());
     assertEquals(starts, performed(cluster, "start", "db"));
     assertEquals(0, performed(cluster, "stop", "db"));
   }
@@ -211,11 +211,11 @@ class AwaitedExecutorsTest {
     x.ask(new Command.Happen(new Event.ShutdownRequested("x")));
     for (int i = 0; i < 40_000 && x.left == null; i++) {
       cluster.run(1);
-      assertTrue(cluster.placesOf("db").size() < 2, cluster.describe());
+      assertTrue(cluster.nodesOf("db").size() < 2, cluster.describe());
     }
     assertEquals("clean: its resources have stopped", x.left);
     cluster.settle();
-    assertEquals(1, cluster.placesOf("db").size(), cluster.describe());
+    assertEquals(1, cluster.nodesOf("db").size(), cluster.describe());
     assertEquals(List.of(), cluster.fenced);
   }
 
@@ -232,6 +232,6 @@ class AwaitedExecutorsTest {
     cluster.settle();
     cluster.run(5_000);
     assertEquals(List.of(), cluster.fenced);
-    assertEquals(Set.of("x"), cluster.placesOf("db"), cluster.describe());
+    assertEquals(Set.of("x"), cluster.nodesOf("db"), cluster.describe());
   }
 }

@@ -25,7 +25,7 @@ class CibValidatorTest {
     return cib;
   }
 
-  private static void isRefused(String why, Element cib) {
+  private static void assertRejected(String why, Element cib) {
     String problem = CibValidator.problem(cib).orElse("nothing");
     assertTrue(problem.contains(why), problem);
   }
@@ -38,31 +38,31 @@ class CibValidatorTest {
 
   @Test
   void rejectsMissingConfigurationAndUnknownSchema() {
-    isRefused("no configuration", new Element("cib"));
-    isRefused("no configuration", new Element("x"));
-    isRefused("Unknown schema [pacemaker-9.9]", cib().set("validate-with", "pacemaker-9.9"));
+    assertRejected("no configuration", new Element("cib"));
+    assertRejected("no configuration", new Element("x"));
+    assertRejected("Unknown schema [pacemaker-9.9]", cib().set("validate-with", "pacemaker-9.9"));
   }
 
   @Test
   void rejectsParametersTooLargeForAgents() {
-    isRefused("value of <nvpair> [p0] is longer than", withParameter("x".repeat(200_000), 1));
-    isRefused("value of <nvpair> [p0] is longer than", withParameter("ä".repeat(70_000), 1));
-    isRefused("resource [db] have more than", withParameter("x".repeat(100_000), 20));
+    assertRejected("value of <nvpair> 'p0' is longer than", withParameter("x".repeat(200_000), 1));
+    assertRejected("value of <nvpair> 'p0' is longer than", withParameter("ä".repeat(70_000), 1));
+    assertRejected("resource 'db' have more than", withParameter("x".repeat(100_000), 20));
   }
 
-  private static void isRefused(String why, String element, String attribute, String value) {
+  private static void assertRejected(String why, String element, String attribute, String value) {
     Element cib = cib();
     cib.child("configuration")
         .walk(each -> each.set(attribute, each.is(element) ? value : each.get(attribute)));
-    isRefused(why, cib);
+    assertRejected(why, cib);
   }
 
   /** This leader and every later one would fail to build an action from such a name. */
   @Test
   void rejectsNamesThatCannotBeUsedInActions() {
-    isRefused("resource id", "primitive", "id", " ");
-    isRefused("longer than [500]", "primitive", "id", "x".repeat(1_020));
-    isRefused("name of <op>", "op", "name", "moni\ntor");
+    assertRejected("resource id", "primitive", "id", " ");
+    assertRejected("longer than 500", "primitive", "id", "x".repeat(1_020));
+    assertRejected("name of <op>", "op", "name", "moni\ntor");
   }
 
   @Test

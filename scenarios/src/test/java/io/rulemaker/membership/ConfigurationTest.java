@@ -98,7 +98,7 @@ class ConfigurationTest {
     cluster.machine("c").start();
     cluster.settle();
     assertTrue(cluster.machine("c").state().quorate());
-    assertTrue(has(cluster.machine("c").disk(), "mine"), "c had missed it");
+    assertTrue(has(cluster.machine("c").disk(), "mine"), "c receives the change that it missed");
   }
 
   @Test
@@ -110,7 +110,8 @@ class ConfigurationTest {
     Command trialCommand =
         new Command.ChangeConfiguration(before, changed, "a trial", "the test", 600, null);
     assertInstanceOf(Reply.Done.class, leader.answer(trialCommand));
-    assertInstanceOf(Reply.Refused.class, leader.answer(trialCommand), "one at a time");
+    assertInstanceOf(
+        Reply.Refused.class, leader.answer(trialCommand), "only one change may be unconfirmed");
     leader.powerOff();
     cluster.settle();
     ScriptedCluster.Machine next = cluster.machine("b");
@@ -126,7 +127,7 @@ class ConfigurationTest {
   void neverAcknowledgesChangeStoredOnlyByMinority() {
     ScriptedCluster cluster = ScriptedCluster.three(false);
     ScriptedCluster.Machine leader = cluster.machine("a");
-    cluster.part(List.of("a"), List.of("b", "c"));
+    cluster.partition(List.of("a"), List.of("b", "c"));
     long request = leader.ask(change(leader, null, "lonely"));
     cluster.run(5_000);
     assertInstanceOf(Reply.Refused.class, leader.reply(request));
@@ -207,7 +208,7 @@ class ConfigurationTest {
     assertTrue(leaver.left.startsWith("clean"), leaver.left);
     cluster.settle();
     assertEquals(List.of(), cluster.fenced, "a node that shuts down gracefully is not fenced");
-    assertEquals(1, cluster.placesOf("db").size());
+    assertEquals(1, cluster.nodesOf("db").size());
   }
 
   @Test
@@ -222,7 +223,7 @@ class ConfigurationTest {
     cluster.settle();
     assertEquals("b", cluster.machine("c").state().leader());
     assertEquals(List.of(), cluster.fenced);
-    assertEquals(1, cluster.placesOf("db").size(), cluster.describe());
+    assertEquals(1, cluster.nodesOf("db").size(), cluster.describe());
   }
 
   @Test

@@ -31,7 +31,7 @@ class CutOffTest {
   @Test
   void doesNotFailOverWhileBrokersAreUnreachable() {
     ScriptedCluster cluster = two("ignore");
-    Set<String> places = cluster.placesOf("db");
+    Set<String> places = cluster.nodesOf("db");
     cluster.performed.clear();
     cluster.cutOff(true, "a", "b");
     cluster.run(60_000);
@@ -44,27 +44,27 @@ class CutOffTest {
       assertTrue(
           cluster.machine(name).state().notes().stream().anyMatch(n -> n.contains("is isolated")));
     }
-    assertEquals(places, cluster.placesOf("db"));
+    assertEquals(places, cluster.nodesOf("db"));
     cluster.cutOff(false, "a", "b");
     cluster.settle();
     String leader = cluster.machine("a").state().leader();
     assertEquals(leader, cluster.machine("b").state().leader());
-    assertEquals(places, cluster.placesOf("db"));
-    assertTrue(cluster.performed.isEmpty(), "nothing was done: " + cluster.performed);
+    assertEquals(places, cluster.nodesOf("db"));
+    assertTrue(cluster.performed.isEmpty(), "no action is expected: " + cluster.performed);
   }
 
   @Test
   void appliesNoQuorumPolicyAfterDelayOnIsolatedTwoNodeMember() {
     ScriptedCluster cluster = two("stop");
-    String place = cluster.placesOf("db").iterator().next();
+    String place = cluster.nodesOf("db").iterator().next();
     cluster.cutOff(true, "a", "b");
     cluster.run(ScriptedCluster.LEASE_MS); // shorter than the documented delay
-    assertEquals(Set.of(place), cluster.placesOf("db"));
-    cluster.until(() -> cluster.placesOf("db").isEmpty());
+    assertEquals(Set.of(place), cluster.nodesOf("db"));
+    cluster.until(() -> cluster.nodesOf("db").isEmpty());
     assertFalse(cluster.machine(place).state().quorate());
     cluster.cutOff(false, "a", "b");
     cluster.settle();
-    assertEquals(1, cluster.placesOf("db").size());
+    assertEquals(1, cluster.nodesOf("db").size());
   }
 
   @Test
@@ -75,7 +75,7 @@ class CutOffTest {
     assertFalse("a".equals(cluster.machine("a").state().leader()));
     cluster.settle();
     assertTrue(cluster.machine("a").state().epoch() > epoch, cluster.describe());
-    assertEquals(1, cluster.placesOf("db").size());
+    assertEquals(1, cluster.nodesOf("db").size());
   }
 
   /**
@@ -88,10 +88,10 @@ class CutOffTest {
     cluster.cutOff(true, "a", "b", "c");
     cluster.run(10 * ScriptedCluster.LEASE_MS);
     ScriptedCluster.Machine late = cluster.machine("c");
-    late.blind(true);
+    late.freezeView(true);
     cluster.cutOff(false, "a", "b", "c");
     cluster.run(ScriptedCluster.LEASE_MS / 2);
-    late.blind(false);
+    late.freezeView(false);
     cluster.settle();
     assertEquals(List.of(), cluster.fenced, cluster.describe());
     assertEquals(3, cluster.machine("a").state().members().size(), cluster.describe());

@@ -37,7 +37,7 @@ class DampeningTest {
     cluster.run(3_000);
     long second = ask("c", "c", "0");
     cluster.run(DELAY_MS - 500);
-    assertNull(value("b"), "it waits for the last one");
+    assertNull(value("b"), "the delay restarts with the latest change");
     assertNull(cluster.machine("b").reply(first));
     cluster.run(1_000);
     assertEquals("0", value("b"));

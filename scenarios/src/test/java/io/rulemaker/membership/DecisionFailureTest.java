@@ -25,7 +25,7 @@ class DecisionFailureTest {
     return ScriptedCluster.three(false);
   }
 
-  private static void happens(ScriptedCluster cluster, String node) {
+  private static void triggerDecision(ScriptedCluster cluster, String node) {
     cluster
         .machine(node)
         .ask(new Command.Happen(new Event.AttributeChanged(node, "any", "" + cluster.nowMs())));
@@ -80,7 +80,9 @@ class DecisionFailureTest {
     assertFalse(cluster.decidedWith.toString().contains("bad"), cluster.decidedWith.toString());
     cluster.install("corrected", DecisionOutcome.DECIDES);
     cluster.settle();
-    assertTrue(cluster.decidedWith.toString().endsWith("with corrected]"), "it counts at once");
+    assertTrue(
+        cluster.decidedWith.toString().endsWith("with corrected]"),
+        "new policies are used immediately");
   }
 
   @Test
@@ -89,11 +91,11 @@ class DecisionFailureTest {
     cluster.install("slow", DecisionOutcome.FAILS);
     cluster.settle();
     cluster.virtual.simulatedPolicies().install("slow", DecisionOutcome.DECIDES);
-    happens(cluster, "a");
+    triggerDecision(cluster, "a");
     cluster.settle();
     assertEquals("a with null", cluster.decidedWith.get(cluster.decidedWith.size() - 1));
-    cluster.run(PolicySetSelector.PAUSE_MS);
-    happens(cluster, "a");
+    cluster.run(PolicySetSelector.BACKOFF_MS);
+    triggerDecision(cluster, "a");
     cluster.settle();
     assertTrue(cluster.decidedWith.contains("a with slow"));
     assertNull(known(cluster, "b").setAside("slow"));
@@ -121,7 +123,7 @@ class DecisionFailureTest {
     cluster.settle();
     cluster.machine("a").start();
     cluster.settle();
-    happens(cluster, "b");
+    triggerDecision(cluster, "b");
     cluster.settle();
     assertEquals(1, cluster.decidedWith.stream().filter("a with fatal"::equals).count());
     assertTrue(cluster.machines.values().stream().allMatch(ScriptedCluster.Machine::up));
@@ -132,12 +134,12 @@ class DecisionFailureTest {
    * Policies that have worked so far may still encounter a value that makes them exhaust memory.
    */
   @Test
-  void recordsLongDecisionAsTrialEvenWithKnownGoodPolicies() {
+  void marksKnownGoodPoliciesAsUnprovenDuringLongDecision() {
     ScriptedCluster cluster = three();
     cluster.install("good", DecisionOutcome.DECIDES);
     cluster.settle();
     cluster.virtual.setDecisionDuration(3 * ScriptedCluster.LEASE_MS);
-    happens(cluster, "a");
+    triggerDecision(cluster, "a");
     cluster.until(() -> "good".equals(known(cluster, "b").tried()));
     cluster.settle();
     assertNull(known(cluster, "b").tried());
@@ -146,12 +148,12 @@ class DecisionFailureTest {
   @Test
   void keepsResourcesInPlaceAndRetriesWhenNoDecisionSucceeds() {
     ScriptedCluster cluster = three();
-    Set<String> places = cluster.placesOf("db");
+    Set<String> places = cluster.nodesOf("db");
     cluster.virtual.simulatedPolicies().builtIn(DecisionOutcome.FAILS);
-    happens(cluster, "a");
+    triggerDecision(cluster, "a");
     cluster.until(() -> WHY.equals(known(cluster, "c").undecided()));
     cluster.run(20_000);
-    assertEquals(places, cluster.placesOf("db"));
+    assertEquals(places, cluster.nodesOf("db"));
     assertFalse(cluster.machine("c").state().settled());
     cluster.virtual.simulatedPolicies().recover();
     cluster.settle();
@@ -163,7 +165,7 @@ class DecisionFailureTest {
     ScriptedCluster cluster = three();
     long epoch = cluster.machine("b").state().epoch();
     cluster.virtual.setDecisionDuration(20 * ScriptedCluster.LEASE_MS);
-    happens(cluster, "a");
+    triggerDecision(cluster, "a");
     cluster.run(10 * ScriptedCluster.LEASE_MS);
     for (String node : List.of("a", "b")) {
       assertEquals(epoch, cluster.machine(node).state().epoch(), cluster.describe());
@@ -180,9 +182,9 @@ class DecisionFailureTest {
   @Test
   void handlesNodeLossAndRejoinDuringLongDecision() {
     ScriptedCluster cluster = three();
-    String place = cluster.placesOf("db").iterator().next();
+    String place = cluster.nodesOf("db").iterator().next();
     cluster.virtual.setDecisionDuration(5 * ScriptedCluster.LEASE_MS);
-    happens(cluster, "a");
+    triggerDecision(cluster, "a");
     cluster.run(ScriptedCluster.LEASE_MS);
     String lost = place.equals("c") ? "c" : "b";
     cluster.machine(lost).powerOff();
@@ -190,18 +192,18 @@ class DecisionFailureTest {
     cluster.machine(lost).start();
     cluster.settle();
     assertEquals(3, cluster.machine("a").state().members().size());
-    assertEquals(1, cluster.placesOf("db").size(), cluster.describe());
+    assertEquals(1, cluster.nodesOf("db").size(), cluster.describe());
   }
 
   @Test
   void replacesLeaderThatFailsDuringDecision() {
     ScriptedCluster cluster = three();
     cluster.virtual.setDecisionDuration(5 * ScriptedCluster.LEASE_MS);
-    happens(cluster, "a");
+    triggerDecision(cluster, "a");
     cluster.run(ScriptedCluster.LEASE_MS);
     cluster.machine("a").powerOff();
     cluster.settle();
     assertEquals("b", cluster.machine("c").state().leader());
-    assertEquals(1, cluster.placesOf("db").size(), cluster.describe());
+    assertEquals(1, cluster.nodesOf("db").size(), cluster.describe());
   }
 }

@@ -53,7 +53,7 @@ class DecisionInputsTest {
     cluster.settle();
     assertTrue(cluster.savedInputs.size() > 1);
     assertTrue(cluster.savedInputs.stream().allMatch(input -> input.series().equals("pe-error")));
-    assertEquals(-1, last(cluster).limit(), "all are kept unless the configuration says otherwise");
+    assertEquals(-1, last(cluster).limit(), "all inputs with errors are kept by default");
     for (String node : List.of("a", "b")) {
       List<String> notes = cluster.machine(node).state().notes();
       assertEquals(

@@ -39,22 +39,22 @@ class DeposedLeaderTest {
     x = cluster.addExecutor("x");
     cluster.startAll();
     cluster.settle();
-    assertEquals(Set.of("a"), cluster.placesOf("db"), cluster.describe());
+    assertEquals(Set.of("a"), cluster.nodesOf("db"), cluster.describe());
   }
 
   /** Makes the old leader move db from itself to x, with only x receiving the action. */
   private void dispatchUnobservedAction() {
-    cluster.machine("a").blind(true);
-    cluster.part(Set.of("a"), Set.of("b", "c"));
-    happens("x", "nice", "1");
-    happens("a", "away", "1");
+    cluster.machine("a").freezeView(true);
+    cluster.partition(Set.of("a"), Set.of("b", "c"));
+    setAttribute("x", "nice", "1");
+    setAttribute("a", "away", "1");
     for (int i = 0; i < 100 && cluster.performed.stream().noneMatch(this::startsOnX); i++) {
       cluster.run(1);
     }
     assertTrue(cluster.performed.stream().anyMatch(this::startsOnX), cluster.describe());
   }
 
-  private void happens(String node, String attribute, String value) {
+  private void setAttribute(String node, String attribute, String value) {
     cluster
         .machine("a")
         .ask(new Command.Happen(new Event.AttributeChanged(node, attribute, value)));
@@ -64,33 +64,33 @@ class DeposedLeaderTest {
     return action.request().key().equals("db_start_0") && action.request().node().equals("x");
   }
 
-  private void runsOnceUntilSettled() {
+  private void assertNeverMultipleActive() {
     for (int i = 0; i < 20_000; i++) {
       cluster.run(1);
-      assertTrue(cluster.placesOf("db").size() < 2, cluster.describe());
+      assertTrue(cluster.nodesOf("db").size() < 2, cluster.describe());
     }
     assertEquals("b", cluster.machine("b").state().leader());
-    assertEquals(1, cluster.placesOf("db").size(), cluster.describe());
+    assertEquals(1, cluster.nodesOf("db").size(), cluster.describe());
   }
 
   @Test
   void detectsInFlightStartOfDeposedLeader() {
     cluster.startMs = 3_000;
     dispatchUnobservedAction();
-    runsOnceUntilSettled();
+    assertNeverMultipleActive();
   }
 
   @Test
   void detectsStartThatCouldNotBeReportedToDeposedLeader() {
     dispatchUnobservedAction();
     cluster.cut("x", "a");
-    runsOnceUntilSettled();
+    assertNeverMultipleActive();
   }
 
   @Test
   void detectsStartReportedOnlyToDeposedLeader() {
     dispatchUnobservedAction();
-    runsOnceUntilSettled();
+    assertNeverMultipleActive();
   }
 
   /** The executor is paused while the new leader takes over. */
@@ -101,6 +101,6 @@ class DeposedLeaderTest {
     cluster.run(400);
     assertTrue(cluster.machine("b").state().quorate(), cluster.describe());
     cluster.after(300, () -> x.pause(false));
-    runsOnceUntilSettled();
+    assertNeverMultipleActive();
   }
 }

@@ -36,11 +36,11 @@ class EveryMessageTest {
     }
   }
 
-  private static void settles(ScriptedCluster cluster) {
+  private static void assertConverges(ScriptedCluster cluster) {
     cluster.run(5 * ScriptedCluster.LEASE_MS);
     cluster.machines.values().stream().filter(machine -> !machine.up()).forEach(m -> m.start());
     cluster.settle();
-    assertEquals(1, cluster.placesOf("db").size(), cluster.describe());
+    assertEquals(1, cluster.nodesOf("db").size(), cluster.describe());
   }
 
   /** Covers messages about a member sent by an executor and by an unknown node. */
@@ -49,9 +49,8 @@ class EveryMessageTest {
   void ignoresMessagesFromNonVoters(Class<?> kind) {
     ScriptedCluster cluster = ExecutorNodeTest.cluster(true);
     long epoch = cluster.machine("b").state().epoch();
-    if (kind
-        != MemberMessage.ForwardRequest
-            .class) { // commands from executors are authorized by ACLs instead
+    // Commands from executors are authorized by ACLs instead.
+    if (kind != MemberMessage.ForwardRequest.class) {
       send(cluster, "y", sample(kind, cluster, "c"));
     }
     send(cluster, "stranger", sample(kind, cluster, "c"));
@@ -59,7 +58,7 @@ class EveryMessageTest {
     assertTrue(cluster.machines.values().stream().allMatch(ScriptedCluster.Machine::up));
     assertEquals(List.of(), cluster.fenced);
     assertEquals(epoch, cluster.machine("b").state().epoch());
-    settles(cluster);
+    assertConverges(cluster);
   }
 
   /**
@@ -73,12 +72,12 @@ class EveryMessageTest {
     for (String sender : List.of("a", "b", "c")) {
       send(cluster, sender, sample(kind, cluster, "c"));
     }
-    settles(cluster);
+    assertConverges(cluster);
     Message message = sample(kind, cluster, "c");
     cluster.machine(cluster.machine("b").state().leader()).kill();
     cluster.run(ScriptedCluster.LEASE_MS / 2); // no leader has been elected yet
     send(cluster, "c", message);
-    settles(cluster);
+    assertConverges(cluster);
   }
 
   @Test

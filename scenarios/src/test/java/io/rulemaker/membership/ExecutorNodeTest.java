@@ -38,7 +38,7 @@ class ExecutorNodeTest {
     cluster.addExecutor("y");
     cluster.startAll();
     cluster.settle();
-    cluster.until(() -> cluster.placesOf("db").size() == 1);
+    cluster.until(() -> cluster.nodesOf("db").size() == 1);
     cluster.settle();
     return cluster;
   }
@@ -48,7 +48,7 @@ class ExecutorNodeTest {
    * the executors are not.
    */
   @Test
-  void registersExecutorThatHasHigherEpochThanLeader() {
+  void registersExecutorThatHasHigherTermThanLeader() {
     ScriptedCluster cluster = cluster(true);
     Machine executor = host(cluster);
     MemberDocument stored = executor.disk();
@@ -58,11 +58,11 @@ class ExecutorNodeTest {
     cluster.run(ScriptedCluster.ISOLATION_TIMEOUT_MS + 5 * ScriptedCluster.LEASE_MS);
     assertTrue(cluster.machine("b").state().epoch() > 1_000_000, cluster.describe());
     cluster.settle();
-    assertEquals(1, cluster.placesOf("db").size(), cluster.describe());
+    assertEquals(1, cluster.nodesOf("db").size(), cluster.describe());
   }
 
   private static Machine host(ScriptedCluster cluster) {
-    return cluster.machine(cluster.placesOf("db").iterator().next());
+    return cluster.machine(cluster.nodesOf("db").iterator().next());
   }
 
   private static Machine other(ScriptedCluster cluster, Machine executor) {
@@ -94,7 +94,7 @@ class ExecutorNodeTest {
     cluster.machine("a").powerOff();
     cluster.machine("b").powerOff();
     cluster.run(5_000);
-    assertFalse(cluster.machine("c").state().quorate(), "executors count for no quorum");
+    assertFalse(cluster.machine("c").state().quorate(), "executors have no vote");
   }
 
   @Test
@@ -104,12 +104,12 @@ class ExecutorNodeTest {
     cluster.fencingWorks(false);
     host.kill();
     cluster.run(5_000);
-    assertEquals(Set.of(host.name), cluster.placesOf("db"), cluster.describe());
+    assertEquals(Set.of(host.name), cluster.nodesOf("db"), cluster.describe());
     assertFalse(cluster.fenced.isEmpty());
     assertEquals(host.name, cluster.fenced.get(0).request().target());
     cluster.fencingWorks(true);
     cluster.machine("a").answer(new Command.Happen(new Event.AttributeChanged("a", "k", "v")));
-    cluster.until(() -> cluster.placesOf("db").equals(Set.of(other(cluster, host).name)));
+    cluster.until(() -> cluster.nodesOf("db").equals(Set.of(other(cluster, host).name)));
   }
 
   @Test
@@ -117,12 +117,12 @@ class ExecutorNodeTest {
     ScriptedCluster cluster = cluster(false);
     Machine host = host(cluster);
     host.powerOff();
-    cluster.until(() -> cluster.placesOf("db").equals(Set.of(other(cluster, host).name)));
+    cluster.until(() -> cluster.nodesOf("db").equals(Set.of(other(cluster, host).name)));
     cluster.settle();
     host.start();
     cluster.settle();
     cluster.run(5_000);
-    assertEquals(1, cluster.placesOf("db").size());
+    assertEquals(1, cluster.nodesOf("db").size());
     assertTrue(
         ScriptedCluster.text(cluster.machine("a").state().cib()).contains("db_last_0"),
         "resources on executors are known");
@@ -137,7 +137,7 @@ class ExecutorNodeTest {
     cluster.settle();
     cluster.run(5_000);
     assertEquals("b", cluster.machine("b").state().leader());
-    assertEquals(Set.of(host.name), cluster.placesOf("db"));
+    assertEquals(Set.of(host.name), cluster.nodesOf("db"));
     assertEquals(started, performed(cluster, "start").size());
     assertEquals(List.of(), performed(cluster, "stop"));
   }
@@ -153,13 +153,13 @@ class ExecutorNodeTest {
     cluster.startMs = 10_000;
     cluster.virtual.actualState().injectServiceFailure("db", host.name, 7);
     cluster.until(() -> !performed(cluster, "stop").isEmpty());
-    cluster.part(List.of("a"), List.of("b", "c"));
+    cluster.partition(List.of("a"), List.of("b", "c"));
     cluster.until(() -> performed(cluster, "start").size() == 2);
     cluster.machine("a").powerOff();
     cluster.settle();
     assertEquals("b", state(host).leader());
     assertEquals(List.of(host.name, host.name), performed(cluster, "start"));
-    assertEquals(Set.of(host.name), cluster.placesOf("db"));
+    assertEquals(Set.of(host.name), cluster.nodesOf("db"));
   }
 
   /**
@@ -170,7 +170,7 @@ class ExecutorNodeTest {
   void stopsResourceDeletedWhileExecutorWasDisconnected() {
     ScriptedCluster cluster = cluster(false);
     Machine host = host(cluster);
-    cluster.part(List.of("a", "b", "c"), List.of(host.name));
+    cluster.partition(List.of("a", "b", "c"), List.of(host.name));
     cluster.run(5 * ScriptedCluster.LEASE_MS);
     Element configuration = cluster.machine("a").state().cib().child("configuration").copy();
     configuration.child("constraints").removeChildren(any -> true);
@@ -194,7 +194,7 @@ class ExecutorNodeTest {
     host.start();
     cluster.settle();
     cluster.run(5_000);
-    assertEquals(Set.of(host.name), cluster.placesOf("db"), cluster.describe());
+    assertEquals(Set.of(host.name), cluster.nodesOf("db"), cluster.describe());
     assertTrue(performed(cluster, "monitor").contains(host.name));
     assertEquals(List.of(), performed(cluster, "start"));
   }
@@ -203,16 +203,16 @@ class ExecutorNodeTest {
   void keepsResourcesWithoutLeaderThenAppliesNoQuorumPolicy() {
     ScriptedCluster cluster = cluster(true);
     Machine host = host(cluster);
-    cluster.part(List.of("a", "b", "c"), List.of("x", "y"));
+    cluster.partition(List.of("a", "b", "c"), List.of("x", "y"));
     cluster.fencingWorks(false);
     cluster.run(ScriptedCluster.ISOLATION_TIMEOUT_MS - 1_000);
-    assertEquals(Set.of(host.name), cluster.placesOf("db"));
+    assertEquals(Set.of(host.name), cluster.nodesOf("db"));
     cluster.run(3_000);
-    assertEquals(Set.of(), cluster.placesOf("db"), "no-quorum-policy is stop");
+    assertEquals(Set.of(), cluster.nodesOf("db"), "no-quorum-policy is stop");
     cluster.heal();
-    cluster.until(() -> cluster.placesOf("db").size() == 1);
+    cluster.until(() -> cluster.nodesOf("db").size() == 1);
     cluster.settle();
-    assertEquals(1, cluster.placesOf("db").size());
+    assertEquals(1, cluster.nodesOf("db").size());
   }
 
   @Test
@@ -223,7 +223,7 @@ class ExecutorNodeTest {
     assertInstanceOf(Reply.Done.class, reply);
     cluster.until(() -> host.left != null);
     assertEquals("clean: its resources have stopped", host.left);
-    cluster.until(() -> cluster.placesOf("db").equals(Set.of(other(cluster, host).name)));
+    cluster.until(() -> cluster.nodesOf("db").equals(Set.of(other(cluster, host).name)));
     cluster.run(5_000);
     assertEquals(List.of(), cluster.fenced);
   }
@@ -238,10 +238,10 @@ class ExecutorNodeTest {
     List.of("a", "b", "c").forEach(name -> cluster.machine(name).powerOff());
     cluster.run(ScriptedCluster.ISOLATION_TIMEOUT_MS / 2);
     Command leave = new Command.Happen(new Event.ShutdownRequested(host.name));
-    assertInstanceOf(Reply.Refused.class, host.answer(leave), "a leader may come back");
-    assertEquals(Set.of(host.name), cluster.placesOf("db"));
+    assertInstanceOf(Reply.Refused.class, host.answer(leave), "a leader may still return");
+    assertEquals(Set.of(host.name), cluster.nodesOf("db"));
     cluster.run(ScriptedCluster.ISOLATION_TIMEOUT_MS);
-    assertEquals(Set.of(), cluster.placesOf("db"), "no-quorum-policy is stop");
+    assertEquals(Set.of(), cluster.nodesOf("db"), "no-quorum-policy is stop");
     assertInstanceOf(Reply.Done.class, host.answer(leave));
     cluster.until(() -> host.left != null);
     assertTrue(host.left.startsWith("clean: no quorate leader is connected"), host.left);
@@ -276,7 +276,7 @@ class ExecutorNodeTest {
     x.answer(new Command.Happen(new Event.ShutdownRequested("x")));
     cluster.until(() -> x.left != null);
     assertEquals(1, x.running().size(), performedOn(cluster, "x").toString());
-    assertTrue(x.left.startsWith("at once: "), x.left);
+    assertTrue(x.left.startsWith("unclean: "), x.left);
   }
 
   private static List<String> performedOn(ScriptedCluster cluster, String node) {
@@ -302,13 +302,13 @@ class ExecutorNodeTest {
     Machine x = cluster.addExecutor("x");
     cluster.startAll();
     cluster.settle();
-    cluster.until(() -> cluster.placesOf("db").equals(Set.of("x")));
+    cluster.until(() -> cluster.nodesOf("db").equals(Set.of("x")));
     List.of("a", "b", "c").forEach(name -> cluster.machine(name).powerOff());
     cluster.run(ScriptedCluster.ISOLATION_TIMEOUT_MS + 5_000);
-    assertEquals(Set.of("x"), cluster.placesOf("db"), "no-quorum-policy is ignore");
+    assertEquals(Set.of("x"), cluster.nodesOf("db"), "no-quorum-policy is ignore");
     x.answer(new Command.Happen(new Event.ShutdownRequested("x")));
     cluster.until(() -> x.left != null);
-    assertEquals(Set.of(), cluster.placesOf("db"));
+    assertEquals(Set.of(), cluster.nodesOf("db"));
   }
 
   /**
@@ -319,12 +319,12 @@ class ExecutorNodeTest {
   void stopsFollowingLeaderOfMinorityPartition() {
     ScriptedCluster cluster = cluster(true);
     Machine host = host(cluster);
-    cluster.part(List.of("a"), List.of("b", "c"));
+    cluster.partition(List.of("a"), List.of("b", "c"));
     cluster.until(() -> "b".equals(leader(host)));
-    cluster.until(() -> cluster.placesOf("db").size() == 1);
+    cluster.until(() -> cluster.nodesOf("db").size() == 1);
     cluster.run(5_000);
     assertEquals("b", leader(host));
-    assertEquals(1, cluster.placesOf("db").size());
+    assertEquals(1, cluster.nodesOf("db").size());
     long epoch = cluster.machine("b").state().epoch();
     PerformOperation last = cluster.performed.get(cluster.performed.size() - 1);
     assertEquals(epoch, last.term());
@@ -371,9 +371,9 @@ class ExecutorNodeTest {
     cluster.addExecutor("y");
     cluster.startAll();
     cluster.settle();
-    cluster.until(() -> cluster.placesOf("db").equals(Set.of("x")));
+    cluster.until(() -> cluster.nodesOf("db").equals(Set.of("x")));
     x.answer(new Command.Happen(new Event.ShutdownRequested("x")));
-    cluster.until(() -> x.left != null && cluster.placesOf("db").equals(Set.of("y")));
+    cluster.until(() -> x.left != null && cluster.nodesOf("db").equals(Set.of("y")));
     cluster.settle();
     assertEquals("a b c y", cluster.machine("b").disk().cib().get("nodes-up"));
     cluster.fencingWorks(false);
@@ -383,7 +383,7 @@ class ExecutorNodeTest {
     cluster.until(() -> cluster.performed.stream().anyMatch(ExecutorNodeTest::probesXOnB));
     cluster.run(15);
     List.of("a", "c", "x").forEach(name -> cluster.cut(name, "b")); // before any member has noticed
-    cluster.until(() -> cluster.placesOf("db").equals(Set.of("x")));
+    cluster.until(() -> cluster.nodesOf("db").equals(Set.of("x")));
     assertEquals("a b c y", cluster.machine("b").disk().cib().get("nodes-up"));
     assertEquals("a b c x y", cluster.machine("c").disk().cib().get("nodes-up"));
     x.pause(true);
@@ -394,17 +394,17 @@ class ExecutorNodeTest {
     cluster.machine("b").diskWorks(true);
     cluster.fenced.clear();
     cluster.heal();
-    cluster.part(List.of("x"), List.of("a", "b", "c", "y"));
+    cluster.partition(List.of("x"), List.of("a", "b", "c", "y"));
     cluster.run(10_000);
     assertTrue(cluster.machine("b").state().quorate(), cluster.describe());
     assertTrue(
         cluster.fenced.stream().anyMatch(action -> action.request().target().equals("x")),
         cluster.fenced.toString());
-    assertEquals(Set.of("x"), cluster.placesOf("db"), "x runs it still");
+    assertEquals(Set.of("x"), cluster.nodesOf("db"), "db is still running on x");
     cluster.fencingWorks(true);
     cluster.machine("b").answer(new Command.FenceNow("x", "off"));
     cluster.settle();
-    assertEquals(Set.of("y"), cluster.placesOf("db"), cluster.describe());
+    assertEquals(Set.of("y"), cluster.nodesOf("db"), cluster.describe());
   }
 
   private static boolean probesXOnB(PerformOperation action) {

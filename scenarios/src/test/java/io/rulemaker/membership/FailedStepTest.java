@@ -18,7 +18,7 @@ class FailedStepTest {
   /**
    * Returns a command that is nested too deeply to be copied. The message parser would reject it.
    */
-  private static Command breaksWhoeverCopiesIt() {
+  private static Command tooDeeplyNestedCommand() {
     Element tags = new Element("tags");
     for (int i = 0; i < 200_000; i++) {
       Element outer = new Element("tags");
@@ -34,32 +34,33 @@ class FailedStepTest {
     return ScriptedCluster.text(leader.state().cib().child("configuration"));
   }
 
-  private void isAnsweredWithTheNumberInTheLog(ScriptedCluster.Machine asked) {
+  private void assertRejectedWithLoggedErrorId(ScriptedCluster.Machine asked) {
     cluster.toleratesFailures = true;
     long epoch = leader.state().epoch();
     String before = configuration();
 
-    Reply reply = asked.answer(breaksWhoeverCopiesIt());
+    Reply reply = asked.answer(tooDeeplyNestedCommand());
 
     String text = ((Reply.Refused) reply).text();
     String id = cluster.failures.get(0).id();
-    assertTrue(text.startsWith("internal error, nothing was changed [" + id + "]"), text);
+    assertEquals(
+        "internal error, nothing was changed; search this node's log for '" + id + "'", text);
     cluster.settle();
     assertTrue(cluster.machines.values().stream().allMatch(ScriptedCluster.Machine::up));
     assertTrue(leader.state().epoch() > epoch, "the leader's previous state is no longer trusted");
     assertEquals(before, configuration());
-    assertEquals(1, cluster.placesOf("db").size());
+    assertEquals(1, cluster.nodesOf("db").size());
     assertEquals(1, cluster.failures.size());
   }
 
   @Test
   void respondsWithErrorWhenCommandFailsOnLeader() {
-    isAnsweredWithTheNumberInTheLog(leader);
+    assertRejectedWithLoggedErrorId(leader);
   }
 
   @Test
   void respondsWithErrorWhenForwardedCommandFailsOnLeader() {
-    isAnsweredWithTheNumberInTheLog(cluster.machine("c"));
+    assertRejectedWithLoggedErrorId(cluster.machine("c"));
   }
 
   @Test

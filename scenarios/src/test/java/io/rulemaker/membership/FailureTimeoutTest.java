@@ -49,8 +49,8 @@ class FailureTimeoutTest {
     set("loss-detection", "10s");
     cluster.run(30_000);
 
-    cluster.part(List.of("c"), List.of("a", "b"));
-    cluster.machine("c").blind(true);
+    cluster.partition(List.of("c"), List.of("a", "b"));
+    cluster.machine("c").freezeView(true);
     assertInstanceOf(Reply.Done.class, set("loss-detection", "1s"));
     cluster.run(120_000);
 
@@ -79,7 +79,7 @@ class FailureTimeoutTest {
     old.startAll();
     old.settle();
 
-    old.part(List.of("c"), List.of("a", "b"));
+    old.partition(List.of("c"), List.of("a", "b"));
     old.run(60_000);
 
     assertEquals(List.of(), old.virtual.actualState().drainViolations());

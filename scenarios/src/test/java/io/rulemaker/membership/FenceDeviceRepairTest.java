@@ -34,14 +34,14 @@ class FenceDeviceRepairTest {
     cluster.startAll();
     cluster.settle();
     a = cluster.machine("a");
-    assertEquals(Set.of("b"), cluster.placesOf("db"));
+    assertEquals(Set.of("b"), cluster.nodesOf("db"));
   }
 
   private void loseB(String... nodes) {
     start("a typo", nodes);
     cluster.machine("b").powerOff();
     cluster.run(20_000);
-    assertEquals(Set.of(), cluster.placesOf("db"));
+    assertEquals(Set.of(), cluster.nodesOf("db"));
   }
 
   private static Command change(ScriptedCluster.Machine at, String from, String to) {
@@ -65,7 +65,7 @@ class FenceDeviceRepairTest {
   void fencesPeerWithCorrectedDeviceThenCommitsChange() {
     loseB("a", "b");
     assertInstanceOf(Reply.Done.class, answerWithinTwoSeconds(change(a, "a typo", "a b")));
-    cluster.until(() -> cluster.placesOf("db").equals(Set.of("a")));
+    cluster.until(() -> cluster.nodesOf("db").equals(Set.of("a")));
     cluster.machine("b").start();
     cluster.settle();
     assertTrue(stores(a, "\"a b\"") && stores(cluster.machine("b"), "\"a b\""));
@@ -76,7 +76,7 @@ class FenceDeviceRepairTest {
     loseB("a", "b", "c");
     assertInstanceOf(Reply.Done.class, answerWithinTwoSeconds(change(a, "a typo", "a b")));
     cluster.run(2_000);
-    assertEquals(1, cluster.placesOf("db").size());
+    assertEquals(1, cluster.nodesOf("db").size());
   }
 
   @Test
@@ -108,7 +108,7 @@ class FenceDeviceRepairTest {
   void acknowledgesCorrectionOnOnlyOneSideOfPartition() {
     start("typo", "a", "b");
     ScriptedCluster.Machine b = cluster.machine("b");
-    cluster.part(List.of("a"), List.of("b"));
+    cluster.partition(List.of("a"), List.of("b"));
     cluster.run(20_000);
     long ofA = a.ask(change(a, "typo", "a b from-a"));
     long ofB = b.ask(change(b, "typo", "a b from-b"));

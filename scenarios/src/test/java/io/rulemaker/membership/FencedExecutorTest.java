@@ -18,20 +18,20 @@ class FencedExecutorTest {
 
   private static void begin() {
     cluster = ExecutorNodeTest.cluster(true);
-    host = cluster.machine(cluster.placesOf("db").iterator().next());
+    host = cluster.machine(cluster.nodesOf("db").iterator().next());
     other = cluster.machine(host.name.equals("x") ? "y" : "x");
   }
 
   private static List<String> fencings() {
     return cluster.fenced.stream()
-        .map(order -> order.request().action() + " " + order.request().target())
+        .map(action -> action.request().action() + " " + action.request().target())
         .toList();
   }
 
-  private static void runsElsewhere() {
-    cluster.until(() -> cluster.placesOf("db").equals(Set.of(other.name)));
+  private static void assertRunsElsewhere() {
+    cluster.until(() -> cluster.nodesOf("db").equals(Set.of(other.name)));
     cluster.settle();
-    assertEquals(Set.of(other.name), cluster.placesOf("db"), cluster.describe());
+    assertEquals(Set.of(other.name), cluster.nodesOf("db"), cluster.describe());
   }
 
   /** The fencing confirmation arrives before any member detects the loss of the executor. */
@@ -40,7 +40,7 @@ class FencedExecutorTest {
     begin();
     assertInstanceOf(
         Reply.Done.class, cluster.machine("b").answer(new Command.FenceNow(host.name, "off")));
-    runsElsewhere();
+    assertRunsElsewhere();
     assertEquals(List.of("off " + host.name), fencings());
   }
 
@@ -51,7 +51,7 @@ class FencedExecutorTest {
     cluster.virtual.fencer().setConfirmDelay(500);
     assertInstanceOf(
         Reply.Done.class, cluster.machine("b").answer(new Command.FenceNow(host.name, "off")));
-    runsElsewhere();
+    assertRunsElsewhere();
     assertEquals(List.of("off " + host.name), fencings());
   }
 
@@ -59,31 +59,31 @@ class FencedExecutorTest {
   @Test
   void acceptsManualConfirmationOnlyOnceExecutorIsDisconnected() {
     begin();
-    Command word = new Command.ConfirmDown(host.name);
+    Command confirmation = new Command.ConfirmDown(host.name);
     Reply.Refused refused =
-        assertInstanceOf(Reply.Refused.class, cluster.machine("b").answer(word));
+        assertInstanceOf(Reply.Refused.class, cluster.machine("b").answer(confirmation));
     assertEquals(
-        "[" + host.name + "] is connected, so it is not down; stop it first", refused.text());
-    assertEquals(Set.of(host.name), cluster.placesOf("db"));
+        "'" + host.name + "' is connected, so it is not down; stop it first", refused.text());
+    assertEquals(Set.of(host.name), cluster.nodesOf("db"));
     cluster.virtual.fencer().setConfirmDelay(4_000);
     host.powerOff();
     cluster.until(() -> !cluster.fenced.isEmpty());
-    assertInstanceOf(Reply.Done.class, cluster.machine("b").answer(word));
-    runsElsewhere();
+    assertInstanceOf(Reply.Done.class, cluster.machine("b").answer(confirmation));
+    assertRunsElsewhere();
     cluster.run(5_000);
-    assertEquals(List.of("reboot " + host.name), fencings(), "that is what the word replaced");
+    assertEquals(List.of("reboot " + host.name), fencings(), "no further fencing follows");
   }
 
-  /** Fencing one incarnation of an executor proves nothing about the next one. */
+  /** Fencing one instance of an executor proves nothing about the next one. */
   @Test
   void fencesExecutorAgainAfterItRejoinsAndFails() {
     begin();
     cluster.machine("b").answer(new Command.FenceNow(host.name, "off"));
-    runsElsewhere();
+    assertRunsElsewhere();
     host.start();
     cluster.settle();
     other.powerOff();
-    cluster.until(() -> cluster.placesOf("db").equals(Set.of(host.name)));
+    cluster.until(() -> cluster.nodesOf("db").equals(Set.of(host.name)));
     other.start();
     cluster.settle();
     cluster.fencingWorks(false);
@@ -91,7 +91,7 @@ class FencedExecutorTest {
     host.kill();
     cluster.run(10_000);
     assertTrue(fencings().contains("reboot " + host.name), fencings().toString());
-    assertEquals(Set.of(host.name), cluster.placesOf("db"), "it runs still, and was not fenced");
+    assertEquals(Set.of(host.name), cluster.nodesOf("db"), "db is still running there");
   }
 
   /**
@@ -109,7 +109,7 @@ class FencedExecutorTest {
       cluster.run(1);
     }
     host.start();
-    cluster.until(() -> cluster.placesOf("db").equals(Set.of(host.name)));
+    cluster.until(() -> cluster.nodesOf("db").equals(Set.of(host.name)));
     assertNull(cluster.machine("b").reply(request));
     assertEquals(List.of("reboot " + host.name), fencings());
     return request;
@@ -120,20 +120,20 @@ class FencedExecutorTest {
     long request = rebootUnnoticed();
     cluster.until(() -> cluster.machine("b").reply(request) != null);
     cluster.settle();
-    assertEquals(Set.of(host.name), cluster.placesOf("db"), cluster.describe());
+    assertEquals(Set.of(host.name), cluster.nodesOf("db"), cluster.describe());
     assertEquals(List.of("reboot " + host.name), fencings());
     cluster.fencingWorks(false);
     other.start();
     cluster.settle();
     host.kill();
     cluster.run(10_000);
-    assertEquals(Set.of(host.name), cluster.placesOf("db"), "it runs still, and was not fenced");
+    assertEquals(Set.of(host.name), cluster.nodesOf("db"), "db is still running there");
     assertTrue(fencings().size() > 1);
   }
 
   /**
    * The cluster has requested fencing of the executor and awaits confirmation. That confirmation
-   * covers only the first incarnation, so the second must be fenced separately and without delay.
+   * covers only the first instance, so the second must be fenced separately and without delay.
    */
   @Test
   void fencesRestartedExecutorAgainWhileFirstFencingIsPending() {
@@ -149,8 +149,8 @@ class FencedExecutorTest {
     cluster.run(5_000);
     assertEquals(List.of("reboot " + host.name, "reboot " + host.name), fencings());
     cluster.run(10_000);
-    assertEquals(Set.of(), cluster.placesOf("db"), "its second run is not known to be down");
+    assertEquals(Set.of(), cluster.nodesOf("db"), "its second instance may still be up");
     cluster.fencingWorks(true);
-    runsElsewhere();
+    assertRunsElsewhere();
   }
 }

@@ -106,7 +106,7 @@ class HealthyQuorumTest {
   }
 
   @Test
-  void delayedCopyDoesNotRollBackAnAcknowledgedChange() throws Exception {
+  void delayedReplicateMessageDoesNotRollBackAcknowledgedChange() throws Exception {
     start(3, DEVICE + DB_ON_N2);
     setBatchLimit("6");
     Message earlier =

@@ -23,7 +23,7 @@ class LateGrantTest implements Watcher {
   public void wanted(String node, MemberOutput output) {
     if (output instanceof MemberOutput.Send send && send.message() instanceof VoteResponse grant) {
       delayed = grant;
-      cluster.machine("a").blind(true);
+      cluster.machine("a").freezeView(true);
       cluster.cut("b", "a");
     } else if (output instanceof MemberOutput.Broadcast broadcast
         && broadcast.message() instanceof Heartbeat heartbeat

@@ -24,7 +24,7 @@ class LeaderLossTest {
   @Test
   void takesOverWithoutReprobingHealthyNodes() {
     ScriptedCluster cluster = ScriptedCluster.three(false);
-    String place = cluster.placesOf("db").iterator().next();
+    String place = cluster.nodesOf("db").iterator().next();
     assertEquals("a", place);
     cluster.machine("c").answer(new Command.Happen(attribute("b", "colour", "red")));
     long epoch = cluster.machine("b").state().epoch();
@@ -34,7 +34,7 @@ class LeaderLossTest {
     Reply.State state = cluster.machine("c").state();
     assertEquals("b", state.leader());
     assertTrue(state.epoch() > epoch);
-    assertEquals(1, cluster.placesOf("db").size());
+    assertEquals(1, cluster.nodesOf("db").size());
     assertTrue(ScriptedCluster.text(state.cib()).contains("colour"), "attributes are kept");
     assertTrue(
         cluster.performed.stream()
@@ -53,13 +53,13 @@ class LeaderLossTest {
 
     cluster.startAll();
     cluster.settle();
-    assertEquals(Set.of("b"), cluster.placesOf("db"));
+    assertEquals(Set.of("b"), cluster.nodesOf("db"));
     cluster.performed.clear();
     ScriptedCluster.Machine late = cluster.machine("c");
-    late.blind(true);
+    late.freezeView(true);
     cluster.machine("a").powerOff();
     cluster.run(60);
-    late.blind(false);
+    late.freezeView(false);
     cluster.settle();
     assertEquals("b", late.state().leader());
     assertTrue(cluster.machine("b").state().quorate());
@@ -74,7 +74,7 @@ class LeaderLossTest {
 
     cluster.startAll();
     cluster.settle();
-    assertEquals(Set.of("c"), cluster.placesOf("db"));
+    assertEquals(Set.of("c"), cluster.nodesOf("db"));
     cluster.performed.clear();
     cluster.cut("a", "c"); // actions sent to c are lost, but updates reach b
     ScriptedCluster.Machine a = cluster.machine("a");
@@ -85,7 +85,7 @@ class LeaderLossTest {
     a.powerOff();
     cluster.settle();
     assertEquals("b", cluster.machine("c").state().leader());
-    assertEquals(Set.of("c"), cluster.placesOf("db"), cluster.describe());
+    assertEquals(Set.of("c"), cluster.nodesOf("db"), cluster.describe());
     assertEquals(List.of("c db_monitor_0", "c db_monitor_10000"), performed(cluster));
     assertFalse(status(cluster.machine("b")).contains("op-status=\"-1\""));
   }
@@ -100,7 +100,7 @@ class LeaderLossTest {
         new ScriptedCluster(false, false, ScriptedCluster.cib(false, "c"), "a", "b", "c");
     cluster.startAll();
     cluster.settle();
-    assertEquals(Set.of("c"), cluster.placesOf("db"));
+    assertEquals(Set.of("c"), cluster.nodesOf("db"));
     cluster.cut("a", "c");
     ScriptedCluster.Machine a = cluster.machine("a");
     Element configuration = a.state().cib().child("configuration").copy();
@@ -110,7 +110,7 @@ class LeaderLossTest {
     cluster.until(() -> status(cluster.machine("b")).contains("op-status=\"-1\""));
     a.powerOff();
     cluster.settle();
-    assertEquals(Set.of(), cluster.placesOf("db"), cluster.describe());
+    assertEquals(Set.of(), cluster.nodesOf("db"), cluster.describe());
   }
 
   private static String status(ScriptedCluster.Machine machine) {
@@ -124,15 +124,15 @@ class LeaderLossTest {
   @Test
   void startsNothingBeforeLostLeaderIsFenced() {
     ScriptedCluster cluster = ScriptedCluster.three(true);
-    String place = cluster.placesOf("db").iterator().next();
+    String place = cluster.nodesOf("db").iterator().next();
     cluster.machine(place).kill(); // its resources keep running
     cluster.run(70);
-    assertEquals(Set.of(place), cluster.placesOf("db"));
+    assertEquals(Set.of(place), cluster.nodesOf("db"));
     cluster.settle();
     assertEquals(1, cluster.fenced.size());
     assertEquals(place, cluster.fenced.get(0).request().target());
-    assertEquals(1, cluster.placesOf("db").size());
-    assertNotEquals(Set.of(place), cluster.placesOf("db"));
+    assertEquals(1, cluster.nodesOf("db").size());
+    assertNotEquals(Set.of(place), cluster.nodesOf("db"));
     List<Reply.Fencing> fencings = cluster.machine("c").state().fencings();
     assertEquals("done", fencings.get(fencings.size() - 1).outcome());
   }
@@ -158,7 +158,7 @@ class LeaderLossTest {
     assertEquals("a", cluster.machine("b").state().leader());
     cluster.machine("a").powerOff(); // the start on b is in progress
     cluster.settle();
-    assertEquals(Set.of("b"), cluster.placesOf("db"));
+    assertEquals(Set.of("b"), cluster.nodesOf("db"));
     String status = ScriptedCluster.text(cluster.machine("c").state().cib().child("status"));
     assertFalse(status.contains("rc-code=\"193\""), status);
     assertTrue(status.contains("db_monitor_10000"), status);
@@ -172,12 +172,12 @@ class LeaderLossTest {
   void stopsResourcesInMinorityWhileMajorityFencesIt() {
     ScriptedCluster cluster = ScriptedCluster.three(true);
     cluster.fencingWorks(false);
-    String place = cluster.placesOf("db").iterator().next();
+    String place = cluster.nodesOf("db").iterator().next();
     List<String> others =
         cluster.machines.keySet().stream().filter(name -> !name.equals(place)).toList();
-    cluster.part(List.of(place), others);
+    cluster.partition(List.of(place), others);
     cluster.run(5_000);
-    assertEquals(Set.of(), cluster.placesOf("db"), "the part without quorum stops by itself");
+    assertEquals(Set.of(), cluster.nodesOf("db"), "the minority stops its resources");
     assertFalse(cluster.machine(place).state().quorate());
     assertTrue(cluster.machine(others.get(0)).state().quorate());
     assertTrue(cluster.fenced.stream().allMatch(f -> f.request().target().equals(place)));
@@ -189,7 +189,7 @@ class LeaderLossTest {
       assertEquals(
           cluster.machine("a").state().epoch(), machine.state().epoch(), cluster.describe());
     }
-    assertEquals(1, cluster.placesOf("db").size(), cluster.describe());
+    assertEquals(1, cluster.nodesOf("db").size(), cluster.describe());
   }
 
   @Test
@@ -204,7 +204,7 @@ class LeaderLossTest {
     cluster.run(50);
     assertTrue(
         cluster.performed.stream().allMatch(action -> action.term() >= epoch),
-        "actions from a former leader");
+        "no action of the former leader is executed");
     cluster.settle();
     for (ScriptedCluster.Machine machine : cluster.machines.values()) {
       assertEquals("b", machine.state().leader(), cluster.describe());
@@ -219,7 +219,7 @@ class LeaderLossTest {
     cluster.until(() -> "b".equals(cluster.machine("c").state().leader()));
     cluster.until(() -> !cluster.machine("a").up());
     cluster.settle();
-    assertEquals(1, cluster.placesOf("db").size(), cluster.describe());
+    assertEquals(1, cluster.nodesOf("db").size(), cluster.describe());
     assertEquals("a", cluster.fenced.get(0).request().target());
   }
 
@@ -229,15 +229,15 @@ class LeaderLossTest {
     cluster.machine("a").start();
     cluster.run(60_000);
     assertEquals("a", cluster.machine("a").state().leader());
-    assertFalse(cluster.machine("a").state().quorate(), "it never saw the other one");
-    assertEquals(Set.of(), cluster.placesOf("db"));
+    assertFalse(cluster.machine("a").state().quorate(), "a has never seen b");
+    assertEquals(Set.of(), cluster.nodesOf("db"));
     cluster.machine("b").start();
     cluster.settle();
     assertTrue(cluster.machine("b").state().quorate());
     cluster.machine("a").powerOff();
     cluster.settle();
     assertTrue(cluster.machine("b").state().quorate());
-    assertEquals(Set.of("b"), cluster.placesOf("db"));
+    assertEquals(Set.of("b"), cluster.nodesOf("db"));
     assertEquals("a", cluster.fenced.get(0).request().target());
   }
 
@@ -255,20 +255,20 @@ class LeaderLossTest {
     cluster.machine("a").powerOff();
     cluster.machine("c").start();
     cluster.settle();
-    assertTrue(cluster.machine("b").state().quorate(), "b learned of it from a");
+    assertTrue(cluster.machine("b").state().quorate(), "b learned from a that all were seen");
   }
 
   @Test
   void keepsResourcesRunningAcrossQuickServiceRestart() {
     ScriptedCluster cluster = ScriptedCluster.three(false);
-    String place = cluster.placesOf("db").iterator().next();
+    String place = cluster.nodesOf("db").iterator().next();
     cluster.performed.clear();
     cluster.exitDetectionMs = 500; // longer than the downtime
     cluster.machine(place).kill();
     cluster.machine(place).start();
     cluster.settle();
     assertEquals(List.of(place + " db_monitor_10000"), performed(cluster));
-    assertEquals(Set.of(place), cluster.placesOf("db"));
+    assertEquals(Set.of(place), cluster.nodesOf("db"));
   }
 
   @Test
@@ -278,27 +278,29 @@ class LeaderLossTest {
     cluster.machine("c").powerOff();
     cluster.until(() -> cluster.fenced.size() >= 2);
     assertEquals(
-        cluster.fenced.get(0).key(), cluster.fenced.get(1).key(), "the second tries the same");
+        cluster.fenced.get(0).key(),
+        cluster.fenced.get(1).key(),
+        "the second fencer retries the same action");
     cluster.fencingWorks(true);
     cluster.settle();
-    assertEquals(1, cluster.placesOf("db").size());
+    assertEquals(1, cluster.nodesOf("db").size());
   }
 
   @Test
   void acceptsManualConfirmationInPlaceOfFencing() {
     ScriptedCluster cluster = ScriptedCluster.three(true);
     cluster.fencingWorks(false);
-    String place = cluster.placesOf("db").iterator().next();
+    String place = cluster.nodesOf("db").iterator().next();
     cluster.machine(place).powerOff();
     cluster.run(3_000);
-    assertEquals(Set.of(), cluster.placesOf("db"));
+    assertEquals(Set.of(), cluster.nodesOf("db"));
     String other = place.equals("c") ? "b" : "c";
     Reply alive = cluster.machine(other).answer(new Command.ConfirmDown(other));
     assertEquals(Reply.Kind.INVALID, ((Reply.Refused) alive).kind());
     Reply reply = cluster.machine(other).answer(new Command.ConfirmDown(place));
     assertTrue(reply instanceof Reply.Done, reply.toString());
     cluster.settle();
-    assertEquals(1, cluster.placesOf("db").size(), cluster.describe());
+    assertEquals(1, cluster.nodesOf("db").size(), cluster.describe());
   }
 
   @Test
@@ -308,19 +310,19 @@ class LeaderLossTest {
     assertTrue(reply instanceof Reply.Done, reply.toString());
     cluster.settle();
     assertFalse(cluster.machine("c").up());
-    assertEquals(1, cluster.fenced.size(), "and not a second time");
-    assertEquals(1, cluster.placesOf("db").size());
+    assertEquals(1, cluster.fenced.size(), "the node is fenced only once");
+    assertEquals(1, cluster.nodesOf("db").size());
   }
 
   /**
    * Regression test from {@code try faults} with slow decisions: the node became leader before
    * receiving messages from the others, and assumed that it was still running the resources of its
-   * previous incarnation.
+   * previous instance.
    */
   @Test
   void doesNotSendStaleOwnHistoryToRejoiningNode() {
     ScriptedCluster cluster = ScriptedCluster.three(false);
-    String place = cluster.placesOf("db").iterator().next();
+    String place = cluster.nodesOf("db").iterator().next();
     String other = place.equals("b") ? "c" : "b";
     cluster.machine(other).powerOff();
     cluster.run(30);
@@ -337,7 +339,7 @@ class LeaderLossTest {
       boolean started =
           node.histories().stream()
               .allMatch(history -> ScriptedCluster.text(history).contains("op-status=\"-1\""));
-      assertTrue(started || !node.name().equals(other), "of an earlier run: " + node.histories());
+      assertTrue(started || !node.name().equals(other), "stale history: " + node.histories());
     }
   }
 }

@@ -22,7 +22,7 @@ class MemberTest {
             ScriptedCluster.text(state.cib().child(part)));
       }
     }
-    assertEquals(1, cluster.placesOf("db").size(), cluster.describe());
+    assertEquals(1, cluster.nodesOf("db").size(), cluster.describe());
   }
 
   @Test
@@ -30,6 +30,6 @@ class MemberTest {
     ScriptedCluster cluster = new ScriptedCluster(false, false, ScriptedCluster.cib(false), "a");
     cluster.startAll();
     cluster.settle();
-    assertEquals(Set.of("a"), cluster.placesOf("db"));
+    assertEquals(Set.of("a"), cluster.nodesOf("db"));
   }
 }

@@ -23,21 +23,21 @@ class MissedMessagesTest {
             .replace("</constraints>", ONLY_ON_B + "</constraints>");
     ScriptedCluster cluster = new ScriptedCluster(false, false, onlyOnB, "a", "b", "c");
     cluster.startAll();
-    cluster.until(() -> cluster.placesOf("db").equals(Set.of("b")));
+    cluster.until(() -> cluster.nodesOf("db").equals(Set.of("b")));
     cluster.settle();
     ScriptedCluster.Machine leader = cluster.machine("a");
     long epoch = leader.state().epoch();
-    cluster.machine("b").blind(true);
-    cluster.part(List.of("a"), List.of("b"));
+    cluster.machine("b").freezeView(true);
+    cluster.partition(List.of("a"), List.of("b"));
     leader.ask(new Command.Happen(new Event.AttributeChanged("b", "standby", "on")));
     cluster.until(() -> !leader.state().members().contains("b"));
     leader.ask(new Command.Happen(new Event.AttributeChanged("b", "standby", null)));
     cluster.heal();
-    cluster.machine("b").blind(false);
+    cluster.machine("b").freezeView(false);
     cluster.settle();
     cluster.run(5_000);
     assertEquals(epoch, leader.state().epoch());
-    assertEquals(Set.of("b"), cluster.placesOf("db"), cluster.describe());
+    assertEquals(Set.of("b"), cluster.nodesOf("db"), cluster.describe());
     String known = ScriptedCluster.text(leader.state().cib());
     assertFalse(known.contains("op-status=\"-1\""), known);
   }
@@ -69,14 +69,14 @@ class MissedMessagesTest {
    */
   private static void drop(
       ScriptedCluster cluster, ScriptedCluster.Machine leader, ScriptedCluster.Machine other) {
-    ConfigurationVersion order = ConfigurationVersion.of(leader.disk());
+    ConfigurationVersion version = ConfigurationVersion.of(leader.disk());
     long epoch = leader.state().epoch();
     List<String> rest = List.of("a", "b");
     other.step(
         new MemberInput.MessageReceived(
             "a",
             new MemberMessage.Heartbeat(
-                epoch, cluster.nowMs(), rest, true, true, order, 0, List.of(), 1_000, false)));
+                epoch, cluster.nowMs(), rest, true, true, version, 0, List.of(), 1_000, false)));
   }
 
   /** The leader would otherwise wait for the result until the operation times out. */
@@ -94,7 +94,6 @@ class MissedMessagesTest {
     assertTrue(other.state().settled(), cluster.describe());
   }
 
-  /** The status is not resent to a follower that is up to date. */
   @Test
   void doesNotResendStatusToUpToDateFollowers() {
     ScriptedCluster cluster = ScriptedCluster.three(false);

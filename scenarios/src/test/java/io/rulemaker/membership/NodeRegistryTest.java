@@ -23,11 +23,11 @@ class NodeRegistryTest {
     ScriptedCluster cluster = new ScriptedCluster(false, false, cib, "a", "b", "c");
     cluster.startAll();
     cluster.settle();
-    assertEquals(Set.of("c"), cluster.placesOf("db"));
+    assertEquals(Set.of("c"), cluster.nodesOf("db"));
     return cluster;
   }
 
-  private static Set<String> named(ScriptedCluster cluster, String on) {
+  private static Set<String> registeredNodes(ScriptedCluster cluster, String on) {
     return Set.of(cluster.machine(on).disk().cib().get("nodes-up", "").split(" "));
   }
 
@@ -37,36 +37,36 @@ class NodeRegistryTest {
    * up.
    */
   @Test
-  void fencesNodeThatSurvivorsNeverSawJoinBeforeRecovery() {
+  void fencesNodeKnownOnlyFromCibBeforeRecoveringItsResources() {
     ScriptedCluster cluster = three();
     ScriptedCluster.Machine c = cluster.machine("c");
     c.powerOff();
     cluster.settle();
-    assertEquals(Set.of("a", "b"), named(cluster, "b"));
+    assertEquals(Set.of("a", "b"), registeredNodes(cluster, "b"));
     assertEquals("a", cluster.machine("b").state().leader());
     cluster.fenced.clear();
     cluster.fencingWorks(false);
     cluster.cut("a", "b"); // a detects this only after one lease period
     cluster.cut("c", "b");
     c.start();
-    cluster.until(() -> cluster.placesOf("db").contains("c"));
+    cluster.until(() -> cluster.nodesOf("db").contains("c"));
     cluster.machine("a").powerOff();
     c.pause(true);
-    cluster.part(List.of("c"), List.of("a", "b"));
+    cluster.partition(List.of("c"), List.of("a", "b"));
     cluster.machine("a").start();
     cluster.heal();
-    cluster.part(List.of("c"), List.of("a", "b"));
+    cluster.partition(List.of("c"), List.of("a", "b"));
     cluster.run(5_000);
     assertTrue(cluster.machine("b").state().quorate(), cluster.describe());
-    assertEquals(Set.of("c"), cluster.placesOf("db"), "c runs it still");
+    assertEquals(Set.of("c"), cluster.nodesOf("db"), "db is still running on c");
     assertTrue(
         cluster.fenced.stream().anyMatch(action -> action.request().target().equals("c")),
         cluster.fenced.toString());
     cluster.fencingWorks(true);
     cluster.machine("b").answer(new Command.FenceNow("c", "off"));
     cluster.settle();
-    assertEquals(1, cluster.placesOf("db").size(), cluster.describe());
-    assertEquals(Set.of("a", "b"), named(cluster, "a"));
+    assertEquals(1, cluster.nodesOf("db").size(), cluster.describe());
+    assertEquals(Set.of("a", "b"), registeredNodes(cluster, "a"));
   }
 
   @Test
@@ -81,14 +81,14 @@ class NodeRegistryTest {
     cluster.run(5_000);
     assertTrue(
         cluster.performed.stream().noneMatch(action -> action.node().equals("c")),
-        "it has promised nothing either");
+        "c receives no action before it is registered");
     cluster.machine("c").diskWorks(true);
     cluster.until(() -> "a".equals(cluster.machine("c").state().leader()));
     cluster.machine("b").diskWorks(false);
     cluster.machine("a").diskWorks(true);
     cluster.settle();
-    assertEquals(Set.of("c"), cluster.placesOf("db"));
-    assertEquals(Set.of("a", "b", "c"), named(cluster, "c"));
+    assertEquals(Set.of("c"), cluster.nodesOf("db"));
+    assertEquals(Set.of("a", "b", "c"), registeredNodes(cluster, "c"));
   }
 
   @Test
@@ -109,11 +109,11 @@ class NodeRegistryTest {
     ScriptedCluster cluster = three();
     cluster.machines.values().forEach(ScriptedCluster.Machine::powerOff);
     cluster.run(1_000);
-    assertEquals(Set.of("a", "b", "c"), named(cluster, "a"));
+    assertEquals(Set.of("a", "b", "c"), registeredNodes(cluster, "a"));
     cluster.startAll();
     cluster.settle();
     assertEquals(List.of(), cluster.fenced);
-    assertEquals(Set.of("c"), cluster.placesOf("db"), cluster.describe());
+    assertEquals(Set.of("c"), cluster.nodesOf("db"), cluster.describe());
   }
 
   @Test
@@ -133,8 +133,8 @@ class NodeRegistryTest {
       cluster.machine("b").start();
       cluster.settle();
       assertEquals(fence ? 1 : 0, cluster.fenced.size(), "startup-fencing " + fence);
-      assertEquals(1, cluster.placesOf("db").size(), cluster.describe());
-      assertEquals(Set.of("a", "b"), named(cluster, "b"));
+      assertEquals(1, cluster.nodesOf("db").size(), cluster.describe());
+      assertEquals(Set.of("a", "b"), registeredNodes(cluster, "b"));
       a.powerOff();
       a.start();
       cluster.settle();
@@ -162,7 +162,8 @@ class NodeRegistryTest {
       machine.answer(new Command.Happen(new Event.ShutdownRequested(leaver)));
       cluster.until(() -> machine.left != null);
       assertTrue(machine.left.startsWith("clean"), machine.left);
-      assertFalse(named(cluster, "b").contains(leaver), "before it terminated");
+      assertFalse(
+          registeredNodes(cluster, "b").contains(leaver), "it is unregistered before it exits");
       cluster.settle();
     }
     assertEquals(List.of(), cluster.fenced);
@@ -182,12 +183,12 @@ class NodeRegistryTest {
     for (int i = 0; i < 5_000 && !expectedDown(cluster.machine("a"), "b"); i++) {
       cluster.run(1);
     }
-    cluster.part(List.of("a"), List.of("b"));
+    cluster.partition(List.of("a"), List.of("b"));
     cluster.run(3_000);
     assertTrue(
         cluster.fenced.stream().anyMatch(action -> action.request().target().equals("b")),
-        "b may take the lead alone, and not know that it counts for gone");
-    assertEquals(Set.of("a", "b"), named(cluster, "a"));
+        "b is fenced, because it may become leader without knowing that it was released");
+    assertEquals(Set.of("a", "b"), registeredNodes(cluster, "a"));
   }
 
   private static boolean expectedDown(ScriptedCluster.Machine asked, String node) {
@@ -208,7 +209,7 @@ class NodeRegistryTest {
     cluster.machine("a").diskWorks(true);
     cluster.settle();
     assertEquals(List.of(), cluster.fenced);
-    assertEquals(Set.of("a"), cluster.placesOf("db"), cluster.describe());
+    assertEquals(Set.of("a"), cluster.nodesOf("db"), cluster.describe());
   }
 
   @Test

@@ -43,11 +43,12 @@ class PolicyAgreementTest {
   private String refusal(String node, String text) {
     ScriptedCluster.Machine asked = cluster.machine(node);
     Reply.Refused refused =
-        assertInstanceOf(Reply.Refused.class, asked.answer(load(asked, text)), "it is refused");
+        assertInstanceOf(
+            Reply.Refused.class, asked.answer(load(asked, text)), "the change is rejected");
     assertEquals(Reply.Kind.INVALID, refused.kind());
     cluster.settle();
     for (ScriptedCluster.Machine machine : cluster.machines.values()) {
-      assertEquals(List.of(), ConfiguredPolicies.of(machine.disk().cib()), "no disk has them");
+      assertEquals(List.of(), ConfiguredPolicies.of(machine.disk().cib()), "nothing is persisted");
     }
     return refused.text();
   }

@@ -15,7 +15,7 @@ class RepeatedFencingTest {
   private final ScriptedCluster cluster = ScriptedCluster.three(true);
 
   /** Runs the cluster for the given time, booting each host as soon as it has been fenced. */
-  private void live(int minutes) {
+  private void runWithReboots(int minutes) {
     for (int second = 0; second < minutes * 60; second++) {
       cluster.run(1_000);
       cluster.machines.values().stream().filter(host -> !host.up()).forEach(host -> host.start());
@@ -24,7 +24,7 @@ class RepeatedFencingTest {
 
   private Map<String, Integer> fencings() {
     Map<String, Integer> fencings = new TreeMap<>();
-    cluster.fenced.forEach(order -> fencings.merge(order.request().target(), 1, Integer::sum));
+    cluster.fenced.forEach(action -> fencings.merge(action.request().target(), 1, Integer::sum));
     return fencings;
   }
 
@@ -33,12 +33,12 @@ class RepeatedFencingTest {
     for (String task : List.of("start", "stop")) {
       cluster.virtual.actualState().arm(new AgentFault("db", null, task, 1, false, "", -1));
     }
-    cluster.machine(cluster.placesOf("db").iterator().next()).powerOff();
-    live(20);
+    cluster.machine(cluster.nodesOf("db").iterator().next()).powerOff();
+    runWithReboots(20);
     Map<String, Integer> rounds = fencings();
     assertTrue(rounds.values().stream().allMatch(each -> each <= 4), rounds.toString());
     cluster.fenced.clear();
-    live(5);
+    runWithReboots(5);
     assertEquals(Map.of(), fencings(), "an ineffective action is not repeated");
     assertTrue(cluster.machines.values().stream().allMatch(ScriptedCluster.Machine::up));
     assertTrue(
@@ -47,7 +47,7 @@ class RepeatedFencingTest {
 
     assertInstanceOf(
         Reply.Done.class, cluster.machine("a").answer(new Command.FenceNow("b", "reboot")));
-    live(1);
+    runWithReboots(1);
     assertTrue(fencings().containsKey("b"), "an operator command is executed");
   }
 }

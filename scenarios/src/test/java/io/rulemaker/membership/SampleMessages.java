@@ -24,19 +24,19 @@ import java.util.stream.Stream;
  */
 final class SampleMessages {
   private final String node;
-  private final long epoch;
+  private final long term;
   private final Element cib;
 
   /**
    * Creates a sample generator.
    *
    * @param node the node name to use in messages
-   * @param epoch the epoch to use in messages
+   * @param term the term to use in messages
    * @param cib the CIB for messages that carry one
    */
-  SampleMessages(String node, long epoch, Element cib) {
+  SampleMessages(String node, long term, Element cib) {
     this.node = node;
-    this.epoch = epoch;
+    this.term = term;
     this.cib = cib;
   }
 
@@ -115,7 +115,7 @@ final class SampleMessages {
     } else if (name.equals("leaseMs")) {
       return ScriptedCluster.LEASE_MS;
     } else if (kind == long.class) {
-      return name.toLowerCase(Locale.ROOT).matches(".*(epoch|term).*") ? epoch : 1L;
+      return name.toLowerCase(Locale.ROOT).matches(".*(epoch|term).*") ? term : 1L;
     } else if (kind == int.class) {
       return 1;
     } else if (kind == boolean.class || kind == Boolean.class) {

@@ -158,7 +158,7 @@ final class ScriptedCluster implements Watcher {
     }
 
     void powerOff() {
-      simulated.powerOff("the test wants it");
+      simulated.powerOff("powered off by the test");
     }
 
     /** Pauses or resumes the service process. */
@@ -172,8 +172,8 @@ final class ScriptedCluster implements Watcher {
     }
 
     /** Suspends or resumes updates of its membership view. */
-    void blind(boolean isBlind) {
-      virtual.network().setViewFrozen(name, isBlind);
+    void freezeView(boolean frozen) {
+      virtual.network().setViewFrozen(name, frozen);
     }
 
     void step(MemberInput input) {
@@ -289,7 +289,7 @@ final class ScriptedCluster implements Watcher {
   }
 
   /** Sets how long each disk takes to write, in ms. */
-  void disksTake(long ms) {
+  void setDiskLatency(long ms) {
     machines.values().forEach(machine -> machine.simulated.disk().setExtraLatency(ms - 1));
   }
 
@@ -300,7 +300,7 @@ final class ScriptedCluster implements Watcher {
   }
 
   /** Partitions two groups of machines from each other in both directions. */
-  void part(Collection<String> some, Collection<String> others) {
+  void partition(Collection<String> some, Collection<String> others) {
     for (String one : some) {
       for (String other : others) {
         cut(one, other);
@@ -332,7 +332,7 @@ final class ScriptedCluster implements Watcher {
   void until(BooleanSupplier condition) {
     for (long endMs = nowMs() + 120_000; !condition.getAsBoolean(); run(5)) {
       if (nowMs() >= endMs) {
-        throw new AssertionError("it never came about; " + describe());
+        throw new AssertionError("timed out waiting for a condition; " + describe());
       }
     }
   }
@@ -366,7 +366,7 @@ final class ScriptedCluster implements Watcher {
       if (machine.isAskable()) {
         Reply.State state = machine.state();
         text.append(
-            "%s: leader %s epoch %d quorate %s settled %s view %s running %s%n"
+            "%s: leader %s term %d quorate %s settled %s view %s running %s%n"
                 .formatted(
                     machine.name,
                     state.leader(),
@@ -381,7 +381,7 @@ final class ScriptedCluster implements Watcher {
   }
 
   /** Returns the nodes on which a resource is actually running. */
-  Set<String> placesOf(String resource) {
+  Set<String> nodesOf(String resource) {
     return new TreeSet<>(virtual.actualState().nodesOf(resource));
   }
 
@@ -403,8 +403,8 @@ final class ScriptedCluster implements Watcher {
       machine(node).alerts.add(alert.event());
     } else if (output instanceof MemberOutput.SaveInput input) {
       savedInputs.add(input);
-    } else if (output instanceof MemberOutput.Decide outputRequest) {
-      decidedWith.add(node + " with " + outputRequest.policies());
+    } else if (output instanceof MemberOutput.Decide request) {
+      decidedWith.add(node + " with " + request.policies());
     } else if (output instanceof MemberOutput.Perform perform) {
       performed.add(perform.action());
     } else if (output instanceof MemberOutput.Fence fence) {
@@ -422,6 +422,6 @@ final class ScriptedCluster implements Watcher {
 
   @Override
   public void left(String node, MemberOutput.Leave leave) {
-    machine(node).left = (leave.clean() ? "clean: " : "at once: ") + leave.reason();
+    machine(node).left = (leave.clean() ? "clean: " : "unclean: ") + leave.reason();
   }
 }

@@ -30,7 +30,7 @@ class StrangersTest {
       for (String asked : List.of("a", "b")) {
         Reply reply = cluster.machine(asked).answer(command);
         assertEquals(
-            "node [node3] is not in this cluster; 'rulemaker status' lists the nodes",
+            "node 'node3' is not in this cluster; 'rulemaker status' lists the nodes",
             assertInstanceOf(Reply.Refused.class, reply).text());
       }
     }

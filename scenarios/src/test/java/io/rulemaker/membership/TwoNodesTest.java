@@ -71,7 +71,7 @@ class TwoNodesTest {
     ScriptedCluster.Machine b = cluster.machine("b");
     long together = b.disk().writtenIn();
     cluster.fencingWorks(false);
-    cluster.part(List.of("a"), List.of("b"));
+    cluster.partition(List.of("a"), List.of("b"));
     cluster.run(3_000);
     assertEquals("a", a.state().leader());
     assertEquals("b", b.state().leader());
@@ -102,18 +102,18 @@ class TwoNodesTest {
       ScriptedCluster cluster = two(true);
       cluster.fencingWorks(false);
       cluster.virtual.network().slowestMs(1 + random.nextInt(120));
-      cluster.disksTake(1 + random.nextInt(100));
-      cluster.part(List.of("a"), List.of("b"));
+      cluster.setDiskLatency(1 + random.nextInt(100));
+      cluster.partition(List.of("a"), List.of("b"));
       cluster.run(1_500 + random.nextInt(3_000));
       long before = epoch(cluster, "b");
-      cluster.machine("a").blind(true); // it sees the other member later
+      cluster.machine("a").freezeView(true); // it sees the other member later
       cluster.heal();
       cluster.run(random.nextInt(1_500));
-      cluster.machine("a").blind(false);
+      cluster.machine("a").freezeView(false);
       cluster.run(10_000);
-      // Each candidacy raises the epoch by 64 (Core.nextEpoch).
-      long claims = (epoch(cluster, "a") - before) / 64;
-      assertTrue(claims <= 10, () -> claims + " claims\n" + cluster.describe());
+      // Each election raises the term by 64 (see Quorum.nextTerm).
+      long elections = (epoch(cluster, "a") - before) / 64;
+      assertTrue(elections <= 10, () -> elections + " elections\n" + cluster.describe());
       assertEquals(cluster.machine("a").state().leader(), cluster.machine("b").state().leader());
     }
   }
@@ -128,7 +128,7 @@ class TwoNodesTest {
     for (int i = 0; i < 200; i++) {
       ScriptedCluster cluster = two(false);
       cluster.virtual.network().slowestMs(1 + random.nextInt(120));
-      cluster.disksTake(1 + random.nextInt(100));
+      cluster.setDiskLatency(1 + random.nextInt(100));
       ScriptedCluster.Machine a = cluster.machine("a");
       ScriptedCluster.Machine b = cluster.machine("b");
       a.pause(true);
@@ -163,24 +163,24 @@ class TwoNodesTest {
     b.diskWorks(false); // the configuration is in flight to b
     cluster.run(5);
     assertFalse(has(b.disk(), "mine"));
-    cluster.part(List.of("a"), List.of("b"));
+    cluster.partition(List.of("a"), List.of("b"));
     b.diskWorks(true);
     cluster.fencingWorks(false);
     cluster.run(3_000);
     assertEquals("b", b.state().leader(), cluster.describe());
-    assertFalse(b.state().quorate(), "it would go on with an old configuration");
+    assertFalse(b.state().quorate(), "b would continue from an outdated configuration");
     assertTrue(a.state().quorate());
   }
 
   /**
    * Regression test from {@code try faults}: the other member had also been leader but had written
-   * nothing except its own epoch.
+   * nothing except its own term.
    */
   @Test
   void keepsChangeOverUnchangedPeerLeaderWithoutFencing() {
     ScriptedCluster cluster = two(false);
     ScriptedCluster.Machine a = cluster.machine("a");
-    cluster.part(List.of("a"), List.of("b"));
+    cluster.partition(List.of("a"), List.of("b"));
     cluster.run(3_000);
     assertInstanceOf(Reply.Done.class, a.answer(change(a, "mine")));
     cluster.heal();

@@ -46,18 +46,18 @@ class UnfencingTest {
     for (String node : List.of("a", "b", "c")) {
       assertEquals(List.of("on done"), history(node), node);
     }
-    assertEquals(Set.of("c"), cluster.placesOf("db"));
+    assertEquals(Set.of("c"), cluster.nodesOf("db"));
   }
 
   @Test
   void doesNotUnfenceStillRunningFencedNodeWhenLinkReturns() {
     cluster.virtual.fencer().disablePowerSwitching();
-    cluster.part(List.of("c"), List.of("a", "b"));
+    cluster.partition(List.of("c"), List.of("a", "b"));
     cluster.until(() -> history("c").contains("reboot done"));
     cluster.heal();
     cluster.until(() -> cluster.machine("c").left != null || history("c").size() > 2);
     assertEquals(List.of("on done", "reboot done"), history("c"));
-    assertEquals("at once: " + MemberOutput.Leave.FENCED, cluster.machine("c").left);
+    assertEquals("unclean: " + MemberOutput.Leave.FENCED, cluster.machine("c").left);
   }
 
   @Test
@@ -74,7 +74,7 @@ class UnfencingTest {
     cluster.machine("c").powerOff();
     cluster.until(() -> history("c").contains("reboot done"));
     cluster.machine("c").start();
-    cluster.until(() -> cluster.placesOf("db").equals(Set.of("c")));
+    cluster.until(() -> cluster.nodesOf("db").equals(Set.of("c")));
     cluster.settle();
     assertEquals(List.of("on done", "reboot done", "on done"), history("c"));
 
@@ -84,6 +84,6 @@ class UnfencingTest {
         .answer(new Command.Happen(new Event.AttributeChanged("c", "standby", "on")));
     cluster.run(30_000);
     assertEquals(List.of("on done", "reboot done", "on done", "reboot done"), history("c"));
-    assertFalse(cluster.placesOf("db").contains("c"));
+    assertFalse(cluster.nodesOf("db").contains("c"));
   }
 }

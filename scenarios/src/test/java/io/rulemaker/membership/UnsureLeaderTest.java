@@ -24,7 +24,7 @@ class UnsureLeaderTest {
     cluster.performed.clear();
     ScriptedCluster.Machine leader = cluster.machine("a");
     leader.pause(true);
-    cluster.part(List.of("c"), List.of("a", "b"));
+    cluster.partition(List.of("c"), List.of("a", "b"));
     cluster.run(30);
     cluster.machine("c").kill();
     cluster.machine("b").kill();
@@ -34,7 +34,7 @@ class UnsureLeaderTest {
     assertFalse(leader.state().quorate());
     assertEquals(List.of(), cluster.fenced);
     assertTrue(
-        cluster.performed.stream().noneMatch(order -> order.request().task().equals("start")),
+        cluster.performed.stream().noneMatch(action -> action.request().task().equals("start")),
         cluster.performed.toString());
   }
 
@@ -58,16 +58,16 @@ class UnsureLeaderTest {
   }
 
   /**
-   * Regression test from {@code try faults}: executors had adopted the new epoch for which the
+   * Regression test from {@code try faults}: executors had adopted the new term for which the
    * leader was a candidate, and rejected its actions.
    */
   @Test
-  void dispatchesNoActionsWhileLeaderIsCandidateForNewEpoch() {
+  void dispatchesNoActionsWhileLeaderIsCandidateForNewTerm() {
     ScriptedCluster cluster = ScriptedCluster.three(false);
     ScriptedCluster.Machine leader = cluster.machine("a");
     long epoch = leader.state().epoch();
-    cluster.part(List.of("c"), List.of("a", "b"));
-    cluster.run(3_000); // c becomes leader in a higher epoch
+    cluster.partition(List.of("c"), List.of("a", "b"));
+    cluster.run(3_000); // c becomes leader in a higher term
     cluster.heal();
     for (int i = 0; i < 10_000 && leader.disk().promised() == epoch; i++) {
       cluster.run(1);
@@ -87,7 +87,7 @@ class UnsureLeaderTest {
     cluster.machine("c").stall(false);
     cluster.settle();
     assertTrue(leader.state().epoch() > epoch);
-    assertEquals(1, cluster.placesOf("db").size());
-    assertFalse(cluster.placesOf("db").contains("a"), "the deferred work is complete");
+    assertEquals(1, cluster.nodesOf("db").size());
+    assertFalse(cluster.nodesOf("db").contains("a"), "the deferred work is complete");
   }
 }

@@ -70,7 +70,7 @@ class VoterChangesTest {
     cluster.run(WINDOW_MS / 2);
     cluster.machine("c").powerOff();
     cluster.settle();
-    assertFalse(isQuorate(cluster, "a"), "two of four");
+    assertFalse(isQuorate(cluster, "a"), "two of four votes are no majority");
   }
 
   @Test
@@ -90,32 +90,32 @@ class VoterChangesTest {
   @Test
   void keepsSingleQuoratePartitionWhenSomeMembersMissVoterChange() {
     ScriptedCluster cluster = cluster(false, false, "a", "b", "c", "d", "e");
-    cluster.part(List.of("a", "b", "c"), List.of("d", "e"));
+    cluster.partition(List.of("a", "b", "c"), List.of("d", "e"));
     cluster.run(WINDOW_MS + 2_000);
     assertEquals("a b c", voters(cluster, "a"));
     cluster.heal();
-    cluster.part(List.of("a", "b"), List.of("c", "d", "e"));
+    cluster.partition(List.of("a", "b"), List.of("c", "d", "e"));
     cluster.run(100);
     cluster.settle();
     boolean one = isQuorate(cluster, "a");
     boolean other = isQuorate(cluster, "d");
-    assertTrue(one ^ other, "exactly one part is quorate: " + cluster.describe());
+    assertTrue(one ^ other, "exactly one partition is quorate: " + cluster.describe());
   }
 
   @Test
   void keepsVoterChangeAcrossPowerFailure() {
     ScriptedCluster cluster = cluster(false, false, "a", "b", "c", "d", "e");
-    cluster.part(List.of("a", "b", "c"), List.of("d", "e"));
+    cluster.partition(List.of("a", "b", "c"), List.of("d", "e"));
     cluster.run(WINDOW_MS + 2_000);
     cluster.machine("c").powerOff();
     cluster.settle();
-    assertTrue(isQuorate(cluster, "a"), "two of three");
+    assertTrue(isQuorate(cluster, "a"), "two of three votes are a majority");
     cluster.heal();
-    cluster.part(List.of("a", "b"), List.of("c", "d", "e"));
+    cluster.partition(List.of("a", "b"), List.of("c", "d", "e"));
     cluster.machine("c").start();
     cluster.settle();
     assertTrue(isQuorate(cluster, "a"), cluster.describe());
-    assertFalse(isQuorate(cluster, "d"), "c knows that three of five are not enough any more");
+    assertFalse(isQuorate(cluster, "d"), "c knows that d and e are no longer voters");
   }
 
   @Test
@@ -145,7 +145,7 @@ class VoterChangesTest {
     cluster.until(() -> b.left != null);
     assertTrue(b.left.startsWith("clean"), b.left);
     cluster.settle();
-    assertFalse(isQuorate(cluster, "a"), "one of three");
+    assertFalse(isQuorate(cluster, "a"), "one of three votes is no majority");
   }
 
   /**

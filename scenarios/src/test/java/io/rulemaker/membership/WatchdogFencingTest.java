@@ -36,7 +36,7 @@ class WatchdogFencingTest {
   void doesNotPostponeResetDuringServiceCrashLoop() {
     start();
 
-    cluster.part(List.of("c"), List.of("a", "b"));
+    cluster.partition(List.of("c"), List.of("a", "b"));
     for (int i = 0; i < 15; i++) {
       c.kill();
       cluster.run(1_000);
@@ -71,7 +71,7 @@ class WatchdogFencingTest {
     cluster.machine("a").ask(Command.ChangeConfiguration.of(cib, edit.result(), "", "operator", 0));
     cluster.run(3_000);
 
-    cluster.part(List.of("c"), List.of("a", "b"));
+    cluster.partition(List.of("c"), List.of("a", "b"));
     cluster.run(15_000);
 
     assertFalse(c.isOn());

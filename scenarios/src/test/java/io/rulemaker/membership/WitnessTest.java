@@ -31,7 +31,7 @@ class WitnessTest {
   }
 
   /** Sets the witness address in the configuration. An empty address removes the witness. */
-  private static void name(ScriptedCluster cluster, String address) {
+  private static void setWitness(ScriptedCluster cluster, String address) {
     Reply reply = cluster.machine("a").answer(change(cluster, WitnessVote.OPTION, address));
     assertInstanceOf(Reply.Done.class, reply);
     cluster.settle();
@@ -68,12 +68,12 @@ class WitnessTest {
       cluster.run(6_000);
       assertTrue(isQuorate(cluster, left), cluster.describe());
       cluster.settle();
-      assertEquals(Set.of(left), cluster.placesOf("db"), cluster.describe());
+      assertEquals(Set.of(left), cluster.nodesOf("db"), cluster.describe());
       assertTrue(
           cluster.performed.stream()
               .skip(before)
-              .noneMatch(order -> order.request().task().equals("stop")),
-          "nothing blocked it");
+              .noneMatch(action -> action.request().task().equals("stop")),
+          "no resource is stopped");
     }
   }
 
@@ -94,7 +94,7 @@ class WitnessTest {
   void grantsWitnessVoteToOnlyOnePartitionedMember() {
     ScriptedCluster cluster = two();
     cluster.fencingWorks(false);
-    cluster.part(List.of("a"), List.of("b"));
+    cluster.partition(List.of("a"), List.of("b"));
     for (int i = 0; i < 200; i++) {
       cluster.run(50);
       assertFalse(isQuorate(cluster, "b"), cluster.describe());
@@ -103,7 +103,7 @@ class WitnessTest {
     cluster.virtual.witness().cut("a", false, true);
     cluster.run(12_000);
     assertFalse(isQuorate(cluster, "a"));
-    assertTrue(isQuorate(cluster, "b"), "it is b's turn: " + cluster.describe());
+    assertTrue(isQuorate(cluster, "b"), "the vote has passed to b: " + cluster.describe());
   }
 
   @Test
@@ -128,13 +128,13 @@ class WitnessTest {
   void ignoresWipedWitnessUntilBothMembersAcceptIt() {
     ScriptedCluster cluster = two();
     cluster.fencingWorks(false);
-    cluster.part(List.of("a"), List.of("b"));
+    cluster.partition(List.of("a"), List.of("b"));
     cluster.run(3_000);
     cluster.virtual.witness().stop();
     cluster.virtual.witness().wipeDisk();
     cluster.virtual.witness().start();
     cluster.run(10_000);
-    assertFalse(isQuorate(cluster, "a"), "w2 could not know that it is not to vote for b");
+    assertFalse(isQuorate(cluster, "a"), "the wiped witness may have voted for b");
     assertFalse(isQuorate(cluster, "b"));
     cluster.heal();
     cluster.settle();
@@ -147,7 +147,7 @@ class WitnessTest {
     cluster.fencingWorks(false);
     int before = cluster.performed.size();
     cluster.virtual.network().setViewFrozen("a", true);
-    cluster.part(List.of("a"), List.of("b"));
+    cluster.partition(List.of("a"), List.of("b"));
     cluster.run(2_300); // a renews the vote for more than one lease after b has lost it
     cluster.machine("a").powerOff();
     cluster.run(6_000);
@@ -165,7 +165,7 @@ class WitnessTest {
     cluster.fencingWorks(false);
     cluster.virtual.witness().stop();
     cluster.virtual.witness().start();
-    cluster.part(List.of("a"), List.of("b"));
+    cluster.partition(List.of("a"), List.of("b"));
     for (int i = 0; i < 100; i++) {
       cluster.run(20);
       assertFalse(isQuorate(cluster, "b"), cluster.describe());
@@ -177,7 +177,7 @@ class WitnessTest {
     ScriptedCluster cluster = two();
     cluster.machine("b").powerOff();
     cluster.settle();
-    name(cluster, "");
+    setWitness(cluster, "");
     cluster.run(10_000);
     assertTrue(isQuorate(cluster, "a"), cluster.describe());
     cluster.machine("b").start();
@@ -191,10 +191,10 @@ class WitnessTest {
     cluster.virtual.witness().stop();
     cluster.run(20_000);
     assertTrue(isQuorate(cluster, "a") && isQuorate(cluster, "b"), cluster.describe());
-    name(cluster, "");
+    setWitness(cluster, "");
     assertEquals("a b", voters(cluster, "b"));
     cluster.machine("a").powerOff();
     cluster.settle();
-    assertTrue(isQuorate(cluster, "b"), "each of two alone, as before");
+    assertTrue(isQuorate(cluster, "b"), "two_node applies again without the witness");
   }
 }

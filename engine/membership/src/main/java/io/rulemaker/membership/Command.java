@@ -71,7 +71,7 @@ public sealed interface Command extends Message {
     public ChangeConfiguration {
       if (!Require.present(configuration, "configuration").is("configuration")) {
         throw new Require.InvalidFieldException(
-            "configuration is an element [" + configuration.name() + "]; send <configuration>");
+            "invalid configuration '" + configuration.name() + "': expected <configuration>");
       }
       what = what == null ? "the configuration was changed" : line(what, "what");
       origin = origin == null ? "unknown" : line(origin, "origin");
@@ -85,28 +85,15 @@ public sealed interface Command extends Message {
       this(expected, configuration, what, origin, 0, null);
     }
 
-    /**
-     * Creates a change based on the CIB that a client read.
-     *
-     * @param cib the CIB that the change is based on
-     */
+    /** Creates a change that is based on the CIB that a client has read. */
     public static ChangeConfiguration of(
         Element cib, Element configuration, String what, String origin, long undoAfterMs) {
+      String expected = CibVersion.of(cib).configuration();
       return new ChangeConfiguration(
-          CibVersion.of(cib).configuration(),
-          configuration,
-          what,
-          origin,
-          undoAfterMs,
-          cib.get(CibVersion.WRITTEN));
+          expected, configuration, what, origin, undoAfterMs, cib.get(CibVersion.WRITTEN));
     }
 
-    /**
-     * Adds the user identified by the service to the origin, unless the origin already names that
-     * user.
-     *
-     * @param who the user, such as {@code ann over https}
-     */
+    /** Adds the authenticated user, such as {@code ann over https}, to the origin if missing. */
     public ChangeConfiguration withOriginUser(String who) {
       if (origin.endsWith(" by " + who)) {
         return this;
@@ -138,7 +125,7 @@ public sealed interface Command extends Message {
               || event instanceof Event.ShutdownRequested;
       if (!allowed) {
         throw new Require.InvalidFieldException(
-            "event [" + event.getClass().getSimpleName() + "] cannot be submitted by a client");
+            "event '" + event.getClass().getSimpleName() + "' cannot be submitted by a client");
       }
     }
   }
@@ -150,14 +137,13 @@ public sealed interface Command extends Message {
    * @param delayMs the dampening delay, in ms
    */
   record Dampen(Event.AttributeChanged change, long delayMs) implements Command {
-    /** The maximum delay, in ms; longer delays are rejected. */
     private static final long MAX_DELAY_MS = 24 * 3_600_000L;
 
     public Dampen {
       Require.present(change, "change");
       if (delayMs < 0 || delayMs > MAX_DELAY_MS) {
         throw new Require.InvalidFieldException(
-            "delayMs [" + delayMs + "] is not between [0] and [" + MAX_DELAY_MS + "], a day");
+            "invalid delayMs '%d': expected 0 to %d (one day)".formatted(delayMs, MAX_DELAY_MS));
       }
     }
   }
@@ -174,7 +160,7 @@ public sealed interface Command extends Message {
       Require.name(node, "node");
       if (!ACTIONS.contains(Require.name(action, "action"))) {
         throw new Require.InvalidFieldException(
-            "action [" + action + "] is invalid; expected off, reboot or on");
+            "invalid action '" + action + "': expected off, reboot or on");
       }
     }
   }
@@ -197,13 +183,13 @@ public sealed interface Command extends Message {
     public MemberAddress {
       if (!Require.name(node, "node").matches("[A-Za-z0-9._-]+")) {
         throw new Require.InvalidFieldException(
-            "node [" + node + "] is not a valid name; use letters, digits, '.', '_', '-'");
+            "invalid node name '" + node + "': use letters, digits, '.', '_' and '-'");
       }
       addresses = Require.copyOrEmpty(addresses, "addresses");
       for (String address : addresses) {
         if (!address.matches("[^\\s,#]+:\\d{1,5}")) {
           throw new Require.InvalidFieldException(
-              "address [" + address + "] is invalid; expected host:port");
+              "invalid address '" + address + "': expected host:port");
         }
       }
     }

@@ -10,7 +10,6 @@ import java.util.List;
 /** The inputs of a member. */
 public sealed interface MemberInput {
 
-  /** The cluster view changed. */
   record ViewChanged(ClusterView view) implements MemberInput {}
 
   /** The bus rejects this leader's messages because its term has been superseded. */
@@ -34,8 +33,7 @@ public sealed interface MemberInput {
   /**
    * No decision could be made for {@link MemberOutput.Decide}; its snapshot is no longer in use.
    *
-   * @param reason a one-line message for the operator: the problem and [value], its location, and
-   *     the remedy
+   * @param reason a one-line message for the operator with the problem and its remedy
    */
   record DecisionFailed(long requestId, String reason) implements MemberInput {}
 
@@ -101,6 +99,5 @@ public sealed interface MemberInput {
    */
   record WatchdogArmed(long timeoutMs) implements MemberInput {}
 
-  /** A timer expired. */
   record TimerFired(String timer) implements MemberInput {}
 }

@@ -5,6 +5,7 @@ import io.rulemaker.cib.value.Require;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.scheduler.config.FailureTimeout;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -61,7 +62,6 @@ public sealed interface MemberMessage extends Message {
   /**
    * Grants a vote. The sender has already persisted its promise for the term.
    *
-   * @param instance the sender's instance
    * @param allMembersSeen whether it, or a leader it followed, has seen all members connected at
    *     once
    * @param leaving whether it was asked to shut down
@@ -149,8 +149,7 @@ public sealed interface MemberMessage extends Message {
       implements MemberMessage {
     public Heartbeat {
       if (!FailureTimeout.isValid(leaseMs)) {
-        throw new Require.InvalidFieldException(
-            "leaseMs [" + leaseMs + "] is not a valid failure timeout");
+        throw new Require.InvalidFieldException("invalid failure timeout '" + leaseMs + "'");
       }
       Require.epoch(term, "term");
       followers = Require.all(followers, "followers");
@@ -212,11 +211,11 @@ public sealed interface MemberMessage extends Message {
   record Resign(long term, String reason) implements MemberMessage {}
 
   /**
-   * Has a follower store a configuration.
+   * Asks a follower to persist a configuration.
    *
    * @param number increases with each configuration that the leader sends in this term
    * @param cibTerm the term in which it was written
-   * @param cib without status
+   * @param cib the CIB without its status
    */
   record Replicate(long term, long number, long cibTerm, Element cib) implements MemberMessage {
     public Replicate {
@@ -235,7 +234,6 @@ public sealed interface MemberMessage extends Message {
    * Checks whether the receiver, which may run a different version, can use new policies.
    *
    * @param number the request number, echoed in {@link CheckPoliciesResponse}
-   * @param policies the policies element from the configuration
    */
   record CheckPolicies(long term, long number, Element policies) implements MemberMessage {
     public CheckPolicies {
@@ -262,11 +260,10 @@ public sealed interface MemberMessage extends Message {
    *
    * @param number the sequence number, consecutive within the term
    * @param root the attributes of the CIB root element
-   * @param nodes the changes by node
    * @param removedNodes the names of the nodes whose status was removed
    * @param tickets the tickets if they changed; null otherwise
    * @param acknowledgements the reports that the leader has acknowledged
-   * @param notes new notes
+   * @param notes the notes added since the previous update
    * @param fencings the most recent fencings if they changed; null otherwise
    * @param settled whether the leader has no pending actions or decisions
    * @param findings the results of background analysis if they changed; null otherwise
@@ -314,9 +311,7 @@ public sealed interface MemberMessage extends Message {
   /**
    * Reports an event on the sender's node.
    *
-   * @param instance the sender's instance
    * @param number the sequence number, which the leader acknowledges with {@link ReportAck}
-   * @param event the event
    * @param targetInstance for a fencing, the instance that ran on the target when it began; null if
    *     unknown
    */
@@ -373,8 +368,7 @@ public sealed interface MemberMessage extends Message {
    * @param instance distinguishes this run of its service from earlier ones
    * @param acknowledged the number of its last report known to be acknowledged by a leader; it
    *     retains only later reports
-   * @param lastReport the number of its last report; it will send those after {@code
-   *     acknowledgements}
+   * @param lastReport the number of its last report; it will send those after {@code acknowledged}
    * @param busyResources the resources that have pending actions on it
    */
   record RegisterExecutor(
@@ -388,12 +382,12 @@ public sealed interface MemberMessage extends Message {
   }
 
   /**
-   * Says that the leader counts on an executor, and took its reports.
+   * Confirms the registration of an executor, and acknowledges its reports.
    *
-   * @param acknowledged the number of the last report that was taken
-   * @param noQuorumPolicy the policy that the executor follows if it hears no leader for long
-   * @param reportsLost whether its earlier reports are lost, so that it has to look for what it
-   *     started
+   * @param acknowledged the number of the last report that the leader has processed
+   * @param noQuorumPolicy the policy that the executor applies after a timeout without a leader
+   * @param reportsLost whether its earlier reports were lost, so that it must probe the resources
+   *     that it started
    * @param storageFencing whether the cluster unfences nodes; null if the leader does not know yet
    */
   record RegisterExecutorResponse(
@@ -443,6 +437,11 @@ public sealed interface MemberMessage extends Message {
       List<Element> histories,
       long confirmedTerm,
       long confirmedNumber) {
+    /** Orders copies of a node's state by when it was last confirmed. */
+    public static final Comparator<NodeSnapshot> BY_CONFIRMATION =
+        Comparator.comparingLong(NodeSnapshot::confirmedTerm)
+            .thenComparingLong(NodeSnapshot::confirmedNumber);
+
     public NodeSnapshot {
       Require.name(Require.present(head, "head").get("uname"), "uname");
       histories = Require.all(histories, "histories");

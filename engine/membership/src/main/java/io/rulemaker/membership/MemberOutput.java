@@ -4,7 +4,6 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.ExecutionStatus;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.controller.Effect;
-import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Members;
 import io.rulemaker.controller.alert.AlertEvent;
 import io.rulemaker.controller.port.FencingResult;
@@ -17,12 +16,7 @@ import io.rulemaker.scheduler.config.FailureTimeout;
 /** The outputs of a member, which must be executed in order. */
 public sealed interface MemberOutput {
 
-  /**
-   * Returns the input to pass to the member if execution of this output cannot be started.
-   *
-   * @param reason a one-line reason
-   * @return the input; null if the member does not expect one
-   */
+  /** Returns the input that reports a failure to start this output; null if none is expected. */
   default MemberInput failureInput(String reason) {
     return null;
   }
@@ -40,7 +34,7 @@ public sealed interface MemberOutput {
   record SendToWitness(String address, WitnessMessage.WitnessVoteRequest request)
       implements MemberOutput {}
 
-  /** Persists the CIB; the response is a {@link MemberInput.Stored} with the same ticket. */
+  /** Persists the CIB; the response is a {@link MemberInput.Stored} with the same id. */
   record Store(long writeId, MemberDocument document) implements MemberOutput {
     @Override
     public MemberInput failureInput(String reason) {
@@ -85,8 +79,7 @@ public sealed interface MemberOutput {
     public MemberInput failureInput(String reason) {
       OperationResult failed =
           OperationResult.failed(ExitCode.ERROR, ExecutionStatus.ERROR, reason);
-      return new MemberInput.LocalEvent(
-          new Event.OperationFinished(action.key(), action.node(), action.request(), failed));
+      return new MemberInput.LocalEvent(action.finished(failed));
     }
   }
 
@@ -100,15 +93,13 @@ public sealed interface MemberOutput {
     @Override
     public MemberInput failureInput(String reason) {
       FencingResult failed = new FencingResult(FencingResult.Outcome.FAILED, reason, null);
-      return new MemberInput.LocalEvent(
-          new Event.FencingFinished(action.key(), action.request(), failed));
+      return new MemberInput.LocalEvent(action.finished(failed));
     }
   }
 
   /** Stops waiting for the watchdog of a node that has rejoined, so that its fencing fails now. */
   record EndWatchdogWait(String node) implements MemberOutput {}
 
-  /** Sends a response to a client. */
   record ClientResponse(long request, Reply reply) implements MemberOutput {}
 
   /**
@@ -117,7 +108,6 @@ public sealed interface MemberOutput {
    */
   record SetTimer(String timer, long delayMs) implements MemberOutput {}
 
-  /** Cancels a timer. */
   record CancelTimer(String timer) implements MemberOutput {}
 
   /**
@@ -131,7 +121,6 @@ public sealed interface MemberOutput {
     public static final String FENCED =
         "this node was fenced or confirmed to be down, and must stop; reboot it";
 
-    /** Returns whether the node leaves because it was fenced. */
     public boolean fenced() {
       return reason.equals(FENCED);
     }

@@ -32,7 +32,6 @@ public sealed interface Reply extends Message {
       warnings = Require.copyOrEmpty(warnings, "warnings"); // not sent by older services
     }
 
-    /** Creates a reply without warnings. */
     public Done(String text) {
       this(text, List.of());
     }
@@ -41,8 +40,7 @@ public sealed interface Reply extends Message {
   /**
    * The command was rejected.
    *
-   * @param kind the machine-readable reason
-   * @param text a one-line message: the problem and [value], its location, and the remedy
+   * @param text a one-line message with the problem and its remedy
    */
   record Refused(Kind kind, String text) implements Reply {}
 
@@ -134,7 +132,9 @@ public sealed interface Reply extends Message {
 
     /** Returns the runtime facts about the cluster that are not in the CIB. */
     public RuntimeFacts surroundings() {
-      return findings.surroundings().with(Fencing.averageMs(fencings));
+      ResilienceSummary survival = findings.survival();
+      RuntimeFacts facts = survival == null ? RuntimeFacts.UNKNOWN : survival.runtimeFacts();
+      return facts.with(Fencing.averageMs(fencings));
     }
 
     /** Returns a copy attributed to another node. */
@@ -144,7 +144,6 @@ public sealed interface Reply extends Message {
           findings, voting);
     }
 
-    /** Returns a copy with a different CIB and notes. */
     public State with(Element other, List<String> others) {
       return new State(
           node, leader, epoch, quorate, members, settled, other, others, fencings, links, policies,
@@ -170,24 +169,10 @@ public sealed interface Reply extends Message {
           voting);
     }
 
-    /** Returns a copy with the given findings. */
-    public State with(Findings known) {
-      return new State(
-          node, leader, epoch, quorate, members, settled, cib, notes, fencings, links, policies,
-          known, voting);
-    }
-
-    /** Returns a copy with the given voting state. */
-    public State with(Voting votes) {
-      return new State(
-          node, leader, epoch, quorate, members, settled, cib, notes, fencings, links, policies,
-          findings, votes);
-    }
-
     /** Returns a copy with the given links and user policies. */
-    public State with(List<PeerLink> known, List<PolicySource> inForce) {
+    public State with(List<PeerLink> known, List<PolicySource> active) {
       return new State(
-          node, leader, epoch, quorate, members, settled, cib, notes, fencings, known, inForce,
+          node, leader, epoch, quorate, members, settled, cib, notes, fencings, known, active,
           findings, voting);
     }
   }
@@ -200,25 +185,11 @@ public sealed interface Reply extends Message {
    */
   record Findings(Shadow shadow, ResilienceSummary survival) {
     public static final Findings NONE = new Findings(null, null);
-
-    /** Returns the leader's runtime facts about the cluster that are not in the CIB. */
-    public RuntimeFacts surroundings() {
-      return survival == null ? RuntimeFacts.UNKNOWN : survival.runtimeFacts();
-    }
-
-    public Findings with(Shadow update) {
-      return new Findings(update, survival);
-    }
-
-    public Findings with(ResilienceSummary update) {
-      return new Findings(shadow, update);
-    }
   }
 
   /**
    * The steps of the leader's controller since the client's previous request.
    *
-   * @param leader the leader
    * @param epoch the leader's epoch; 0 if recording cannot start yet because actions are in
    *     progress
    * @param last the number of the last line
@@ -251,12 +222,7 @@ public sealed interface Reply extends Message {
     }
   }
 
-  /**
-   * A chunk of an archive.
-   *
-   * @param base64 the bytes of this chunk
-   * @param last whether this is the last chunk
-   */
+  /** A part of an archive; {@code last} marks the final part. */
   record Chunk(String base64, boolean last) implements Reply {
     public Chunk {
       Require.present(base64, "base64");
@@ -274,11 +240,11 @@ public sealed interface Reply extends Message {
    * A version of the configuration.
    *
    * @param version {@code A.E} ({@code admin_epoch} and {@code epoch})
-   * @param written when, as the document says
+   * @param written when it was written, as recorded in the CIB
    * @param origin the program and the user that made it
-   * @param what how it differs from the one before, for people
+   * @param what a human-readable description of the change
    * @param policies the operator's policies in this version
-   * @param configuration the element {@code configuration}; null in a list
+   * @param configuration the {@code configuration} element; null in a list of versions
    */
   record StoredVersion(
       String version,
@@ -313,7 +279,6 @@ public sealed interface Reply extends Message {
       long tookMs,
       String deviceDigest,
       String instance) {
-    /** Creates an entry for a fencing that was not completed by a device. */
     public Fencing(
         String target,
         String action,
@@ -374,26 +339,14 @@ public sealed interface Reply extends Message {
       last = Require.all(last, "last");
     }
 
-    /**
-     * Returns the statistics updated with one more decision.
-     *
-     * @param before the previous statistics; null if there are none
-     */
+    /** Returns statistics with one more decision, given the previous ones or null. */
     public static Shadow after(Shadow before, MemberInput.ShadowDecided update, long nowMs) {
       Shadow known =
           before != null && before.policies.equals(update.policies())
               ? before
               : new Shadow(update.policies(), nowMs, 0, 0, 0, List.of());
-      if (update.difference() == null) {
-        return new Shadow(
-            known.policies,
-            known.sinceMs,
-            known.decisions,
-            known.different,
-            known.missed + 1,
-            known.last);
-      }
-      boolean differs = !update.difference().isEmpty();
+      boolean skipped = update.difference() == null;
+      boolean differs = !skipped && !update.difference().isEmpty();
       List<ShadowDifference> last = new ArrayList<>(known.last);
       if (differs) {
         last.add(new ShadowDifference(nowMs, update.decision(), update.difference()));
@@ -401,9 +354,9 @@ public sealed interface Reply extends Message {
       return new Shadow(
           known.policies,
           known.sinceMs,
-          known.decisions + 1,
+          known.decisions + (skipped ? 0 : 1),
           known.different + (differs ? 1 : 0),
-          known.missed,
+          known.missed + (skipped ? 1 : 0),
           last.subList(Math.max(0, last.size() - MAX_DIFFERENCES), last.size()));
     }
   }

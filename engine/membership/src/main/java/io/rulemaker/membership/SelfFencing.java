@@ -6,7 +6,7 @@ import io.rulemaker.scheduler.config.FailureTimeout;
  * A node's current view of what the cluster expects of its watchdog (L-32).
  *
  * @param mode whether other nodes may rely on a watchdog reset
- * @param standing whether this node may keep its resources
+ * @param standing whether a leader with quorum considers this node active
  * @param timeout the failure timeout that this node uses
  */
 public record SelfFencing(Mode mode, Standing standing, FailureTimeout timeout) {

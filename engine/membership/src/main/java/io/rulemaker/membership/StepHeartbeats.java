@@ -25,8 +25,8 @@ public final class StepHeartbeats {
 
   /** Observes a member output to track whether the member is the leader. */
   public synchronized void saw(MemberOutput output) {
-    if (output instanceof MemberOutput.Broadcast cast
-        && cast.message() instanceof MemberMessage.Heartbeat heartbeat) {
+    if (output instanceof MemberOutput.Broadcast broadcast
+        && broadcast.message() instanceof MemberMessage.Heartbeat heartbeat) {
       last = heartbeat;
     } else if (output instanceof MemberOutput.Send send
         && send.message() instanceof MemberMessage.Heartbeat heartbeat) {

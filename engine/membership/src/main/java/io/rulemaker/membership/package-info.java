@@ -1,6 +1,5 @@
 /**
- * The inputs and outputs of a node of a live cluster: messages, commands of clients, and replies.
- * {@code docs/design/protocol.md} says what they are for; the packages below hold the state
- * machines.
+ * The inputs and outputs of a cluster node: messages, client commands and replies, as described in
+ * {@code docs/design/protocol.md}. The subpackages contain the state machines.
  */
 package io.rulemaker.membership;

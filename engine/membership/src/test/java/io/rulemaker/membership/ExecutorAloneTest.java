@@ -29,145 +29,145 @@ class ExecutorAloneTest {
   @Test
   void stopPolicyStopsResourceWhoseStartCompletesLate() {
     LoneExecutor x = new LoneExecutor("stop").runs("ip");
-    PerformOperation start = x.ordered("start", "db");
-    x.alone();
-    assertEquals(List.of("stop ip"), x.wanted());
-    x.ended(start, ExitCode.OK);
-    assertEquals(List.of("stop ip", "stop db"), x.wanted());
+    PerformOperation start = x.dispatch("start", "db");
+    x.isolate();
+    assertEquals(List.of("stop ip"), x.requested());
+    x.complete(start, ExitCode.OK);
+    assertEquals(List.of("stop ip", "stop db"), x.requested());
   }
 
   @Test
-  void duplicateOfAFinishedActionDoesNotKeepItFromLeaving() {
+  void leavesDespiteDuplicateOfFinishedAction() {
     LoneExecutor x = new LoneExecutor("stop");
-    PerformOperation stop = x.ordered("stop", "db");
-    x.ended(stop, ExitCode.OK);
+    PerformOperation stop = x.dispatch("stop", "db");
+    x.complete(stop, ExitCode.OK);
     x.receive(stop);
-    x.releasedExecutors();
+    x.permitLeave();
     assertNotNull(x.left);
   }
 
   @Test
   void stopsResourceAfterFailedStartButNotAfterRejectedStart() {
     LoneExecutor x = new LoneExecutor("stop");
-    PerformOperation failed = x.ordered("start", "db");
-    PerformOperation refused = x.ordered("start", "ip");
-    x.alone();
-    x.ended(failed, TIMED_OUT);
-    x.ended(refused, REFUSED);
-    assertEquals(List.of("stop db"), x.wanted());
+    PerformOperation failed = x.dispatch("start", "db");
+    PerformOperation refused = x.dispatch("start", "ip");
+    x.isolate();
+    x.complete(failed, TIMED_OUT);
+    x.complete(refused, REFUSED);
+    assertEquals(List.of("stop db"), x.requested());
   }
 
   @Test
   void stopPolicyStopsResourceFoundByLateProbe() {
     LoneExecutor x = new LoneExecutor("stop");
-    PerformOperation found = x.ordered("monitor", "db");
-    PerformOperation absent = x.ordered("monitor", "ip");
-    x.alone();
-    x.ended(found, ExitCode.OK);
-    x.ended(absent, ExitCode.NOT_RUNNING);
-    assertEquals(List.of("stop db"), x.wanted());
+    PerformOperation found = x.dispatch("monitor", "db");
+    PerformOperation absent = x.dispatch("monitor", "ip");
+    x.isolate();
+    x.complete(found, ExitCode.OK);
+    x.complete(absent, ExitCode.NOT_RUNNING);
+    assertEquals(List.of("stop db"), x.requested());
   }
 
   @Test
   void demotePolicyDemotesResourceWhosePromotionCompletesLate() {
     LoneExecutor x = new LoneExecutor("demote").runs("db").runs("web");
-    PerformOperation promote = x.ordered("promote", "db");
-    PerformOperation start = x.ordered("start", "ip");
-    x.alone();
-    x.ended(promote, ExitCode.OK);
-    x.ended(start, ExitCode.OK);
-    assertEquals(List.of("demote db"), x.wanted());
+    PerformOperation promote = x.dispatch("promote", "db");
+    PerformOperation start = x.dispatch("start", "ip");
+    x.isolate();
+    x.complete(promote, ExitCode.OK);
+    x.complete(start, ExitCode.OK);
+    assertEquals(List.of("demote db"), x.requested());
   }
 
   @Test
   void ignorePolicyKeepsResourceWhoseStartCompletesLate() {
     LoneExecutor x = new LoneExecutor("ignore").runs("ip");
-    PerformOperation start = x.ordered("start", "db");
-    x.alone();
-    x.ended(start, ExitCode.OK);
-    assertEquals(List.of(), x.wanted());
+    PerformOperation start = x.dispatch("start", "db");
+    x.isolate();
+    x.complete(start, ExitCode.OK);
+    assertEquals(List.of(), x.requested());
   }
 
   @Test
   void keepsResourceWhoseStartCompletesAfterLeaderReturns() {
     LoneExecutor x = new LoneExecutor("stop").runs("ip");
-    PerformOperation start = x.ordered("start", "db");
-    x.alone();
-    x.acceptsLeaderEpoch(LoneExecutor.EPOCH + 64);
-    x.ended(start, ExitCode.OK);
-    assertEquals(List.of("stop ip"), x.wanted());
-    assertNotEquals("x#1", x.instance(), "what it changed alone is found out");
-    assertTrue(x.startedProbeRequested, "also what is not configured any more");
+    PerformOperation start = x.dispatch("start", "db");
+    x.isolate();
+    x.acceptLeader(LoneExecutor.TERM + 64);
+    x.complete(start, ExitCode.OK);
+    assertEquals(List.of("stop ip"), x.requested());
+    assertNotEquals("x#1", x.instance(), "a new instance makes the leader probe the local changes");
+    assertTrue(x.startedProbeRequested, "resources that are no longer configured are probed too");
   }
 
   @Test
   void stopsLateStartedResourceBeforeLeaving() {
     LoneExecutor x = new LoneExecutor("ignore").probed();
-    PerformOperation start = x.ordered("start", "db");
-    x.alone();
-    x.askedToLeave();
+    PerformOperation start = x.dispatch("start", "db");
+    x.isolate();
+    x.requestShutdown();
     assertNull(x.left);
-    x.ended(start, ExitCode.OK);
+    x.complete(start, ExitCode.OK);
     assertNull(x.left);
-    assertEquals(List.of("stop db"), x.wanted());
-    x.ended(x.next(), ExitCode.OK);
+    assertEquals(List.of("stop db"), x.requested());
+    x.complete(x.next(), ExitCode.OK);
     assertTrue(x.left.clean(), x.left.reason());
   }
 
   @Test
   void doesNotRepeatPendingStopWhenLeaving() {
-    LoneExecutor x = new LoneExecutor("stop").runs("db").probed().alone();
-    x.askedToLeave();
-    assertEquals(List.of("stop db"), x.wanted());
-    x.ended(x.next(), ExitCode.OK);
+    LoneExecutor x = new LoneExecutor("stop").runs("db").probed().isolate();
+    x.requestShutdown();
+    assertEquals(List.of("stop db"), x.requested());
+    x.complete(x.next(), ExitCode.OK);
     assertTrue(x.left.clean(), x.left.reason());
   }
 
   @Test
   void leavesUncleanlyIfNotFullyProbed() {
-    LoneExecutor x = new LoneExecutor("ignore").runs("db").alone();
-    x.askedToLeave();
-    x.ended(x.next(), ExitCode.OK);
+    LoneExecutor x = new LoneExecutor("ignore").runs("db").isolate();
+    x.requestShutdown();
+    x.complete(x.next(), ExitCode.OK);
     assertFalse(x.left.clean(), x.left.reason());
   }
 
   @Test
   void ignoresProbeConfirmationForAnotherInstance() {
     LoneExecutor x = new LoneExecutor("ignore");
-    x.receive(new MemberMessage.ExecutorProbed(LoneExecutor.EPOCH, "x#0"));
-    x.alone();
-    x.askedToLeave();
+    x.receive(new MemberMessage.ExecutorProbed(LoneExecutor.TERM, "x#0"));
+    x.isolate();
+    x.requestShutdown();
     assertFalse(x.left.clean(), x.left.reason());
   }
 
   @Test
   void stopsResourceWithInconclusiveProbeBeforeLeaving() {
     LoneExecutor x = new LoneExecutor("ignore").probed();
-    x.ended(x.ordered("monitor", "db"), TIMED_OUT);
-    x.alone();
-    x.askedToLeave();
-    assertEquals(List.of("stop db"), x.wanted());
-    x.ended(x.next(), ExitCode.OK);
+    x.complete(x.dispatch("monitor", "db"), TIMED_OUT);
+    x.isolate();
+    x.requestShutdown();
+    assertEquals(List.of("stop db"), x.requested());
+    x.complete(x.next(), ExitCode.OK);
     assertTrue(x.left.clean(), x.left.reason());
   }
 
   @Test
   void leavesUncleanlyIfStopFailsAfterInconclusiveProbe() {
     LoneExecutor x = new LoneExecutor("ignore").probed();
-    x.ended(x.ordered("monitor", "db"), TIMED_OUT);
-    x.alone();
-    x.askedToLeave();
-    x.ended(x.next(), TIMED_OUT);
+    x.complete(x.dispatch("monitor", "db"), TIMED_OUT);
+    x.isolate();
+    x.requestShutdown();
+    x.complete(x.next(), TIMED_OUT);
     assertFalse(x.left.clean(), x.left.reason());
   }
 
   @Test
   void leavesUncleanlyAfterFailedStop() {
-    LoneExecutor x = new LoneExecutor("ignore").runs("db").runs("ip").probed().alone();
-    x.askedToLeave();
-    x.ended(x.next(), ExitCode.OK);
+    LoneExecutor x = new LoneExecutor("ignore").runs("db").runs("ip").probed().isolate();
+    x.requestShutdown();
+    x.complete(x.next(), ExitCode.OK);
     assertNull(x.left);
-    x.ended(x.next(), TIMED_OUT);
+    x.complete(x.next(), TIMED_OUT);
     assertFalse(x.left.clean());
     assertTrue(x.left.reason().contains("[db]"), x.left.reason());
   }
@@ -175,34 +175,34 @@ class ExecutorAloneTest {
   @Test
   void stopsLateStartedResourceWhenPermittedToLeave() {
     LoneExecutor x = new LoneExecutor("stop");
-    PerformOperation start = x.ordered("start", "db");
-    x.releasedExecutors();
+    PerformOperation start = x.dispatch("start", "db");
+    x.permitLeave();
     assertNull(x.left);
-    x.ended(start, ExitCode.OK);
-    x.ended(x.next(), ExitCode.OK);
+    x.complete(start, ExitCode.OK);
+    x.complete(x.next(), ExitCode.OK);
     assertTrue(x.left.clean(), x.left.reason());
   }
 
   @Test
   void ignoresInconclusiveProbeWhenLeaderPermitsLeaving() {
     LoneExecutor x = new LoneExecutor("stop");
-    x.ended(x.ordered("monitor", "db"), TIMED_OUT);
-    x.releasedExecutors();
-    assertEquals(List.of(), x.wanted());
+    x.complete(x.dispatch("monitor", "db"), TIMED_OUT);
+    x.permitLeave();
+    assertEquals(List.of(), x.requested());
     assertTrue(x.left.clean(), x.left.reason());
   }
 
   @Test
   void forwardsShutdownRequestToReturningLeader() {
-    LoneExecutor x = new LoneExecutor("ignore").runs("db").probed().alone();
-    x.askedToLeave();
-    x.acceptsLeaderEpoch(LoneExecutor.EPOCH + 64);
-    x.ended(x.next(), ExitCode.OK);
-    assertNull(x.left, "the leader decides now");
+    LoneExecutor x = new LoneExecutor("ignore").runs("db").probed().isolate();
+    x.requestShutdown();
+    x.acceptLeader(LoneExecutor.TERM + 64);
+    x.complete(x.next(), ExitCode.OK);
+    assertNull(x.left, "the new leader controls the shutdown");
     x.sent.clear();
     x.receive(
         new MemberMessage.RegisterExecutorResponse(
-            LoneExecutor.EPOCH + 64, x.instance(), 0, "ignore", false, false));
+            LoneExecutor.TERM + 64, x.instance(), 0, "ignore", false, false));
     Command command = new Command.Happen(new Event.ShutdownRequested("x"));
     assertNotNull(
         x.sent.stream()
@@ -221,11 +221,11 @@ class ExecutorAloneTest {
   @Test
   void probesStartedResourcesWhenMembersLostItsReports() {
     LoneExecutor x = new LoneExecutor("ignore").runs("db").probed();
-    x.acceptsLeaderEpoch(LoneExecutor.EPOCH + 64);
+    x.acceptLeader(LoneExecutor.TERM + 64);
     assertFalse(x.startedProbeRequested);
     x.receive(
         new MemberMessage.RegisterExecutorResponse(
-            LoneExecutor.EPOCH + 64, x.instance(), 1, "ignore", true, false));
+            LoneExecutor.TERM + 64, x.instance(), 1, "ignore", true, false));
     assertTrue(x.startedProbeRequested);
   }
 }

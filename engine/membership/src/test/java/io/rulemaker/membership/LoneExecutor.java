@@ -21,7 +21,7 @@ import java.util.Set;
  * disk.
  */
 final class LoneExecutor {
-  static final long EPOCH = 65;
+  static final long TERM = 65;
   private static final long TIMEOUT_MS = 60_000;
   private static final String INSTANCE = "x#1";
 
@@ -60,18 +60,18 @@ final class LoneExecutor {
    * @param noQuorumPolicy the policy that the leader sends to it
    */
   LoneExecutor(String noQuorumPolicy) {
-    acceptsLeaderEpoch(EPOCH);
+    acceptLeader(TERM);
     receive(
         new MemberMessage.RegisterExecutorResponse(
-            EPOCH, node.instance(), 1, noQuorumPolicy, false, false));
+            TERM, node.instance(), 1, noQuorumPolicy, false, false));
   }
 
-  /** Delivers a view and heartbeats from the leader in the given epoch. */
-  void acceptsLeaderEpoch(long epoch) {
+  /** Delivers a view and heartbeats from the leader in the given term. */
+  void acceptLeader(long term) {
     step(new MemberInput.ViewChanged(new ClusterView(++views, List.of("a", "x"))));
-    MemberMessage.Heartbeat beat =
+    MemberMessage.Heartbeat heartbeat =
         new MemberMessage.Heartbeat(
-            epoch,
+            term,
             0,
             List.of("a"),
             true,
@@ -81,8 +81,8 @@ final class LoneExecutor {
             List.of(),
             1_000,
             false);
-    receive(beat);
-    receive(beat);
+    receive(heartbeat);
+    receive(heartbeat);
   }
 
   String instance() {
@@ -91,7 +91,7 @@ final class LoneExecutor {
 
   /** Delivers the leader's confirmation that all resources have been probed. */
   LoneExecutor probed() {
-    receive(new MemberMessage.ExecutorProbed(EPOCH, node.instance()));
+    receive(new MemberMessage.ExecutorProbed(TERM, node.instance()));
     return this;
   }
 
@@ -100,7 +100,7 @@ final class LoneExecutor {
   }
 
   /** Dispatches an action from the leader and returns it, still pending. */
-  PerformOperation ordered(String task, String resource) {
+  PerformOperation dispatch(String task, String resource) {
     OperationRequest request =
         new OperationRequest(
             resource,
@@ -112,7 +112,7 @@ final class LoneExecutor {
             Map.of(),
             20_000,
             0);
-    receive(new PerformOperation(new TransitionKey(++actions, 1, 0, "a"), EPOCH, "x", request));
+    receive(new PerformOperation(new TransitionKey(++actions, 1, 0, "a"), TERM, "x", request));
     return next();
   }
 
@@ -121,11 +121,11 @@ final class LoneExecutor {
     return dispatchedActions.remove(0);
   }
 
-  void ended(PerformOperation action, int exitCode) {
-    ended(action, OperationResult.done(exitCode));
+  void complete(PerformOperation action, int exitCode) {
+    complete(action, OperationResult.done(exitCode));
   }
 
-  void ended(PerformOperation action, OperationResult result) {
+  void complete(PerformOperation action, OperationResult result) {
     step(
         new MemberInput.LocalEvent(
             new Event.OperationFinished(action.key(), action.node(), action.request(), result)));
@@ -133,28 +133,28 @@ final class LoneExecutor {
 
   /** Starts a resource successfully. */
   LoneExecutor runs(String resource) {
-    ended(ordered("start", resource), 0);
+    complete(dispatch("start", resource), 0);
     return this;
   }
 
   /** Isolates the executor until it applies the no-quorum policy. */
-  LoneExecutor alone() {
+  LoneExecutor isolate() {
     step(new MemberInput.ViewChanged(new ClusterView(++views, List.of("x"))));
     nowMs += TIMEOUT_MS;
     step(new MemberInput.TimerFired("alone"));
     return this;
   }
 
-  void askedToLeave() {
+  void requestShutdown() {
     step(new MemberInput.ClientRequest(1, new Command.Happen(new Event.ShutdownRequested("x"))));
   }
 
-  void releasedExecutors() {
-    receive(new Effect.LetLeave(new TransitionKey(0, 0, 0, ""), EPOCH, "x"));
+  void permitLeave() {
+    receive(new Effect.LetLeave(new TransitionKey(0, 0, 0, ""), TERM, "x"));
   }
 
   /** Returns the requested actions, each as {@code TASK RESOURCE}. */
-  List<String> wanted() {
+  List<String> requested() {
     return dispatchedActions.stream()
         .map(PerformOperation::request)
         .map(each -> each.task() + " " + each.resource())

@@ -11,14 +11,14 @@ import org.junit.jupiter.api.Test;
 class StepHeartbeatsTest {
   private final StepHeartbeats stepHeartbeats = new StepHeartbeats();
 
-  private static MemberMessage.Heartbeat beat(long epoch) {
+  private static MemberMessage.Heartbeat heartbeatIn(long term) {
     return new MemberMessage.Heartbeat(
-        epoch,
+        term,
         1_000,
         List.of("a", "b"),
         true,
         true,
-        new ConfigurationVersion(0, epoch, 1, 0),
+        new ConfigurationVersion(0, term, 1, 0),
         7,
         List.of("d"),
         1_000,
@@ -27,7 +27,7 @@ class StepHeartbeatsTest {
 
   @Test
   void sendsHeartbeatsDuringLongStep() {
-    stepHeartbeats.saw(new MemberOutput.Broadcast(beat(64)));
+    stepHeartbeats.saw(new MemberOutput.Broadcast(heartbeatIn(64)));
     assertNull(stepHeartbeats.due(1_100), "it sends its own heartbeats between steps");
     stepHeartbeats.recordStepStart(1_200);
     MemberMessage.Heartbeat heartbeat =
@@ -42,7 +42,7 @@ class StepHeartbeatsTest {
 
   @Test
   void includesFollowerThatJoinedSinceLastBroadcast() {
-    stepHeartbeats.saw(new MemberOutput.Broadcast(beat(64)));
+    stepHeartbeats.saw(new MemberOutput.Broadcast(heartbeatIn(64)));
     MemberMessage.Heartbeat toJoiner =
         new MemberMessage.Heartbeat(
             64,
@@ -65,14 +65,14 @@ class StepHeartbeatsTest {
   void sendsNoHeartbeatsUnlessLeader() {
     stepHeartbeats.recordStepStart(1_000);
     assertNull(stepHeartbeats.due(1_500));
-    stepHeartbeats.saw(new MemberOutput.Broadcast(beat(64)));
+    stepHeartbeats.saw(new MemberOutput.Broadcast(heartbeatIn(64)));
     stepHeartbeats.saw(new MemberOutput.CancelTimer(Timers.HEARTBEAT)); // the member steps down
     assertNull(stepHeartbeats.due(1_500));
   }
 
   @Test
   void stopsHeartbeatsWhenStepHangs() {
-    stepHeartbeats.saw(new MemberOutput.Broadcast(beat(64)));
+    stepHeartbeats.saw(new MemberOutput.Broadcast(heartbeatIn(64)));
     stepHeartbeats.recordStepStart(1_000);
     assertNull(stepHeartbeats.due(1_001 + StepHeartbeats.MAX_STEP_DURATION_MS));
   }

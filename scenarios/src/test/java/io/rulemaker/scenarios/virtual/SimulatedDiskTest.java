@@ -45,7 +45,7 @@ class SimulatedDiskTest {
     store(disk, 1);
     pass();
     assertEquals(
-        List.of("cannot persist the configuration in [cib]: no space left on device"), answers);
+        List.of("cannot persist the configuration in 'cib': no space left on device"), answers);
     assertEquals(0, disk.load().promised());
     disk.setFull(false);
     store(disk, 2);

@@ -107,7 +107,7 @@ class MemberChangesTest {
     done(cluster, asked, new Command.RemoveMember(name));
     cluster.pass(10_000);
     assertEquals(
-        "[" + name + "] is not one of the members",
+        "'" + name + "' is not one of the members",
         refused(cluster, asked, new Command.RemoveMember(name)).replaceAll(" \\[n.*", ""));
   }
 
@@ -286,12 +286,12 @@ class MemberChangesTest {
   void rejectsInvalidRemovalWithOneLineError() {
     VirtualCluster cluster = start(THREE, false);
     assertEquals(
-        "[n9] is not one of the members [n1, n2, n3]",
+        "'n9' is not one of the members [n1, n2, n3]",
         refused(cluster, "n2", new Command.RemoveMember("n9")));
     cluster.machine("n3").setBroken(true);
     cluster.pass(20_000);
     assertEquals(
-        "without [n2] the connected members [n1] would have no quorum; reconnect or remove the"
+        "without 'n2' the connected members [n1] would have no quorum; reconnect or remove the"
             + " lost members first",
         refused(cluster, "n2", new Command.RemoveMember("n2")));
   }

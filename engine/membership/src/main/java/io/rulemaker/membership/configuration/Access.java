@@ -5,6 +5,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.acl.AccessControl;
+import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.scheduler.ClusterSnapshot;
@@ -15,45 +16,37 @@ import java.util.Optional;
  * from the CIB being changed, because they may have changed since the command was sent.
  */
 public final class Access {
-  private static final String WHERE = "; see the acls section of the configuration";
+  private static final String ACL_HINT = "; see the acls section of the configuration";
 
   private final String user;
   private final Element cib;
 
   /** The ACLs that restrict the user; null if none do. */
-  private final AccessControl lists;
-
-  private Access(String user, Element cib, AccessControl lists) {
-    this.user = user;
-    this.cib = cib;
-    this.lists = lists;
-  }
+  private final AccessControl acls;
 
   /**
    * Reads the ACLs for the user of a command.
    *
-   * @param cib the CIB with the active ACLs; not modified
+   * @param active the CIB with the active ACLs; not modified
    * @throws CommandDeniedException if the ACLs cannot be read
    */
-  public static Access of(Command.OnBehalfOf asked, Element cib, long nowMs)
+  public Access(Command.OnBehalfOf command, Element active, long nowMs)
       throws CommandDeniedException {
-    Element upgraded = cib.copy();
+    this.user = command.user();
+    this.cib = active.copy();
     // Operation histories make up most of a large CIB, and none of these commands depends on them.
-    upgraded
-        .getOrCreateChild("status")
-        .children("node_state")
-        .forEach(state -> state.removeChildren(child -> child.is("lrm")));
+    for (Element state : cib.getOrCreateChild("status").children("node_state")) {
+      state.removeChildren(child -> child.is("lrm"));
+    }
     try {
-      SchemaUpgrade.upgrade(upgraded, notice -> {});
+      SchemaUpgrade.upgrade(cib, notice -> {});
     } catch (CibException e) {
       throw new CommandDeniedException(
-          "cannot read the permissions of user [" + asked.user() + "]: " + e.getMessage());
+          "cannot read the permissions of user '" + user + "': " + e.getMessage());
     }
-    boolean on = AccessControl.enabled(new ClusterSnapshot(upgraded, Math.floorDiv(nowMs, 1000L)));
-    return new Access(
-        asked.user(),
-        upgraded,
-        on ? AccessControl.of(upgraded, asked.user(), asked.groups()) : null);
+    ClusterSnapshot snapshot = new ClusterSnapshot(cib, Math.floorDiv(nowMs, 1000L));
+    this.acls =
+        AccessControl.enabled(snapshot) ? AccessControl.of(cib, user, command.groups()) : null;
   }
 
   /** Thrown when a user is not permitted to execute a command. */
@@ -64,7 +57,6 @@ public final class Access {
       super(message);
     }
 
-    /** Returns the reply for the client. */
     public Reply reply() {
       return new Reply.Refused(Reply.Kind.DENIED, getMessage());
     }
@@ -72,9 +64,9 @@ public final class Access {
 
   /** Checks permission for a command that does not change the configuration. */
   public void check(Command command) throws CommandDeniedException {
-    if (lists != null && touched(command).filter(part -> lists.mayWrite(cib, part)).isEmpty()) {
+    if (acls != null && targetOf(command).filter(part -> acls.mayWrite(cib, part)).isEmpty()) {
       throw new CommandDeniedException(
-          "user [" + user + "] is not permitted to run this command" + WHERE);
+          "user '" + user + "' is not permitted to run this command" + ACL_HINT);
     }
   }
 
@@ -84,17 +76,17 @@ public final class Access {
    * @throws CommandDeniedException if the user changed a part without permission or overwrote a
    *     hidden part; the reply must not reveal hidden content
    */
-  public Element completed(Element wanted) throws CommandDeniedException {
-    if (lists == null) {
-      return wanted;
+  public Element authorize(Element requested) throws CommandDeniedException {
+    if (acls == null) {
+      return requested;
     }
     Element after = cib.copy();
     after.child("configuration").detach();
-    after.insert(0, wanted.copy());
-    Optional<String> refused = lists.restore(cib, after).or(() -> lists.refused(cib, after));
+    after.insert(0, requested.copy());
+    Optional<String> refused = acls.restore(cib, after).or(() -> acls.refused(cib, after));
     if (refused.isPresent()) {
       throw new CommandDeniedException(
-          "user [" + user + "] may not change [" + refused.get() + "]" + WHERE);
+          "user '" + user + "' may not change '" + refused.get() + "'" + ACL_HINT);
     }
     Element configuration = after.child("configuration");
     configuration.detach();
@@ -102,14 +94,14 @@ public final class Access {
   }
 
   /** Returns the part of the CIB that a command changes; empty if ACLs cannot grant the command. */
-  private Optional<Element> touched(Command command) {
+  private Optional<Element> targetOf(Command command) {
     Element status = cib.getOrCreateChild("status");
     if (command instanceof Command.Dampen dampen) {
-      return touched(status, dampen.change());
+      return targetOf(status, dampen.change());
     }
     if (command instanceof Command.Happen happen) {
       if (happen.event() instanceof Event.AttributeChanged event) {
-        return touched(status, event);
+        return targetOf(status, event);
       }
       if (happen.event() instanceof Event.HistoryCleared event) {
         return Optional.of(event.node() == null ? status : state(status, event.node()));
@@ -125,16 +117,13 @@ public final class Access {
    * Returns the element that an attribute change modifies; empty if the attribute shuts down or
    * fences its node.
    */
-  private static Optional<Element> touched(Element status, Event.AttributeChanged event) {
-    return AccessControl.commands(event.name())
+  private static Optional<Element> targetOf(Element status, Event.AttributeChanged event) {
+    return AccessControl.isCommandAttribute(event.name())
         ? Optional.empty()
         : Optional.of(state(status, event.node()));
   }
 
   private static Element state(Element status, String node) {
-    return status.children("node_state").stream()
-        .filter(state -> node.equals(state.get("uname")))
-        .findFirst()
-        .orElse(status);
+    return StatusDocument.stateOf(status.parent(), node).orElse(status);
   }
 }

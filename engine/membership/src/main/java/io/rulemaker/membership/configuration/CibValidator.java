@@ -5,6 +5,7 @@ import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.cib.value.Require;
+import io.rulemaker.cib.value.Require.InvalidFieldException;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.config.ConfigurationReader;
 import io.rulemaker.scheduler.model.Cluster;
@@ -29,50 +30,42 @@ public final class CibValidator {
 
   private CibValidator() {}
 
-  /**
-   * Returns why a leader could not use a CIB.
-   *
-   * @param cib the CIB; not modified
-   * @return a one-line message; empty if the CIB is usable
-   */
+  /** Returns why a leader could not use a CIB, in one line; empty if it can. Does not modify it. */
   public static Optional<String> problem(Element cib) {
     if (!cib.is("cib") || cib.child("configuration") == null) {
       return Optional.of("the CIB has no configuration section");
     }
-    Element trial = cib.copy();
+    Element copy = cib.copy();
     try {
-      SchemaUpgrade.upgrade(trial, notice -> {});
-      Cluster cluster = new Cluster(trial, 0, PolicySet.builtIn());
+      SchemaUpgrade.upgrade(copy, notice -> {});
+      Cluster cluster = new Cluster(copy, 0, PolicySet.builtIn());
       ConfigurationReader.read(cluster);
       cluster.nodes.forEach(node -> Require.name(node.name, "node name"));
       cluster.resources.forEach(resource -> checkId(resource.id));
-      trial.walk(CibValidator::checkOperation);
-    } catch (Require.InvalidFieldException e) {
-      return Optional.of(e.getMessage());
-    } catch (CibException e) {
+      copy.walk(CibValidator::checkOperation);
+      Element configuration = copy.child("configuration");
+      checkSections(configuration);
+      checkNodes(configuration);
+      configuration.walk(CibValidator::checkSize);
+      return Optional.empty();
+    } catch (InvalidFieldException | CibException e) {
       return Optional.of(e.getMessage());
     } catch (RuntimeException | StackOverflowError e) {
-      return Optional.of("the configuration cannot be read [" + e + "]");
+      return Optional.of("the configuration cannot be read: " + e);
     }
-    Element configuration = trial.child("configuration");
-    return sections(configuration).or(() -> nodes(configuration)).or(() -> tooLong(configuration));
   }
 
   private static void checkId(String id) {
     Require.name(id, "resource id");
     if (id.length() > MAX_ID_LENGTH) {
-      throw new Require.InvalidFieldException(
-          "id of resource ["
-              + id.substring(0, 60)
-              + "…] is longer than ["
-              + MAX_ID_LENGTH
-              + "] characters");
+      throw new InvalidFieldException(
+          "id of resource '%.60s…' is longer than %d characters".formatted(id, MAX_ID_LENGTH));
     }
   }
 
   private static void checkOperation(Element element) {
     if (element.is("op") && element.get("name") != null) {
-      Require.name(element.get("name"), "name of <op> [" + element.get("id", "") + "]");
+      Require.name(element.get("name"), "name of <op> '" + element.get("id", "") + "'");
     }
   }
 
@@ -80,88 +73,70 @@ public final class CibValidator {
    * Checks that each section appears at most once and in the right place. Readers find sections at
    * any depth, so one nested in a resource would change the options of the whole cluster.
    */
-  private static Optional<String> sections(Element configuration) {
-    Set<String> known = new HashSet<>();
-    String[] found = new String[1];
+  private static void checkSections(Element configuration) {
+    Set<String> seen = new HashSet<>();
     configuration.walk(
         element -> {
-          boolean section = CibDocument.SECTIONS.contains(element.name());
-          Element in = element.parent();
-          boolean there = in == configuration && !element.is("status");
-          if (found[0] == null && section && !(there && known.add(element.name()))) {
-            found[0] =
-                "<"
-                    + element.name()
-                    + "> is misplaced or duplicated in <"
-                    + in.name()
-                    + "> ["
-                    + in.get("id", "")
-                    + "]; each section must appear at most once, directly in <configuration>";
+          Element parent = element.parent();
+          boolean wellPlaced = parent == configuration && !element.is("status");
+          if (CibDocument.SECTIONS.contains(element.name())
+              && !(wellPlaced && seen.add(element.name()))) {
+            throw new InvalidFieldException(
+                ("<%s> is misplaced or duplicated in <%s> '%s'; each section must appear at"
+                        + " most once, directly in <configuration>")
+                    .formatted(element.name(), parent.name(), parent.get("id", "")));
           }
         });
-    return Optional.ofNullable(found[0]);
   }
 
   /**
    * Checks that node names and ids are unique; a duplicate would be treated as unseen and fenced.
    */
-  private static Optional<String> nodes(Element configuration) {
-    Element section = configuration.child("nodes");
-    Set<String> known = new HashSet<>();
-    for (Element node : section == null ? List.<Element>of() : section.children("node")) {
+  private static void checkNodes(Element configuration) {
+    Set<String> seen = new HashSet<>();
+    for (Element node : configuration.getOrCreateChild("nodes").children("node")) {
       for (String field : List.of("id", "uname")) {
         String value = node.get(field, "");
         if (value.isBlank()) {
-          return Optional.of("<node> [" + node.get("id", "") + "] has no " + field);
+          throw new InvalidFieldException("<node> '" + node.get("id", "") + "' has no " + field);
         }
-        if (!known.add(field + "=" + value)) {
-          return Optional.of("two <node> elements have the same " + field + " [" + value + "]");
+        if (!seen.add(field + "=" + value)) {
+          throw new InvalidFieldException(
+              "two <node> elements have the same " + field + " '" + value + "'");
         }
       }
     }
-    return Optional.empty();
   }
 
-  /**
-   * Checks for values too large to pass to an agent. Even a stop would fail, and the node would be
-   * fenced.
-   */
-  private static Optional<String> tooLong(Element configuration) {
-    String[] found = new String[1];
-    configuration.walk(
-        element -> {
-          if (element.is("policy")) {
-            return; // policies are not passed to agents, and their compiler has its own limit
-          }
-          long[] sum = new long[1];
-          element.forEachAttribute(
-              (name, value) -> found[0] = longest(element, name, value, found));
-          if (element.is("primitive")) {
-            element.walk(part -> part.forEachAttribute((name, value) -> sum[0] += value.length()));
-          }
-          if (sum[0] > MAX_RESOURCE_BYTES) {
-            found[0] =
-                "parameters of resource ["
-                    + element.id()
-                    + "] have more than ["
-                    + MAX_RESOURCE_BYTES
-                    + "] characters, the limit for an agent; store them in a file instead";
+  /** Checks that values fit into an agent's environment; otherwise even a stop would fail. */
+  private static void checkSize(Element element) {
+    if (element.is("policy")) {
+      return; // policies are not passed to agents, and their compiler has its own limit
+    }
+    element.forEachAttribute(
+        (name, value) -> {
+          if (!Require.fitsProcessLimit(value)) {
+            throw new InvalidFieldException(
+                ("%s of <%s> '%s' is longer than %d bytes, the limit for an agent;"
+                        + " store it in a file instead")
+                    .formatted(
+                        name,
+                        element.name(),
+                        element.get("id", ""),
+                        Require.MAX_PROCESS_STRING_BYTES));
           }
         });
-    return Optional.ofNullable(found[0]);
+    if (element.is("primitive") && totalLength(element) > MAX_RESOURCE_BYTES) {
+      throw new InvalidFieldException(
+          ("parameters of resource '%s' have more than %d characters, the limit for an agent;"
+                  + " store them in a file instead")
+              .formatted(element.id(), MAX_RESOURCE_BYTES));
+    }
   }
 
-  private static String longest(Element element, String name, String value, String[] found) {
-    if (found[0] != null || Require.fitsProcessLimit(value)) {
-      return found[0];
-    }
-    return name
-        + " of <"
-        + element.name()
-        + "> ["
-        + element.get("id", "")
-        + "] is longer than ["
-        + Require.MAX_PROCESS_STRING_BYTES
-        + "] bytes, the limit for an agent; store it in a file instead";
+  private static long totalLength(Element element) {
+    long[] sum = new long[1];
+    element.walk(part -> part.forEachAttribute((name, value) -> sum[0] += value.length()));
+    return sum[0];
   }
 }

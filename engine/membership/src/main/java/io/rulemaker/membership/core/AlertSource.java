@@ -5,6 +5,7 @@ import io.rulemaker.cib.value.ExecutionStatus;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Event.OperationFinished;
 import io.rulemaker.controller.alert.AlertEvent;
+import io.rulemaker.controller.alert.AlertEvent.Kind;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.status.StatusReplica;
@@ -46,7 +47,7 @@ public final class AlertSource {
    */
   public void operation(Event event) {
     if (event instanceof OperationFinished end && shouldReportResult(end)) {
-      emit(AlertEvents.resource(end, idOf(end.request().node()), self.wallMs()));
+      emit(Kind.RESOURCE, end.request().node(), AlertEvents.resource(end));
     }
   }
 
@@ -83,7 +84,7 @@ public final class AlertSource {
   }
 
   private void node(String node, boolean member) {
-    emit(AlertEvents.node(node, idOf(node), member, self.wallMs()));
+    emit(Kind.NODE, node, AlertEvents.node(member));
   }
 
   private void fencings() {
@@ -91,7 +92,7 @@ public final class AlertSource {
         replica.fencings().stream().filter(each -> !each.outcome().equals("pending")).toList();
     for (Reply.Fencing fencing : ended) {
       if (!fencings.contains(fencing) && knowsStatus) {
-        emit(AlertEvents.fencing(fencing, idOf(fencing.target()), self.wallMs()));
+        emit(Kind.FENCING, fencing.target(), AlertEvents.fencing(fencing));
       }
     }
     fencings.clear();
@@ -121,7 +122,7 @@ public final class AlertSource {
   }
 
   private void attribute(String node, String name, String value) {
-    emit(AlertEvents.attribute(node, idOf(node), name, value, self.wallMs()));
+    emit(Kind.ATTRIBUTE, node, AlertEvents.attribute(name, value));
   }
 
   private static Map<String, String> values(Element attributes) {
@@ -134,12 +135,12 @@ public final class AlertSource {
     return values;
   }
 
-  private String idOf(String node) {
+  private void emit(Kind kind, String node, Map<String, String> details) {
     StatusReplica.NodeEntry known = replica.node(node);
-    return known == null || known.head() == null ? null : known.head().id();
-  }
-
-  private void emit(AlertEvent event) {
-    out.add(new MemberOutput.Alert(event));
+    Map<String, String> variables = new HashMap<>(details);
+    variables.put("node", node);
+    variables.put(
+        "nodeid", known == null || known.head() == null ? "" : known.head().get("id", ""));
+    out.add(new MemberOutput.Alert(new AlertEvent(kind, self.wallMs(), variables)));
   }
 }

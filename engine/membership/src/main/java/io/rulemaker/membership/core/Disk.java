@@ -23,13 +23,8 @@ public final class Disk {
   /** Whether the highest promise is a vote, which is withdrawn if it cannot be written. */
   private boolean voting;
 
-  /** A callback for the result of a write. */
   public interface Callback {
-    /**
-     * Called when the write has completed or failed.
-     *
-     * @param problem why it failed; null on success
-     */
+    /** Receives why the write failed, or null on success. */
     void done(String problem);
   }
 
@@ -44,7 +39,6 @@ public final class Disk {
     return latest;
   }
 
-  /** Returns the persisted state. */
   public MemberDocument durable() {
     return durable;
   }
@@ -64,17 +58,15 @@ public final class Disk {
     return durable.recovering();
   }
 
-  /** Returns whether a write is in progress. */
   public boolean isBusy() {
     return inProgress != null;
   }
 
   /** Promises to reject all terms lower than the given one, and persists the promise. */
   public void promise(long term, Callback callback) {
-    Invariant.check(
-        term >= latest.promised(), "a member never votes in a lower term after a higher one");
+    MemberDocument promised = withPromise(term);
     out.add(new MemberOutput.AdvanceTerm(term));
-    store(latest.withPromise(term), callback);
+    store(promised, callback);
   }
 
   /**
@@ -82,10 +74,14 @@ public final class Disk {
    * other node relies on it yet, and it would make this member reject the current leader.
    */
   public void vote(long term, Callback callback) {
-    Invariant.check(
-        term >= latest.promised(), "a member never votes in a lower term after a higher one");
+    MemberDocument promised = withPromise(term);
     voting = true;
-    store(latest.withPromise(term), callback);
+    store(promised, callback);
+  }
+
+  private MemberDocument withPromise(long term) {
+    Invariant.check(term >= promised(), "a member never votes in a lower term after a higher one");
+    return latest.withPromise(term);
   }
 
   /** Persists a configuration; the caller must not modify it afterwards. */
@@ -113,11 +109,7 @@ public final class Disk {
     out.add(new MemberOutput.Store(++writeCount, inProgress));
   }
 
-  /**
-   * Records the result of a write.
-   *
-   * @return the callbacks of the changes in that write, which the caller must run in order
-   */
+  /** Records the result of a write; returns its callbacks, which the caller must run in order. */
   public List<Callback> complete(long writeId, String problem) {
     if (writeId != writeCount || inProgress == null) {
       return List.of();

@@ -7,11 +7,7 @@ package io.rulemaker.membership.core;
 public final class Invariant {
   private Invariant() {}
 
-  /**
-   * Throws unless the condition holds.
-   *
-   * @param rule the condition as a sentence
-   */
+  /** Throws unless the condition holds; {@code rule} states the condition as a sentence. */
   public static void check(boolean condition, String rule) {
     if (!condition) {
       throw new IllegalStateException("invariant violated: " + rule);

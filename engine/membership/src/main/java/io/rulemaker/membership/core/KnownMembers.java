@@ -12,7 +12,7 @@ import io.rulemaker.membership.MemberMessage;
  */
 public final class KnownMembers {
   private Members members;
-  private ConfigurationVersion version = new ConfigurationVersion(0, 0, 0, 0);
+  private ConfigurationVersion version = ConfigurationVersion.OLDEST;
 
   public KnownMembers(Members members) {
     this.members = members;
@@ -31,11 +31,7 @@ public final class KnownMembers {
     return members.all().containsKey(name);
   }
 
-  /**
-   * Adopts the member list of a CIB, unless a newer one is known.
-   *
-   * @return whether member names or addresses changed
-   */
+  /** Adopts the member list of a CIB unless a newer one is known; returns whether it differs. */
   public boolean learn(Members others, ConfigurationVersion listedIn) {
     if (listedIn.compareTo(version) < 0) {
       return false;

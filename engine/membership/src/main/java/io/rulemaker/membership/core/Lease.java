@@ -20,15 +20,11 @@ public final class Lease {
     this.previous = initial;
   }
 
-  /** Returns the timeout in use. */
   public FailureTimeout timeout() {
     return current;
   }
 
-  /**
-   * Switches to a timeout and, if it differs from the current one, makes the service reconfigure
-   * the bus.
-   */
+  /** Switches to a timeout and, if it has changed, makes the service reconfigure the bus. */
   public void use(FailureTimeout timeout, long nowMs) {
     if (!timeout.equals(current)) {
       previous = current;

@@ -26,11 +26,7 @@ public final class LocalPolicies {
     loaded = policies;
   }
 
-  /**
-   * Checks whether this node can use the policies element of a configuration.
-   *
-   * @param callback receives the reason if it cannot, or null if it can
-   */
+  /** Checks whether this node can use policies; the callback receives the problem, or null. */
   public void check(Element policies, Consumer<String> callback) {
     long request = out.nextRequestId();
     pendingChecks.put(request, callback);

@@ -33,7 +33,6 @@ public final class MemberView {
     this.highestTerm = disk.promised();
   }
 
-  /** Replaces the names of all connected nodes. */
   public void update(List<String> names) {
     connected = names;
     members = names.stream().filter(this::isMember).toList();
@@ -50,7 +49,6 @@ public final class MemberView {
     return members.stream().filter(name -> !name.equals(self.name())).toList();
   }
 
-  /** Returns the connected executors. */
   public List<String> executors() {
     return executors;
   }

@@ -49,18 +49,13 @@ public final class Outbox {
     add(new MemberOutput.CancelTimer(timer));
   }
 
-  /**
-   * Logs an internal error and creates the reply for the client.
-   *
-   * @param instance the instance of this member
-   * @return the reply to send if the failed input was a client request
-   */
+  /** Logs an internal error; returns the reply to send if the input was a client request. */
   public Reply failed(String instance, MemberInput input, Throwable cause) {
     String id = instance.substring(0, Math.min(8, instance.length())) + "-" + ++failures;
     add(new MemberOutput.Failed(id, input.getClass().getSimpleName(), cause));
     return new Reply.Refused(
         Reply.Kind.INVALID,
-        "internal error, nothing was changed [" + id + "]; search this node's log for that id");
+        "internal error, nothing was changed; search this node's log for '" + id + "'");
   }
 
   public List<MemberOutput> take() {

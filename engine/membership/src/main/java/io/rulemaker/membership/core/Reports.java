@@ -23,11 +23,7 @@ public final class Reports {
     this.instance = instance;
   }
 
-  /**
-   * Adds a report of an event; the caller sends it if there is a leader.
-   *
-   * @param nowMs monotonic time, in ms
-   */
+  /** Adds a report of an event at a monotonic time; the caller sends it if there is a leader. */
   public Report add(Event event, String targetInstance, long nowMs) {
     if (unacknowledged.isEmpty()) {
       sentMs = nowMs;
@@ -63,12 +59,10 @@ public final class Reports {
     return number - unacknowledged.size();
   }
 
-  /** Returns the number of the last report. */
   public long last() {
     return number;
   }
 
-  /** Returns the unacknowledged reports, oldest first. */
   public List<Report> unacknowledged() {
     return List.copyOf(unacknowledged);
   }

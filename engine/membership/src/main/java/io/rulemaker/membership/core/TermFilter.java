@@ -44,10 +44,9 @@ public final class TermFilter {
   public boolean accepts(String sender, Message message, long limit) {
     long term = highestTermIn(message);
     if (term > limit && reported.add(sender)) {
-      String text =
+      out.note(
           "Ignoring messages from %s with implausible terms: %s has %d, expected at most %d"
-              .formatted(sender, message.getClass().getSimpleName(), term, limit);
-      out.note(text);
+              .formatted(sender, message.getClass().getSimpleName(), term, limit));
     }
     return term <= limit;
   }

@@ -29,11 +29,7 @@ public final class Watchdogs {
     this.witness = witness;
   }
 
-  /**
-   * Returns the watchdog timeout within which this member promises to self-fence.
-   *
-   * @return the timeout in ms; 0 if there is no watchdog or the cluster does not use it
-   */
+  /** Returns the timeout within which this member promises to self-fence, in ms; 0 for none. */
   public long promisedMs() {
     return mode() == Mode.REQUIRED ? deviceMs : 0;
   }
@@ -53,7 +49,6 @@ public final class Watchdogs {
     released = byLeader || (released && !isReliedUpon());
   }
 
-  /** Returns whether other nodes may rely on this node's watchdog. */
   public Mode mode() {
     if (canBothBeQuorate()) {
       return Mode.OFF;

@@ -51,10 +51,7 @@ public final class WitnessVote {
   /** Responses to requests sent before this monotonic time, in ms, do not confirm the vote. */
   private long sinceMs;
 
-  /**
-   * The monotonic time at which this member began waiting for another to release the vote, in ms;
-   * negative if it is not waiting.
-   */
+  /** When this member began waiting for another to release the vote; negative if it is not. */
   private long waitingSinceMs = -1;
 
   private ConfigurationVersion minVersion;
@@ -120,10 +117,7 @@ public final class WitnessVote {
     }
   }
 
-  /**
-   * Returns whether the witness would vote for this member if the other failed; null without a
-   * witness.
-   */
+  /** Returns how the witness would vote if the other member failed; null without a witness. */
   public WitnessVerdict verdict() {
     if (address() == null) {
       return null;
@@ -141,7 +135,6 @@ public final class WitnessVote {
     return outdated ? WitnessVerdict.OUTDATED : WitnessVerdict.WOULD_GRANT;
   }
 
-  /** Returns whether the witness has responded recently. */
   public boolean isObservedRecently() {
     return observed != null && self.nowMs() - observed.sentMs() <= 3 * leaseMs();
   }
@@ -172,10 +165,7 @@ public final class WitnessVote {
     }
   }
 
-  /**
-   * Processes a response from the witness. Returns true if it answers a vote request rather than a
-   * poll.
-   */
+  /** Processes a response; returns true if it answers a vote request rather than a poll. */
   public boolean handleResponse(WitnessVoteResponse response) {
     view.observeTerm(response.votedTerm());
     if (observed == null || response.sentMs() >= observed.sentMs()) {
@@ -218,9 +208,7 @@ public final class WitnessVote {
     return term == inTerm && self.nowMs() - grantedAtMs <= grantedLeaseMs;
   }
 
-  /**
-   * Returns whether the vote has been granted since the last call to {@code requireReconfirmation}.
-   */
+  /** Returns whether the vote was granted after the last {@link #requireReconfirmation}. */
   public boolean isReconfirmed() {
     return grantedAtMs >= sinceMs;
   }
@@ -234,9 +222,7 @@ public final class WitnessVote {
     return all;
   }
 
-  /**
-   * Returns the given members, plus the witness if it is known, whether or not it grants its vote.
-   */
+  /** Returns the given members, plus the witness if it is known, regardless of its vote. */
   public Set<String> withKnownWitness(Collection<String> members) {
     Set<String> all = new HashSet<>(members);
     if (observed != null) {
@@ -272,7 +258,6 @@ public final class WitnessVote {
         && last.minVersion().writtenIn() >= inTerm;
   }
 
-  /** Returns whether the witness has responded to a request in this term. */
   public boolean hasResponded(long inTerm) {
     return last != null && last.term() == inTerm;
   }
@@ -293,7 +278,6 @@ public final class WitnessVote {
     return last.sentMs() - waitingSinceMs < limitMs ? last.heldMs() + 1 : 0;
   }
 
-  /** Stops waiting for the holder of the vote. */
   public void endWait() {
     waitingSinceMs = -1;
   }

@@ -1,2 +1,2 @@
-/** What every member has in any state: its identity, disk, view, quorum rules and watchdog. */
+/** The components that a member has in every state: identity, disk, view, quorum and watchdog. */
 package io.rulemaker.membership.core;

@@ -3,6 +3,7 @@ package io.rulemaker.membership.election;
 import io.rulemaker.membership.MemberMessage.VoteResponse;
 import io.rulemaker.membership.core.Disk;
 import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Quorum;
 import io.rulemaker.membership.lease.Term;
@@ -22,11 +23,11 @@ public final class CampaignRules {
   /** The nodes whose watchdog waits were restarted by the last re-election to admit a member. */
   private List<String> interruptedWaits = List.of();
 
-  public CampaignRules(LocalNode self, Disk disk, MemberView view, Quorum quorum) {
-    this.self = self;
-    this.disk = disk;
-    this.view = view;
-    this.quorum = quorum;
+  public CampaignRules(MemberContext member) {
+    this.self = member.self();
+    this.disk = member.disk();
+    this.view = member.view();
+    this.quorum = member.quorum();
   }
 
   /**

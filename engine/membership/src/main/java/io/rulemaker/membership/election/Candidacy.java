@@ -1,13 +1,12 @@
 package io.rulemaker.membership.election;
 
 import io.rulemaker.membership.Timers;
-import io.rulemaker.membership.core.Disk;
 import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.core.Quorum;
 import io.rulemaker.membership.core.WitnessVote;
-import io.rulemaker.membership.status.StatusReplica;
 import java.util.List;
 
 /**
@@ -20,13 +19,14 @@ public final class Candidacy {
   /** How long a candidate waits for slow disks whose votes it needs for quorum. */
   private static final long MAX_DISK_WAIT_MS = 30_000;
 
+  private final MemberContext member;
   private final LocalNode self;
   private final Outbox out;
-  private final Disk disk;
   private final MemberView view;
   private final Quorum quorum;
   private final WitnessVote witness;
-  private final StatusReplica replica;
+  private final CampaignRules rules;
+  private final ElectionTimer timer;
   private int retries;
   private int viewSize;
 
@@ -48,21 +48,23 @@ public final class Candidacy {
     record Lead() implements Outcome {}
   }
 
-  public Candidacy(
-      LocalNode self,
-      Outbox out,
-      Disk disk,
-      MemberView view,
-      Quorum quorum,
-      WitnessVote witness,
-      StatusReplica replica) {
-    this.self = self;
-    this.out = out;
-    this.disk = disk;
-    this.view = view;
-    this.quorum = quorum;
-    this.witness = witness;
-    this.replica = replica;
+  public Candidacy(MemberContext member) {
+    this.member = member;
+    this.self = member.self();
+    this.out = member.out();
+    this.view = member.view();
+    this.quorum = member.quorum();
+    this.witness = member.witness();
+    this.rules = new CampaignRules(member);
+    this.timer = new ElectionTimer(member);
+  }
+
+  public CampaignRules rules() {
+    return rules;
+  }
+
+  public ElectionTimer timer() {
+    return timer;
   }
 
   /**
@@ -74,7 +76,7 @@ public final class Candidacy {
   public Election begin(List<String> incumbents) {
     out.cancel(Timers.ELECTION);
     out.timer(Timers.VOTE_REQUEST, self.leaseMs());
-    return new Election(self, out, disk, view, quorum, witness, replica, incumbents);
+    return new Election(member, incumbents);
   }
 
   /** Records how long the write of this member's own vote took, even in an abandoned election. */
@@ -179,5 +181,11 @@ public final class Candidacy {
   public void reset() {
     retries = 0;
     witness.endWait();
+    cancelTimers();
+  }
+
+  public void cancelTimers() {
+    out.cancel(Timers.VOTE_REQUEST);
+    out.cancel(Timers.ELECTION);
   }
 }

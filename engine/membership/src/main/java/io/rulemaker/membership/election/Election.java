@@ -8,11 +8,11 @@ import io.rulemaker.membership.MemberMessage.VoteRequest;
 import io.rulemaker.membership.MemberMessage.VoteResponse;
 import io.rulemaker.membership.core.Disk;
 import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.core.Quorum;
 import io.rulemaker.membership.core.WitnessVote;
-import io.rulemaker.membership.status.StatusReplica;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,10 +45,10 @@ public final class Election {
   /** The members that were asked in this round. */
   private final Set<String> asked = new HashSet<>();
 
-  /** The members that denied their vote for a leader that this member has lost. */
+  /** The members that rejected the request because they follow a leader that this one has lost. */
   private final Set<String> loyalMembers = new HashSet<>();
 
-  /** Whether one of them has voted in this round. */
+  /** Whether one of the {@link #loyalMembers} has voted in this round. */
   private boolean memberDefected;
 
   private boolean requested;
@@ -59,26 +59,18 @@ public final class Election {
   private boolean hasLateVoteRequest;
 
   /** Chooses the term; nothing is sent before {@link #requestVotes}. */
-  Election(
-      LocalNode self,
-      Outbox out,
-      Disk disk,
-      MemberView view,
-      Quorum quorum,
-      WitnessVote witness,
-      StatusReplica replica,
-      List<String> incumbents) {
-    this.self = self;
-    this.out = out;
-    this.disk = disk;
-    this.view = view;
-    this.quorum = quorum;
-    this.witness = witness;
-    this.incumbents = incumbents;
+  Election(MemberContext member, List<String> incumbents) {
+    this.self = member.self();
+    this.out = member.out();
+    this.disk = member.disk();
+    this.view = member.view();
+    this.quorum = member.quorum();
+    this.witness = member.witness();
     this.term = quorum.nextTerm();
     this.startedMs = self.nowMs();
-
-    request = new VoteRequest(term, disk.version(), replica.term(), replica.number());
+    this.request =
+        new VoteRequest(term, disk.version(), member.replica().term(), member.replica().number());
+    this.incumbents = incumbents;
   }
 
   /**
@@ -108,7 +100,6 @@ public final class Election {
     rounds--;
   }
 
-  /** Returns when the votes were first requested. */
   long requestedMs() {
     return requestedMs;
   }
@@ -145,9 +136,7 @@ public final class Election {
     return followers;
   }
 
-  /**
-   * Returns whether the votes form a quorum according to the newest configuration among the voters.
-   */
+  /** Returns whether the votes form a quorum in the newest configuration among the voters. */
   boolean hasQuorum() {
     return hasQuorum(witness.with(followers(), term));
   }
@@ -195,12 +184,10 @@ public final class Election {
     return memberDefected && !loyalMembers.isEmpty();
   }
 
-  /** Returns whether the vote request has been sent. */
   public boolean requested() {
     return requested;
   }
 
-  /** Returns whether a connected member is still persisting its vote. */
   boolean hasPendingVotes() {
     return !pending.isEmpty();
   }
@@ -275,23 +262,21 @@ public final class Election {
     }
   }
 
-  /**
-   * Returns whether all connected members have responded, as well as the witness if its vote
-   * matters.
-   */
+  /** Returns whether all connected members have responded, and the witness if its vote matters. */
   boolean isComplete() {
-    Set<String> open = new HashSet<>(view.members());
-    open.remove(self.name());
-    open.removeAll(votes.keySet());
-    open.removeIf(this::hasFinallyDenied);
-    return requested && open.isEmpty() && (witness.hasResponded(term) || isDecidedWithoutWitness());
+    Set<String> awaited = new HashSet<>(view.others());
+    awaited.removeAll(votes.keySet());
+    awaited.removeIf(this::isRejectionFinal);
+    return requested
+        && awaited.isEmpty()
+        && (witness.hasResponded(term) || isDecidedWithoutWitness());
   }
 
   /**
    * A rejection in favor of another leader is provisional until that leader has also responded. The
    * sender may not have detected the leader's failure yet, and would otherwise be fenced.
    */
-  private boolean hasFinallyDenied(String member) {
+  private boolean isRejectionFinal(String member) {
     VoteRejection rejection = rejections.get(member);
     return rejection != null
         && (rejection.leader() == null || rejections.containsKey(rejection.leader()));
@@ -302,10 +287,7 @@ public final class Election {
     return witness.address() == null || hasQuorum(followers());
   }
 
-  /**
-   * Returns a connected leader that another member follows and this candidate must wait for, or
-   * null.
-   */
+  /** Returns a connected leader that another member follows, or null if there is none. */
   String otherLeader() {
     for (VoteRejection rejection : rejections.values()) {
       String leader = rejection.leader();

@@ -3,6 +3,7 @@ package io.rulemaker.membership.election;
 import io.rulemaker.membership.core.Disk;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.LocalPolicies;
+import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Quorum;
 
@@ -20,23 +21,22 @@ public final class ElectionTimer {
   private final Quorum quorum;
   private final LocalPolicies localPolicies;
   private boolean hasSeenLeader;
-  private String lost;
+  private String lostLeader;
 
   /** When this member campaigns, in ms. View changes may advance this time but not postpone it. */
   private long dueMs = Long.MAX_VALUE;
 
-  public ElectionTimer(
-      LocalNode self, Disk disk, MemberView view, Quorum quorum, LocalPolicies localPolicies) {
-    this.self = self;
-    this.disk = disk;
-    this.view = view;
-    this.quorum = quorum;
-    this.localPolicies = localPolicies;
+  public ElectionTimer(MemberContext member) {
+    this.self = member.self();
+    this.disk = member.disk();
+    this.view = member.view();
+    this.quorum = member.quorum();
+    this.localPolicies = member.localPolicies();
   }
 
   public void recordLeaderFound() {
     hasSeenLeader = true;
-    lost = null;
+    lostLeader = null;
     restart();
   }
 
@@ -46,27 +46,25 @@ public final class ElectionTimer {
   }
 
   /** Records that the leader was lost, so that this member does not wait for it to campaign. */
-  public void lost(String leader) {
-    lost = leader;
+  public void recordLeaderLoss(String leader) {
+    lostLeader = leader;
   }
 
-  /**
-   * Returns how long this member waits before starting an election, in ms; 0 to start immediately.
-   */
+  /** Returns how long this member waits before it starts an election, in ms. */
   public long delayMs() {
-    long before = 0;
+    long predecessors = 0;
     for (String member : view.members()) {
       if (member.equals(self.name())) {
         break;
       }
-      if (!member.equals(lost)) {
-        before++;
+      if (!member.equals(lostLeader)) {
+        predecessors++;
       }
     }
     if (localPolicies.loaded().problem() != null) {
-      before += view.members().size(); // a member that can use the policies should lead
+      predecessors += view.members().size(); // a member that can use the policies should lead
     }
-    long waitMs = before * self.leaseMs() / 2;
+    long waitMs = predecessors * self.leaseMs() / 2;
     if (!hasSeenLeader && !view.members().containsAll(quorum.counter().established())) {
       waitMs += self.remainingDeadtimeMs(disk.durable().cib());
     }

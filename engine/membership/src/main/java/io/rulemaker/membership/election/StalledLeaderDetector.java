@@ -3,6 +3,7 @@ package io.rulemaker.membership.election;
 import io.rulemaker.membership.MemberMessage.Heartbeat;
 import io.rulemaker.membership.core.Disk;
 import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Quorum;
 import java.util.List;
@@ -27,11 +28,11 @@ public final class StalledLeaderDetector {
   private long sinceMs;
   private int attempts;
 
-  public StalledLeaderDetector(LocalNode self, Disk disk, MemberView view, Quorum quorum) {
-    this.self = self;
-    this.disk = disk;
-    this.view = view;
-    this.quorum = quorum;
+  public StalledLeaderDetector(MemberContext member) {
+    this.self = member.self();
+    this.disk = member.disk();
+    this.view = member.view();
+    this.quorum = member.quorum();
   }
 
   /** Processes a heartbeat of the leader, and returns whether this member should campaign now. */

@@ -1,6 +1,5 @@
 package io.rulemaker.membership.election;
 
-import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Booleans;
 import io.rulemaker.controller.Event;
@@ -13,8 +12,8 @@ import io.rulemaker.membership.MemberMessage.ReportAck;
 import io.rulemaker.membership.MemberMessage.StatusSnapshot;
 import io.rulemaker.membership.MemberMessage.VoteResponse;
 import io.rulemaker.membership.core.Disk;
-import io.rulemaker.membership.core.LocalActions;
 import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Quorum;
 import io.rulemaker.membership.core.Reports;
@@ -22,11 +21,16 @@ import io.rulemaker.membership.status.StatusReplica;
 import io.rulemaker.membership.status.UndeliveredActions;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
 
 /**
  * The initial state of a new leader: the newest configuration among its voters, and the best copy
@@ -53,40 +57,37 @@ public final class Takeover {
   private final List<String> lostExecutors = new ArrayList<>();
   private final Set<String> forgotten = new HashSet<>();
   private final List<String> assumedDown = new ArrayList<>();
-  private StatusSnapshot newest;
-  private StatusSnapshot executorStatusCopy;
   private final MemberDocument document;
   private final boolean startupFencing;
+  private final StatusSnapshot newest;
 
-  public Takeover(
-      LocalNode self,
-      Disk disk,
-      MemberView view,
-      Quorum quorum,
-      StatusReplica replica,
-      Reports localReports,
-      LocalActions localActions,
-      MemberDocument document,
-      Map<String, VoteResponse> votes) {
-    this.self = self;
-    this.disk = disk;
-    this.view = view;
-    this.quorum = quorum;
-    this.localReports = localReports;
-    this.votes = votes;
-    this.document = document;
+  /**
+   * The newest status produced by a leader with quorum. This is the best source for executors,
+   * which accept only such leaders; a later leader without quorum knows less about them.
+   */
+  private final StatusSnapshot executorStatusCopy;
+
+  public Takeover(MemberContext member, Election won) {
+    this.self = member.self();
+    this.disk = member.disk();
+    this.view = member.view();
+    this.quorum = member.quorum();
+    this.localReports = member.localReports();
+    this.votes = won.votes();
+    this.document = won.newestDocument();
     this.startupFencing = self.options(document.cib()).flag("startup-fencing", true);
-    this.newest = replica.copy();
-    sources.add(newest);
-    for (VoteResponse vote : votes.values()) {
-      addSource(vote);
-    }
-    this.executorStatusCopy = newestOfQuorum();
+    sources.add(member.replica().copy());
+    votes.values().stream()
+        .map(VoteResponse::status)
+        .filter(Objects::nonNull)
+        .forEach(sources::add);
+    this.newest = newest(source -> true).orElseThrow();
+    this.executorStatusCopy = newest(Takeover::isQuorate).orElse(newest);
     mergeFollower(
         self.name(),
         self.instance(),
-        replica.term(),
-        localActions.pendingKeys(),
+        member.replica().term(),
+        member.localActions().pendingKeys(),
         localReports.unacknowledged());
     votes.forEach(
         (node, vote) ->
@@ -100,28 +101,13 @@ public final class Takeover {
     return votes;
   }
 
-  private void addSource(VoteResponse vote) {
-    if (vote.status() != null) {
-      sources.add(vote.status());
-      if (isNewer(vote.status(), newest)) {
-        newest = vote.status();
-      }
-    }
-  }
-
-  /**
-   * Returns the newest status produced by a leader with quorum. This is the best source for
-   * executors, which accept only such leaders; a later leader without quorum has less information
-   * on them.
-   */
-  private StatusSnapshot newestOfQuorum() {
-    StatusSnapshot best = null;
-    for (StatusSnapshot source : sources) {
-      if (isQuorate(source) && (best == null || isNewer(source, best))) {
-        best = source;
-      }
-    }
-    return best == null ? newest : best;
+  /** Returns the newest of the matching status copies; the first one if several are equally new. */
+  private Optional<StatusSnapshot> newest(Predicate<StatusSnapshot> condition) {
+    return sources.stream()
+        .filter(condition)
+        .max(
+            Comparator.comparingLong(StatusSnapshot::term)
+                .thenComparingLong(StatusSnapshot::number));
   }
 
   private static boolean isQuorate(StatusSnapshot status) {
@@ -140,35 +126,20 @@ public final class Takeover {
         && !quorum.isIgnoredBy(cib);
   }
 
-  private static boolean isNewer(StatusSnapshot first, StatusSnapshot second) {
-    return first.term() != second.term()
-        ? first.term() > second.term()
-        : first.number() > second.number();
-  }
-
   private void mergeFollower(
       String node,
       String instance,
       long statusTerm,
-      Collection<String> underWay,
+      Collection<String> pendingKeys,
       List<Report> reports) {
-    StatusSnapshot best = null;
-    for (StatusSnapshot source : sources) {
-      if (statusTerm > 0
-          && source.term() == statusTerm
-          && (best == null || isNewer(source, best))) {
-        best = source;
-      }
-    }
-    if (best == null) {
+    StatusSnapshot best = newest(source -> source.term() == statusTerm).orElse(null);
+    if (statusTerm <= 0 || best == null) {
       return;
     }
+    Predicate<String> delivered = UndeliveredActions.known(pendingKeys, reports);
     best.nodes().stream()
         .filter(copy -> node.equals(copy.name()))
-        .forEach(
-            copy ->
-                histories.add(
-                    UndeliveredActions.without(copy, UndeliveredActions.known(underWay, reports))));
+        .forEach(copy -> histories.add(UndeliveredActions.without(copy, delivered)));
     best.acknowledgements().stream()
         .filter(report -> report.node().equals(node) && report.instance().equals(instance))
         .forEach(acknowledgedReports::add);
@@ -178,7 +149,7 @@ public final class Takeover {
     for (StatusSnapshot source : sources) {
       for (NodeSnapshot copy : source.nodes()) {
         if (isRelevant(source, copy) && !follows(copy.name())) {
-          absent.merge(copy.name(), copy, Takeover::moreReliableCopy);
+          absent.merge(copy.name(), copy, BinaryOperator.maxBy(NodeSnapshot.BY_CONFIRMATION));
         }
       }
     }
@@ -223,9 +194,9 @@ public final class Takeover {
       }
       if (view.isMember(name) && !follows(name)) {
         left.remove(name);
-        List<String> where = assumeLost ? lost : assumedDown;
-        if (!where.contains(name)) {
-          where.add(name);
+        List<String> category = assumeLost ? lost : assumedDown;
+        if (!category.contains(name)) {
+          category.add(name);
         }
       }
     }
@@ -266,19 +237,9 @@ public final class Takeover {
         : Math.max(self.leaseMs(), self.remainingDeadtimeMs(disk.durable().cib()));
   }
 
-  /**
-   * Returns the members that may be running resources but are assumed to be down because of {@code
-   * startup-fencing=false}.
-   */
+  /** Returns the members that are assumed down only because of {@code startup-fencing=false}. */
   public List<String> assumedDown() {
     return assumedDown;
-  }
-
-  private static NodeSnapshot moreReliableCopy(NodeSnapshot first, NodeSnapshot second) {
-    if (first.confirmedTerm() != second.confirmedTerm()) {
-      return first.confirmedTerm() > second.confirmedTerm() ? first : second;
-    }
-    return first.confirmedNumber() >= second.confirmedNumber() ? first : second;
   }
 
   private boolean follows(String node) {
@@ -309,20 +270,16 @@ public final class Takeover {
   public Element cib() {
     Element cib = document.cib().copy();
     cib.children("status").forEach(Element::detach);
-    CibVersion version = CibVersion.of(cib);
-    newest.root().forEachAttribute(cib::set);
-    CibVersion seen = CibVersion.of(cib);
-    boolean same = seen.adminEpoch() == version.adminEpoch() && seen.epoch() == version.epoch();
-    (same ? seen : version).writeTo(cib);
+    StatusReplica.applyRoot(newest.root(), cib).writeTo(cib);
     Element status = cib.add(new Element("status"));
-    absent.values().stream()
-        .filter(copy -> !forgotten.contains(copy.name()))
-        .forEach(
-            copy ->
-                status.add(
-                    view.isMember(copy.name())
-                        ? StatusReplica.stateOf(copy)
-                        : UndeliveredActions.without(copy, key -> false)));
+    for (NodeSnapshot copy : absent.values()) {
+      if (!forgotten.contains(copy.name())) {
+        status.add(
+            view.isMember(copy.name())
+                ? StatusReplica.stateOf(copy)
+                : UndeliveredActions.without(copy, key -> false));
+      }
+    }
     if (newest.tickets() != null) {
       status.add(newest.tickets().copy());
     }
@@ -339,25 +296,35 @@ public final class Takeover {
 
   /** Returns the event that reports joined, lost and departed nodes to the controller. */
   public Event.MembershipChanged membership(boolean quorate) {
-    List<String> joined = new ArrayList<>();
-    view.members().stream().filter(this::follows).forEach(joined::add);
+    List<String> joined = view.members().stream().filter(this::follows).toList();
     return new Event.MembershipChanged(self.name(), joined, lost, left, quorate, histories);
   }
 
-  /**
-   * Returns, for each executor, the number of its last report acknowledged by an earlier leader.
-   */
+  /** Returns the last report of each executor that an earlier leader acknowledged. */
   public List<ReportAck> acknowledgedExecutorReports() {
     return executorStatusCopy.acknowledgements().stream()
         .filter(each -> !view.isMember(each.node()))
         .toList();
   }
 
-  /**
-   * Returns, for each follower, the number of its last report acknowledged by an earlier leader.
-   */
+  /** Returns the last report of each follower and executor that an earlier leader acknowledged. */
   public List<ReportAck> acknowledgedReports() {
-    return acknowledgedReports;
+    List<ReportAck> all = new ArrayList<>(acknowledgedReports);
+    all.addAll(acknowledgedExecutorReports());
+    all.add(new ReportAck(self.name(), self.instance(), localReports.acknowledged()));
+    votes.forEach(
+        (node, vote) -> all.add(new ReportAck(node, vote.instance(), vote.acknowledged())));
+    return all;
+  }
+
+  /** Returns the followers, possibly including this member, that were asked to shut down. */
+  public List<String> leavingFollowers() {
+    List<String> leaving = new ArrayList<>(votes.keySet());
+    leaving.removeIf(node -> !votes.get(node).leaving());
+    if (self.isLeaving()) {
+      leaving.add(self.name());
+    }
+    return leaving;
   }
 
   /** Returns the reports that no leader has acknowledged yet, by follower, oldest first. */

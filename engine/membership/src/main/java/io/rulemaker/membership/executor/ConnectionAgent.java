@@ -35,12 +35,10 @@ public final class ConnectionAgent implements Executor {
   /** A start that waits for its executor. */
   private record Attempt(OperationRequest request, Consumer<OperationResult> callback) {}
 
-  /** Creates an agent with no connected executors. */
   public ConnectionAgent(TaskTimer timers) {
     this.timers = timers;
   }
 
-  /** Returns whether an agent is the remote connection agent. */
   public static boolean isFor(AgentId agent) {
     return "ocf".equals(agent.standard())
         && "pacemaker".equals(agent.provider())
@@ -87,17 +85,17 @@ public final class ConnectionAgent implements Executor {
     }
     Attempt attempt = new Attempt(request, callback);
     attempts.add(attempt);
-    timers.after(Math.min(TIMEOUT_MS, request.timeoutMs()), () -> giveUp(attempt));
+    timers.after(Math.min(TIMEOUT_MS, request.timeoutMs()), () -> timeOut(attempt));
     return null;
   }
 
-  private void giveUp(Attempt attempt) {
-    boolean waits;
+  private void timeOut(Attempt attempt) {
+    boolean pending;
     synchronized (this) {
-      waits = attempts.remove(attempt);
+      pending = attempts.remove(attempt);
     }
-    if (waits) {
-      attempt.callback().accept(lost(attempt.request().resource()));
+    if (pending) {
+      attempt.callback().accept(notConnected(attempt.request().resource()));
     }
   }
 
@@ -110,7 +108,7 @@ public final class ConnectionAgent implements Executor {
           return OperationResult.done(ExitCode.NOT_RUNNING);
         }
         if (!connected.contains(executor)) {
-          return lost(executor);
+          return notConnected(executor);
         }
       }
       default -> {} // all other actions are no-ops
@@ -118,7 +116,8 @@ public final class ConnectionAgent implements Executor {
     return OperationResult.done(ExitCode.OK);
   }
 
-  private static OperationResult lost(String executor) {
+  /** Returns the result of an operation on the connection of an unreachable executor. */
+  public static OperationResult notConnected(String executor) {
     return OperationResult.failed(
         ExitCode.ERROR, ExecutionStatus.ERROR, "executor " + executor + " is not connected");
   }

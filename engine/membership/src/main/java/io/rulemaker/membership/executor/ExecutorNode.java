@@ -14,14 +14,14 @@ import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.MemberSettings;
 import io.rulemaker.membership.Participant;
 import io.rulemaker.membership.Reply;
+import io.rulemaker.membership.core.ClientRequests;
 import io.rulemaker.membership.core.Disk;
-import io.rulemaker.membership.core.ForwardIds;
 import io.rulemaker.membership.core.KnownMembers;
 import io.rulemaker.membership.core.Lease;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.core.Reports;
 import io.rulemaker.membership.core.TermFilter;
-import io.rulemaker.membership.executor.LocalResources.Ending;
+import io.rulemaker.membership.executor.LocalResources.Shutdown;
 import io.rulemaker.scheduler.config.FailureTimeout;
 import java.util.List;
 
@@ -39,20 +39,12 @@ public final class ExecutorNode implements Participant {
   /** The attribute of the stored document that records whether the cluster unfences nodes. */
   private static final String STORAGE_FENCING = "storage-fencing";
 
-  private static final String ALONE = "alone";
-
-  private static final String ISOLATION_REASON = "no quorate leader is connected, ";
-  private static final String NO_RESOURCES = "and no resources are running";
-  private static final String UNPROBED_RESOURCES =
-      "and resources that were not probed may be running";
+  private static final String ISOLATION_TIMER = "alone";
 
   /** The request number for this node's own requests to the leader; never used by clients. */
   private static final long INTERNAL_REQUEST_ID = -1;
 
-  /**
-   * How long this node waits without a leader that has quorum before it applies the no-quorum
-   * policy, in ms.
-   */
+  /** How long this node waits without a quorate leader before applying no-quorum-policy. */
   private final long timeoutMs;
 
   private final MemberSettings settings;
@@ -63,7 +55,7 @@ public final class ExecutorNode implements Participant {
   private final Lease lease;
   private final LocalResources resources;
 
-  private final ForwardedCommands commands;
+  private final ClientRequests requests;
   private Reports reports;
   private String instance;
   private List<String> view = List.of();
@@ -82,38 +74,30 @@ public final class ExecutorNode implements Participant {
   /** Whether this node has accepted a shutdown request. */
   private boolean leaving;
 
-  /**
-   * Whether this node is shutting down without a leader, so no other node takes over its resources.
-   */
+  /** Whether this node is shutting down without a leader, so no node takes over its resources. */
   private boolean leavingWithoutLeader;
 
   /**
    * Creates an executor.
    *
    * @param settings the settings of a node that is not a member
-   * @param timeoutMs how long to wait without a leader before applying the no-quorum policy, in ms
+   * @param timeoutMs how long to wait without a leader before applying no-quorum-policy, in ms
    * @param document the last persisted state; null on the first start
    */
   public ExecutorNode(MemberSettings settings, long timeoutMs, MemberDocument document) {
     this.settings = settings;
     this.members = new KnownMembers(settings.members());
-    this.commands =
-        new ForwardedCommands(settings.node(), new ForwardIds(settings.instance()), out);
+    this.requests = new ClientRequests(out, settings.instance());
     this.timeoutMs = timeoutMs;
     this.lease = new Lease(out, new FailureTimeout(settings.leaseMs()));
-    long handlePromiseStored = document == null ? 0 : document.promised();
+    long promised = document == null ? 0 : document.promised();
     this.disk =
-        new Disk(
-            out, new MemberDocument(handlePromiseStored, 0, stored(usesStorageFencing(document))));
+        new Disk(out, new MemberDocument(promised, 0, stored(usesStorageFencing(document))));
     this.resources = new LocalResources(settings.node(), disk, out);
     beginNewInstance();
   }
 
-  /**
-   * Returns whether the cluster used storage fencing when an executor last heard from a leader.
-   *
-   * @param document the executor's stored document; null if there is none
-   */
+  /** Returns whether an executor's stored document, which may be null, records storage fencing. */
   public static boolean usesStorageFencing(MemberDocument document) {
     return document != null
         && document.cib() != null
@@ -159,8 +143,8 @@ public final class ExecutorNode implements Participant {
       handleInput(input);
     } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
       Reply answer = out.failed(instance, input, e);
-      if (input instanceof MemberInput.ClientRequest handleClientRequest) {
-        commands.replyLocally(handleClientRequest.request(), answer);
+      if (input instanceof MemberInput.ClientRequest client) {
+        requests.reply(client.request(), answer);
       }
     }
     return out.take();
@@ -169,24 +153,23 @@ public final class ExecutorNode implements Participant {
   private void handleInput(MemberInput input) {
     if (input instanceof MemberInput.ViewChanged change) {
       handleViewChange(change.view().members());
-    } else if (input instanceof MemberInput.MessageReceived handleMessage) {
-      if (!handleMessage.sender().equals(settings.node())
-          && terms.accepts(
-              handleMessage.sender(),
-              handleMessage.message(),
-              TermFilter.voterLimit(disk.promised()))) {
-        handleMessage(handleMessage.sender(), handleMessage.message());
+    } else if (input instanceof MemberInput.MessageReceived received) {
+      String sender = received.sender();
+      long limit = TermFilter.voterLimit(disk.promised());
+      if (!sender.equals(settings.node()) && terms.accepts(sender, received.message(), limit)) {
+        handleMessage(sender, received.message());
       }
     } else if (input instanceof MemberInput.Stored stored) {
       disk.complete(stored.writeId(), null).forEach(callback -> callback.done(null));
-    } else if (input instanceof MemberInput.StoreFailed refused) {
-      disk.complete(refused.writeId(), refused.reason())
-          .forEach(callback -> callback.done(refused.reason()));
-    } else if (input instanceof MemberInput.LocalEvent handleLocalEvent) {
-      handleLocalEvent(handleLocalEvent.event());
-    } else if (input instanceof MemberInput.ClientRequest handleClientRequest) {
-      handleClientRequest(handleClientRequest.request(), handleClientRequest.command());
-    } else if (input instanceof MemberInput.TimerFired fired && fired.timer().equals(ALONE)) {
+    } else if (input instanceof MemberInput.StoreFailed failure) {
+      disk.complete(failure.writeId(), failure.reason())
+          .forEach(callback -> callback.done(failure.reason()));
+    } else if (input instanceof MemberInput.LocalEvent local) {
+      handleLocalEvent(local.event());
+    } else if (input instanceof MemberInput.ClientRequest client) {
+      handleClientRequest(client.request(), client.command());
+    } else if (input instanceof MemberInput.TimerFired fired
+        && fired.timer().equals(ISOLATION_TIMER)) {
       applyNoQuorumPolicy();
     }
   }
@@ -201,7 +184,7 @@ public final class ExecutorNode implements Participant {
   private void handleLeaderLoss() {
     leader = null;
     registered = false;
-    commands.leaderLost();
+    requests.handleLeaderLoss();
   }
 
   private void handleMessage(String sender, Message message) {
@@ -230,18 +213,30 @@ public final class ExecutorNode implements Participant {
       }
     } else if (message instanceof PerformOperation action) {
       handleAction(action);
-    } else if (message instanceof MemberMessage.ForwardResponse answered) {
-      leaving |= commands.answer(answered.id(), answered.reply());
+    } else if (message instanceof MemberMessage.ForwardResponse response) {
+      relay(response);
     } else if (message instanceof MemberMessage.Resign) {
       handleLeaderLoss();
     } else if (message instanceof Effect.LetLeave permission
         && permission.term() == disk.promised()) {
       if (!dismissed) {
         dismissed = true;
-        resources.end(Ending.ALL); // resources the leader did not track or could not stop
+        resources.shutDown(
+            Shutdown.STOP_ALL); // resources the leader did not track or could not stop
       }
       leaveWhenEmpty();
     }
+  }
+
+  private void relay(MemberMessage.ForwardResponse response) {
+    Reply reply = response.reply();
+    Command command =
+        requests.relay(
+            response.id(), reply instanceof Reply.State state ? state.on(settings.node()) : reply);
+    leaving |=
+        command != null
+            && reply instanceof Reply.Done
+            && command.requestsShutdownOf(settings.node());
   }
 
   private void leaveWhenEmpty() {
@@ -250,13 +245,14 @@ public final class ExecutorNode implements Participant {
     }
     if (!resources.stuck().isEmpty()) {
       leave(false, resources.stuck() + " cannot be stopped");
+    } else if (resources.empty() && dismissed) {
+      leave(true, "its resources have stopped");
+    } else if (resources.isConfirmedEmpty()) {
+      leave(true, "no quorate leader is connected, and no resources are running");
     } else if (resources.empty()) {
-      boolean clean = dismissed || resources.isConfirmedEmpty();
       leave(
-          clean,
-          dismissed
-              ? "its resources have stopped"
-              : ISOLATION_REASON + (clean ? NO_RESOURCES : UNPROBED_RESOURCES));
+          false,
+          "no quorate leader is connected, and resources that were not probed may be running");
     }
   }
 
@@ -265,14 +261,11 @@ public final class ExecutorNode implements Participant {
    * have changed while this node was disconnected.
    */
   private void requestMemberList() {
-    MemberMessage.RegisterExecutor question = registration(disk.durable().promised());
-    view.stream().filter(members::has).forEach(member -> out.send(member, question));
+    MemberMessage.RegisterExecutor registration = registration(disk.durable().promised());
+    view.stream().filter(members::has).forEach(member -> out.send(member, registration));
   }
 
-  /**
-   * Handles a heartbeat. Only a leader with quorum is accepted; at most one connected leader has
-   * it.
-   */
+  /** Accepts only a leader with quorum; at most one connected leader has it. */
   private void handleHeartbeat(String sender, MemberMessage.Heartbeat heartbeat) {
     if (!heartbeat.quorate() || heartbeat.term() < disk.promised()) {
       if (heartbeat.quorate() && nowMs - lastHeartbeatMs > timeoutMs) {
@@ -292,14 +285,13 @@ public final class ExecutorNode implements Participant {
     if (!dismissed) {
       resources.resumeControl();
     }
-    out.timer(ALONE, timeoutMs);
+    out.timer(ISOLATION_TIMER, timeoutMs);
     if (heartbeat.term() > disk.promised()) {
       disk.promise(heartbeat.term(), this::handlePromiseStored);
     } else if (!acceptsLeaderTerm(heartbeat.term())) {
       if (!disk.isBusy()) {
-        disk.promise(
-            heartbeat.term(),
-            this::handlePromiseStored); // retry: disk space may be available again
+        // Retry, because disk space may be available again.
+        disk.promise(heartbeat.term(), this::handlePromiseStored);
       }
     } else if (!registered) {
       registerExecutor();
@@ -315,9 +307,8 @@ public final class ExecutorNode implements Participant {
   private void handlePromiseStored(String problem) {
     if (problem != null) { // retried on the next heartbeat
       if (!promiseFailed) {
-        String what =
-            "Cannot persist the leader's term, so this executor cannot accept actions: " + problem;
-        out.note(what);
+        out.note(
+            "Cannot persist the leader's term, so this executor cannot accept actions: " + problem);
       }
       promiseFailed = true;
       return;
@@ -331,9 +322,7 @@ public final class ExecutorNode implements Participant {
   private void registerExecutor() {
     if (resources.hasLocalChanges()) {
       beginNewInstance();
-      out.add(
-          new MemberOutput.ProbeStarted(
-              instance)); // regular probes miss resources deleted since then
+      out.add(new MemberOutput.ProbeStarted(instance)); // regular probes miss deleted resources
     }
     out.send(leader, registration(disk.promised()));
   }
@@ -354,7 +343,7 @@ public final class ExecutorNode implements Participant {
     }
     reports.acknowledged(
         List.of(new MemberMessage.ReportAck(settings.node(), instance, response.acknowledged())));
-    if (response.reportsLost()) { // regular probes miss resources deleted since then
+    if (response.reportsLost()) { // regular probes miss deleted resources
       out.add(new MemberOutput.ProbeStarted(instance));
     }
     if (!registered) {
@@ -387,17 +376,14 @@ public final class ExecutorNode implements Participant {
     leaveWhenEmpty();
   }
 
-  /** Applies {@code no-quorum-policy} after the timeout without a leader has expired (08). */
+  /** Applies {@code no-quorum-policy} after the timeout without a leader has expired. */
   private void applyNoQuorumPolicy() {
     out.note(
-        "No quorate leader has been connected for ["
-            + timeoutMs / 1000
-            + " s]; applying no-quorum-policy ["
-            + noQuorumPolicy
-            + "]");
+        "No quorate leader has been connected for %d s; applying no-quorum-policy '%s'"
+            .formatted(timeoutMs / 1000, noQuorumPolicy));
     switch (noQuorumPolicy) {
       case "stop" -> resources.stopAllLocalResources();
-      case "demote" -> resources.end(Ending.PROMOTED);
+      case "demote" -> resources.shutDown(Shutdown.DEMOTE);
       case "suicide", "fence" ->
           leave(
               false, "no quorate leader is connected, and no-quorum-policy requires self-fencing");
@@ -406,17 +392,17 @@ public final class ExecutorNode implements Participant {
   }
 
   private void handleClientRequest(long request, Command command) {
-    String executor = "executor [" + settings.node() + "] ";
+    String executor = "executor '" + settings.node() + "' ";
     if (leader != null && registered) {
-      commands.forward(request, command, leader);
+      requests.forward(request, command, leader);
     } else if (command.requestsShutdownOf(settings.node())
         && nowMs - lastHeartbeatMs >= timeoutMs) {
       String what = executor + "has no leader; stopping its resources and shutting down";
-      commands.replyLocally(request, new Reply.Done(what));
+      requests.reply(request, new Reply.Done(what));
       leaveAlone();
     } else {
       String reason = executor + "is not connected to a quorate leader; connected nodes: " + view;
-      commands.replyLocally(request, new Reply.Refused(Reply.Kind.NO_LEADER, reason));
+      requests.reply(request, new Reply.Refused(Reply.Kind.NO_LEADER, reason));
     }
   }
 

@@ -41,10 +41,10 @@ final class LocalResources {
   private static final Set<Integer> ABSENT = Set.of(ExitCode.NOT_RUNNING, ExitCode.NOT_INSTALLED);
 
   /** Which resources the executor stops or demotes on its own initiative. */
-  enum Ending {
-    NOTHING,
-    PROMOTED,
-    ALL
+  enum Shutdown {
+    NONE,
+    DEMOTE,
+    STOP_ALL
   }
 
   private final String node;
@@ -65,7 +65,7 @@ final class LocalResources {
   private final Map<String, PerformOperation> pending = new LinkedHashMap<>();
 
   private final DuplicateFilter received = new DuplicateFilter();
-  private Ending ending = Ending.NOTHING;
+  private Shutdown shutdown = Shutdown.NONE;
   private String instance;
   private long localActionCount;
   private boolean hasLocalChanges;
@@ -80,8 +80,8 @@ final class LocalResources {
   }
 
   /** Sets the instance name used for locally initiated operations from now on. */
-  void beginNewInstance(String as) {
-    instance = as;
+  void beginNewInstance(String name) {
+    instance = name;
     hasLocalChanges = false;
   }
 
@@ -98,7 +98,6 @@ final class LocalResources {
     }
   }
 
-  /** Performs locally initiated operations. */
   private void performLocally(List<OperationRequest> requests) {
     for (OperationRequest request : requests) {
       hasLocalChanges = true;
@@ -107,7 +106,6 @@ final class LocalResources {
     }
   }
 
-  /** Returns the resources that have pending actions. */
   List<String> busy() {
     return pending.values().stream().map(each -> each.request().resource()).distinct().toList();
   }
@@ -122,9 +120,7 @@ final class LocalResources {
     return pending.isEmpty() && running.isEmpty();
   }
 
-  /**
-   * Returns whether it is certain that nothing is running: all resources were probed conclusively.
-   */
+  /** Returns whether nothing is running, and all resources were probed conclusively. */
   boolean isConfirmedEmpty() {
     return empty() && probed && inconclusiveProbes.isEmpty();
   }
@@ -136,39 +132,37 @@ final class LocalResources {
 
   /** Ends automatic stopping and demoting, because a leader is in control again. */
   void resumeControl() {
-    ending = Ending.NOTHING;
+    shutdown = Shutdown.NONE;
   }
 
-  /**
-   * Stops or demotes resources, in reverse start order, from now until {@link #resumeControl} is
-   * called.
-   */
-  void end(Ending what) {
-    ending = what;
-    performLocally(endings(running.values()));
+  /** Stops or demotes resources in reverse start order, from now until {@link #resumeControl}. */
+  void shutDown(Shutdown what) {
+    shutdown = what;
+    performLocally(shutdownRequests(running.values()));
   }
 
   /** Stops all resources, including those with inconclusive probes. */
   void stopAllLocalResources() {
-    end(Ending.ALL);
-    performLocally(endings(inconclusiveProbes.values()));
+    shutDown(Shutdown.STOP_ALL);
+    performLocally(shutdownRequests(inconclusiveProbes.values()));
   }
 
-  private List<OperationRequest> endings(Collection<OperationRequest> begun) {
-    return switch (ending) {
-      case ALL -> inReverseOrder(begun, "stop");
-      case PROMOTED ->
+  private List<OperationRequest> shutdownRequests(Collection<OperationRequest> requests) {
+    return switch (shutdown) {
+      case STOP_ALL -> inReverseOrder(requests, "stop");
+      case DEMOTE ->
           inReverseOrder(
-              begun.stream().filter(r -> promoted.contains(r.resource())).toList(), "demote");
-      case NOTHING -> List.of();
+              requests.stream().filter(r -> promoted.contains(r.resource())).toList(), "demote");
+      case NONE -> List.of();
     };
   }
 
-  private List<OperationRequest> inReverseOrder(Collection<OperationRequest> begun, String task) {
-    List<OperationRequest> lastFirst = new ArrayList<>(begun);
-    Collections.reverse(lastFirst);
-    lastFirst.removeIf(each -> hasPendingLocalAction(each.resource(), task));
-    return lastFirst.stream().map(each -> each.withTask(task)).toList();
+  private List<OperationRequest> inReverseOrder(
+      Collection<OperationRequest> requests, String task) {
+    List<OperationRequest> reversed = new ArrayList<>(requests);
+    Collections.reverse(reversed);
+    reversed.removeIf(each -> hasPendingLocalAction(each.resource(), task));
+    return reversed.stream().map(each -> each.withTask(task)).toList();
   }
 
   /**
@@ -182,8 +176,8 @@ final class LocalResources {
   }
 
   /**
-   * Handles the result of an operation. A resource that became active after {@link #end} was called
-   * is stopped or demoted now.
+   * Handles the result of an operation. A resource that became active after {@link #shutDown} was
+   * called is stopped or demoted now.
    */
   void handleResult(OperationFinished done) {
     pending.remove(done.key().toString());
@@ -198,17 +192,17 @@ final class LocalResources {
       case START, MIGRATE_FROM -> {
         running.put(resource, request);
         stuck.remove(resource);
-        performLocally(endings(List.of(request)));
+        performLocally(shutdownRequests(List.of(request)));
       }
       case MONITOR -> {
         if (handleMonitorResult(request, result)) {
-          performLocally(endings(List.of(request)));
+          performLocally(shutdownRequests(List.of(request)));
         }
       }
       case PROMOTE -> {
         running.putIfAbsent(resource, request);
         promoted.add(resource);
-        performLocally(endings(List.of(request)));
+        performLocally(shutdownRequests(List.of(request)));
       }
       case DEMOTE -> {
         if (ok) {

@@ -9,9 +9,9 @@ import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.controller.port.FencingResult.Outcome;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.Reply.Fencing;
-import io.rulemaker.membership.core.Disk;
 import io.rulemaker.membership.core.LocalActions;
 import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Outbox;
 import java.util.ArrayList;
@@ -43,25 +43,15 @@ public final class FencingCoordinator {
   /** The last failed fencing of each node that has neither been fenced nor come up since. */
   private final Map<String, FencingRequest> lastFailed = new HashMap<>();
 
-  public FencingCoordinator(
-      LocalNode self,
-      Outbox out,
-      Disk disk,
-      MemberView view,
-      LocalActions localActions,
-      List<Fencing> before) {
-    this.self = self;
-    this.out = out;
-    this.view = view;
-    this.localActions = localActions;
-    this.history = new FencingHistory(self, disk, before);
+  public FencingCoordinator(MemberContext member, List<Fencing> before) {
+    this.self = member.self();
+    this.out = member.out();
+    this.view = member.view();
+    this.localActions = member.localActions();
+    this.history = new FencingHistory(self, member.disk(), before);
   }
 
-  /**
-   * Starts a fencing.
-   *
-   * @param client receives the result if a client requested the fencing; otherwise null
-   */
+  /** Starts a fencing; {@code client} receives the result, and is null for the controller. */
   public void begin(
       FenceNode action,
       String origin,
@@ -108,7 +98,7 @@ public final class FencingCoordinator {
    */
   private void stopUnfencing(String target) {
     for (PendingFencing fencing : running) {
-      FencingRequest request = fencing.action.request();
+      FencingRequest request = fencing.request();
       fencing.noRetry |= request.unfences() && request.target().equals(target);
     }
   }
@@ -127,7 +117,7 @@ public final class FencingCoordinator {
       candidates.add(self.name());
     }
     fencers.stream().filter(name -> !name.equals(self.name())).forEach(candidates::add);
-    boolean unfences = fencing.action.request().unfences();
+    boolean unfences = fencing.request().unfences();
     // A node fences itself only as the sole member, or if the agent requires it.
     if (candidates.remove(target)
         && (candidates.isEmpty() || unfences || !fencing.remaining.isEmpty())) {
@@ -139,8 +129,7 @@ public final class FencingCoordinator {
     }
     fencing.fencer = candidates.get(0);
     fencing.tried.add(fencing.fencer);
-    fencing.sent =
-        unfences ? fencing.action.request().limitedTo(fencing.remaining) : fencing.action.request();
+    fencing.sent = unfences ? fencing.request().limitedTo(fencing.remaining) : fencing.request();
     FenceNode action = new FenceNode(fencing.action.key(), fencing.action.term(), fencing.sent);
     if (fencing.fencer.equals(self.name())) {
       localActions.fence(action, fencing.proposed);
@@ -158,16 +147,16 @@ public final class FencingCoordinator {
   public FencingFinished validate(String fencer, FencingFinished event) {
     PendingFencing fencing = find(fencer, event);
     String target = event.request().target();
-    boolean alive = fencer.equals(target) || (fencing != null && fencing.outlived);
+    boolean alive = fencer.equals(target) || (fencing != null && fencing.targetRestarted);
     if (!alive || !event.result().byWatchdog() || !event.confirmsTargetDown()) {
       return event;
     }
     if (fencing != null) {
-      fencing.noRetry = true; // waiting on another fencer would be futile too
+      fencing.noRetry = true; // the wait would also fail on any other fencer
       quarantine.recordRestart(target, self.nowMs());
     }
     String reason =
-        "[" + target + "] was not reset by its watchdog: it rejoined, or was never down";
+        "'" + target + "' was not reset by its watchdog: it rejoined, or was never down";
     return new FencingFinished(
         event.key(),
         event.request(),
@@ -192,37 +181,26 @@ public final class FencingCoordinator {
     }
     running.remove(fencing);
     FencingResult result = resultOf(fencing, event);
-    history.ended(
-        fencing.action.request(),
-        fencing.origin,
-        result,
-        self.nowMs() - fencing.startedMs,
-        fencing.proposed,
-        fencing.targetInstance);
-    FencingRequest request = fencing.action.request();
+    history.record(fencing, result);
+    FencingRequest request = fencing.request();
     if (fencing.confirmsTargetDown(result)) {
       lastFailed.remove(request.target());
-    } else if (!request.unfences() && !fencing.outlived) {
+    } else if (!request.unfences() && !fencing.targetRestarted) {
       lastFailed.put(request.target(), request);
     }
     if (fencing.confirmsTargetDown(result) && !view.isMember(fencing.target())) {
-      isDown(fencing);
+      fenced.put(fencing.target(), fencing.targetInstance);
+      if (!fencing.targetRestarted) {
+        down.add(fencing.target());
+      }
     }
     return fencing;
-  }
-
-  private void isDown(PendingFencing fencing) {
-    String executor = fencing.target();
-    fenced.put(executor, fencing.targetInstance);
-    if (!fencing.outlived) {
-      down.add(executor);
-    }
   }
 
   /** Returns the nodes being fenced, except those on which another instance has started. */
   public List<String> targets() {
     return running.stream()
-        .filter(fencing -> !fencing.outlived && !fencing.action.request().unfences())
+        .filter(fencing -> !fencing.targetRestarted && !fencing.request().unfences())
         .map(PendingFencing::target)
         .distinct()
         .toList();
@@ -235,7 +213,7 @@ public final class FencingCoordinator {
 
   private List<PendingFencing> watchdogWaits() {
     return running.stream()
-        .filter(fencing -> !fencing.outlived && fencing.waitsForWatchdog())
+        .filter(fencing -> !fencing.targetRestarted && fencing.waitsForWatchdog())
         .toList();
   }
 
@@ -250,7 +228,7 @@ public final class FencingCoordinator {
     lastFailed.remove(node);
     for (PendingFencing fencing : running) {
       boolean other = !instance.equals(fencing.targetInstance);
-      fencing.outlived |= other && fencing.target().equals(node);
+      fencing.targetRestarted |= other && fencing.target().equals(node);
       if (other && fencing.target().equals(node) && fencing.waitsForWatchdog()) {
         fencing.noRetry = true;
         quarantine.recordRestart(node, self.nowMs());
@@ -259,10 +237,7 @@ public final class FencingCoordinator {
     }
   }
 
-  /**
-   * Returns whether this executor instance was fenced, in which case its messages predate the
-   * fencing.
-   */
+  /** Returns whether this executor instance was fenced, so that its messages are outdated. */
   public boolean wasFenced(String executor, String instance) {
     return instance.equals(fenced.get(executor));
   }
@@ -307,16 +282,12 @@ public final class FencingCoordinator {
     List<Event> failed = new ArrayList<>();
     for (PendingFencing fencing : List.copyOf(running)) {
       if (fencer.equals(fencing.fencer) && !dispatchToNext(fencing, fencers)) {
-        FencingResult lost =
-            new FencingResult(
-                Outcome.FAILED, fencer + " was lost while it performed the fencing", null);
+        String reason = fencer + " was lost while it performed the fencing";
+        FencingResult lost = new FencingResult(Outcome.FAILED, reason, null);
         running.remove(fencing);
-        history.ended(
-            fencing.action.request(), fencing.origin, lost, self.nowMs() - fencing.startedMs);
+        history.record(fencing, lost);
         failed.addAll(fencing.resultEvents(lost));
-        if (fencing.client != null) {
-          fencing.client.accept(lost);
-        }
+        fencing.notifyClient(lost);
       }
     }
     return failed;
@@ -334,13 +305,9 @@ public final class FencingCoordinator {
 
   /** Ends all fencings of a node because the operator has confirmed that it is down. */
   public List<PendingFencing> confirmed(String target) {
-    List<PendingFencing> ended = new ArrayList<>();
-    for (PendingFencing fencing : List.copyOf(running)) {
-      if (fencing.target().equals(target)) {
-        running.remove(fencing);
-        ended.add(fencing);
-      }
-    }
+    List<PendingFencing> ended =
+        running.stream().filter(fencing -> fencing.target().equals(target)).toList();
+    running.removeAll(ended);
     if (!view.isMember(target)) {
       down.add(target);
     }
@@ -353,23 +320,13 @@ public final class FencingCoordinator {
     return history;
   }
 
-  /** Returns the recent and pending fencings if any changed since the last call; otherwise null. */
+  /** Returns the recent and pending fencings, or null if none changed since the last call. */
   public List<Fencing> drainChanges() {
     if (!history.checkAndClearChanged()) {
       return null;
     }
     List<Fencing> all = history.all();
-    for (PendingFencing fencing : running) {
-      all.add(
-          new Fencing(
-              fencing.target(),
-              fencing.action.request().action(),
-              fencing.origin,
-              fencing.startWallMs,
-              "pending",
-              "by " + fencing.fencer,
-              0));
-    }
+    running.forEach(fencing -> all.add(fencing.toEntry()));
     return all;
   }
 }

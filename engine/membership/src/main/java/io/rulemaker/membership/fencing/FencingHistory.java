@@ -15,11 +15,9 @@ import java.util.List;
 
 /** The fencings completed under this leader and earlier ones, oldest first. */
 public final class FencingHistory {
-  private static final int HISTORY = 50;
+  private static final int MAX_ENTRIES = 50;
 
-  /**
-   * How many times the cluster fences a node that keeps rejoining before it defers to the operator.
-   */
+  /** How often the cluster fences a node that keeps rejoining before it waits for the operator. */
   private static final int MAX_FENCING_ROUNDS = 3;
 
   private static final long FENCING_ROUNDS_WINDOW_MS = 30 * 60_000L;
@@ -58,22 +56,18 @@ public final class FencingHistory {
     return was;
   }
 
-  /**
-   * Records a fencing that this leader initiated.
-   *
-   * @param tookMs its duration in ms; 0 if unknown
-   */
-  void ended(FencingRequest request, String origin, FencingResult result, long tookMs) {
-    ended(request, origin, result, tookMs, null, null);
+  /** Records the result of a fencing that this leader initiated. */
+  void record(PendingFencing fencing, FencingResult result) {
+    add(
+        fencing.request(),
+        fencing.origin,
+        result,
+        self.nowMs() - fencing.startedMs,
+        fencing.proposed,
+        fencing.targetInstance);
   }
 
-  /**
-   * Records a fencing that this leader initiated, with device and instance details.
-   *
-   * @param proposed the CIB whose devices were used; null for the stored one
-   * @param instance the instance that ran on the target; null if unknown
-   */
-  void ended(
+  private void add(
       FencingRequest request,
       String origin,
       FencingResult result,
@@ -97,7 +91,7 @@ public final class FencingHistory {
 
   /** Records a fencing that an earlier leader initiated. */
   public void recordInherited(FencingFinished event) {
-    ended(event.request(), EARLIER_LEADER, event.result(), 0);
+    add(event.request(), EARLIER_LEADER, event.result(), 0, null, null);
   }
 
   /** Adds the operator's confirmation that a node is down. */
@@ -108,7 +102,7 @@ public final class FencingHistory {
   private void add(Fencing fencing) {
     changed = true;
     fencings.add(fencing);
-    if (fencings.size() > HISTORY) {
+    if (fencings.size() > MAX_ENTRIES) {
       fencings.remove();
     }
   }

@@ -3,10 +3,10 @@ package io.rulemaker.membership.fencing;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.Effect.FenceNode;
 import io.rulemaker.controller.Event;
-import io.rulemaker.controller.Event.FencingFinished;
 import io.rulemaker.controller.port.FencingRequest;
 import io.rulemaker.controller.port.FencingResult;
 import io.rulemaker.controller.port.FencingResult.Outcome;
+import io.rulemaker.membership.Reply.Fencing;
 import io.rulemaker.membership.core.LocalNode;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 
 /** A fencing in progress. */
 public final class PendingFencing {
-  public final FenceNode action;
+  final FenceNode action;
   final String targetInstance;
   final String origin;
   final Consumer<FencingResult> client;
@@ -26,7 +26,9 @@ public final class PendingFencing {
   String fencer;
   FencingResult worst;
   boolean noRetry;
-  boolean outlived;
+
+  /** Whether an instance other than the targeted one has started on the node. */
+  boolean targetRestarted;
 
   /** The CIB whose devices are used; null for the stored one. */
   Element proposed;
@@ -42,7 +44,7 @@ public final class PendingFencing {
 
   /** Returns whether this result proves that the target is running nothing. */
   public boolean confirmsTargetDown(FencingResult result) {
-    return new FencingFinished(action.key(), action.request(), result).confirmsTargetDown();
+    return action.finished(result).confirmsTargetDown();
   }
 
   PendingFencing(
@@ -69,38 +71,31 @@ public final class PendingFencing {
     }
   }
 
-  /**
-   * Returns the callback of the client that requested this fencing, or null if the controller did.
-   */
-  public Consumer<FencingResult> client() {
-    return client;
+  /** Passes the result to the client, if a client requested this fencing. */
+  public void notifyClient(FencingResult result) {
+    if (client != null) {
+      client.accept(result);
+    }
   }
 
-  /** Returns whether a different instance than the targeted one has started on the node. */
-  public boolean isOutlived() {
-    return outlived;
+  public boolean hasTargetRestarted() {
+    return targetRestarted;
   }
 
   /** Returns the events that report the result to the controller. */
   public List<Event> resultEvents(FencingResult result) {
-    List<Event> resultEvents = awaitedEvents(result);
-    return resultEvents.isEmpty()
-        ? List.of(new FencingFinished(action.key(), action.request(), result))
-        : resultEvents;
+    List<Event> events = awaitedEvents(result);
+    return events.isEmpty() ? List.of(action.finished(result)) : events;
   }
 
-  /**
-   * Returns the events that the controller is waiting for; empty if only a client requested this
-   * fencing.
-   */
+  /** Returns the events that the controller is waiting for; empty if it requested no fencing. */
   public List<Event> awaitedEvents(FencingResult result) {
-    List<Event> resultEvents = new ArrayList<>();
+    List<Event> events = new ArrayList<>();
     if (client == null) {
-      resultEvents.add(new FencingFinished(action.key(), action.request(), result));
+      events.add(action.finished(result));
     }
-    joined.forEach(
-        each -> resultEvents.add(new FencingFinished(each.key(), each.request(), result)));
-    return resultEvents;
+    joined.forEach(each -> events.add(each.finished(result)));
+    return events;
   }
 
   /** Returns whether this is a client-requested fencing that also satisfies the given action. */
@@ -108,15 +103,25 @@ public final class PendingFencing {
     String kind = action.request().action();
     return client != null
         && nowMs - startedMs < action.request().timeoutMs()
-        && action.request().target().equals(other.request().target())
+        && target().equals(other.request().target())
         && (kind.equals(other.request().action())
             || (kind.equals("off") && other.request().action().equals("reboot")))
         && instance != null
         && instance.equals(targetInstance);
   }
 
+  FencingRequest request() {
+    return action.request();
+  }
+
   public String target() {
-    return action.request().target();
+    return request().target();
+  }
+
+  /** Returns the entry that shows this fencing as pending in the history. */
+  Fencing toEntry() {
+    return new Fencing(
+        target(), request().action(), origin, startWallMs, "pending", "by " + fencer, 0);
   }
 
   boolean waitsForWatchdog() {

@@ -7,13 +7,13 @@ import java.util.Map;
 /**
  * Keeps a node out of the cluster until its watchdog has reset it. A service that restarts once may
  * rejoin and keep its resources, unless an operator requested the fencing. One that keeps crashing
- * would void every watchdog wait in this way, and block all recovery.
+ * would cancel every watchdog wait in this way, and block all recovery.
  */
 final class Quarantine {
   /** A second restart within this time indicates a crash loop. */
   private static final long CRASH_LOOP_MS = 30 * 60_000L;
 
-  /** When each node last voided a wait for its watchdog by restarting its service. */
+  /** When each node last cancelled a wait for its watchdog by restarting its service. */
   private final Map<String, Long> restartedMs = new HashMap<>();
 
   void recordRestart(String node, long nowMs) {
@@ -24,8 +24,8 @@ final class Quarantine {
   boolean excludes(String node, List<PendingFencing> waits, long nowMs) {
     Long lastMs = restartedMs.get(node);
     if (lastMs != null && nowMs - lastMs < CRASH_LOOP_MS) {
-      return !waits.isEmpty(); // any wait, or two crashing nodes would take turns
+      return !waits.isEmpty(); // otherwise two crashing nodes could cancel each other's wait
     }
-    return waits.stream().anyMatch(wait -> wait.target().equals(node) && wait.client() != null);
+    return waits.stream().anyMatch(wait -> wait.target().equals(node) && wait.client != null);
   }
 }

@@ -4,6 +4,7 @@ import io.rulemaker.controller.Effect.FenceNode;
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.FencingResult;
+import io.rulemaker.controller.port.FencingResult.Outcome;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.membership.core.Invariant;
 import io.rulemaker.membership.core.LocalActions;
@@ -12,6 +13,7 @@ import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.fencing.FencingCoordinator;
 import io.rulemaker.membership.fencing.FencingHistory;
+import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.leader.executors.RegisteredExecutors;
 import io.rulemaker.membership.leader.executors.StartBarrier;
@@ -47,30 +49,22 @@ final class ActionDispatcher {
   private final List<Event> results = new ArrayList<>();
 
   ActionDispatcher(
-      LocalNode self,
-      Outbox out,
-      MemberView view,
-      LocalActions localActions,
-      Term term,
-      LeaderController control,
+      LeaderContext leader,
       Replication replication,
-      NodeRegistry registry,
-      RegisteredExecutors registered,
       StartBarrier startBarrier,
-      ExecutorActionRouter router,
-      FencingCoordinator fencings) {
-    this.self = self;
-    this.out = out;
-    this.view = view;
-    this.localActions = localActions;
-    this.term = term;
-    this.control = control;
+      ExecutorActionRouter router) {
+    this.self = leader.member().self();
+    this.out = leader.member().out();
+    this.view = leader.member().view();
+    this.localActions = leader.member().localActions();
+    this.term = leader.term();
+    this.control = leader.control();
     this.replication = replication;
-    this.registry = registry;
-    this.registered = registered;
+    this.registry = leader.registry();
+    this.registered = leader.registered();
     this.startBarrier = startBarrier;
     this.router = router;
-    this.fencings = fencings;
+    this.fencings = leader.fencings();
   }
 
   /** Dispatches an action now, or once it has passed all barriers. */
@@ -78,7 +72,7 @@ final class ActionDispatcher {
     if (startBarrier.deferIfEarly(action)) {
       return;
     }
-    Node target = targetOf(action);
+    Node target = control.nodeNamed(action.request().node());
     String node = target != null && target.isRemoteNode() ? action.request().node() : action.node();
     if (!control.fences() || replication.isRegistered(node)) {
       dispatch(action);
@@ -95,7 +89,7 @@ final class ActionDispatcher {
     Invariant.check(
         term.isActive() && !term.guard().isLeaseInDoubt(),
         "only a leader with a valid lease dispatches actions");
-    if (router.route(action, targetOf(action))) {
+    if (router.route(action, control.nodeNamed(action.request().node()))) {
       return;
     }
     if (action.node().equals(self.name())) {
@@ -103,10 +97,6 @@ final class ActionDispatcher {
     } else {
       out.send(action.node(), action);
     }
-  }
-
-  private Node targetOf(PerformOperation action) {
-    return control.controller().decision().cluster().nodes.named(action.request().node());
   }
 
   /** Resubmits the actions released by the start barrier, unless a new decision is due. */
@@ -173,8 +163,7 @@ final class ActionDispatcher {
   }
 
   private void reject(PerformOperation action, String reason) {
-    OperationResult result = OperationResult.undelivered(reason);
-    results.add(new Event.OperationFinished(action.key(), action.node(), action.request(), result));
+    results.add(action.finished(OperationResult.undelivered(reason)));
   }
 
   /** Starts a fencing, unless the node is already down or repeated fencing has not helped. */
@@ -185,17 +174,15 @@ final class ActionDispatcher {
     if (!registry.mayRunResources(target)) {
       skip(
           action,
-          FencingResult.Outcome.DONE,
+          Outcome.DONE,
           target + " is not fenced, because it runs no resources of this cluster");
     } else if (!unfences && fencings.isDown(target)) {
-      skip(
-          action,
-          FencingResult.Outcome.DONE,
-          target + " is not fenced again, because it has not started since it was last fenced");
+      String reason = " is not fenced again, because it has not started since it was last fenced";
+      skip(action, Outcome.DONE, target + reason);
     } else if (connected && !unfences && fencings.history().isFencingFutile(target)) {
       skip(
           action,
-          FencingResult.Outcome.HELD,
+          Outcome.HELD,
           target
               + " is not fenced again, because the failure recurred after repeated fencing. Its"
               + " other resources keep running. Repair and clean up the failed resource, or fence"
@@ -206,9 +193,8 @@ final class ActionDispatcher {
     }
   }
 
-  private void skip(FenceNode action, FencingResult.Outcome outcome, String reason) {
-    FencingResult result = new FencingResult(outcome, reason, null);
-    results.add(new Event.FencingFinished(action.key(), action.request(), result));
+  private void skip(FenceNode action, Outcome outcome, String reason) {
+    results.add(action.finished(new FencingResult(outcome, reason, null)));
     control.note(reason);
   }
 

@@ -4,6 +4,7 @@ import io.rulemaker.controller.Effect.FenceNode;
 import io.rulemaker.controller.port.FencingRequest;
 import io.rulemaker.membership.core.Quorum;
 import io.rulemaker.membership.fencing.FencingCoordinator;
+import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.leader.replication.BlockedChange;
 import io.rulemaker.membership.leader.replication.Replication;
@@ -11,6 +12,7 @@ import io.rulemaker.membership.lease.CommittedCib;
 import io.rulemaker.membership.lease.Term;
 import io.rulemaker.scheduler.fence.FencingDigest;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Resolves configuration changes that are blocked by a failing fencing.
@@ -31,21 +33,14 @@ final class BlockedChangeResolver {
   private final FencingCoordinator fencings;
   private boolean retrying;
 
-  BlockedChangeResolver(
-      Quorum quorum,
-      Term term,
-      CommittedCib committed,
-      LeaderController control,
-      ControlLoop loop,
-      Replication replication,
-      FencingCoordinator fencings) {
-    this.quorum = quorum;
-    this.term = term;
-    this.committed = committed;
-    this.control = control;
+  BlockedChangeResolver(LeaderContext leader, ControlLoop loop, Replication replication) {
+    this.quorum = leader.member().quorum();
+    this.term = leader.term();
+    this.committed = leader.committed();
+    this.control = leader.control();
     this.loop = loop;
     this.replication = replication;
-    this.fencings = fencings;
+    this.fencings = leader.fencings();
   }
 
   /** Handles the oldest blocked change, unless a first attempt to fence the peer may still work. */
@@ -70,19 +65,18 @@ final class BlockedChangeResolver {
 
   private void resolve(BlockedChange change, String peer, FencingRequest failed) {
     String blocked =
-        "node ["
+        "node '"
             + peer
-            + "] is lost and not fenced, so it may be changing the configuration, too. ";
+            + "' is lost and not fenced, so it may also be changing the configuration. ";
     String confirm =
-        "if you have verified that it is powered off, run 'rulemaker fence confirm "
-            + peer
-            + " --force'";
+        "if you have verified that it is powered off, run 'rulemaker fence confirm %s --force'"
+            .formatted(peer);
+    Consumer<String> reject =
+        advice -> change.refusal().accept(blocked + advice + "; or, " + confirm);
     if (failed == null) {
-      change
-          .refusal()
-          .accept(blocked + "Run 'rulemaker fence node " + peer + "' first; or, " + confirm);
+      reject.accept("Run 'rulemaker fence node " + peer + "' first");
     } else if (FencingDigest.of(change.proposed()).equals(FencingDigest.of(committed.cib()))) {
-      change.refusal().accept(blocked + "Fix its fence device first; or, " + confirm);
+      reject.accept("Fix its fence device first");
     } else {
       retrying = true;
       fencings.retry(
@@ -93,7 +87,7 @@ final class BlockedChangeResolver {
             retrying = false;
             if (!result.succeeded()) {
               String reason = "Fencing failed with the changed devices, too: " + result.reason();
-              change.refusal().accept(blocked + reason + ". Correct the change; or, " + confirm);
+              reject.accept(reason + ". Correct the change");
             }
           });
       loop.submit(List.of());

@@ -13,6 +13,7 @@ import io.rulemaker.membership.configuration.Access;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.fencing.FencingCoordinator;
 import io.rulemaker.membership.fencing.PendingFencing;
+import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.control.Attributes;
 import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.leader.control.PolicySetSelector;
@@ -25,21 +26,46 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** Executes the commands that clients send to the leader. */
-public record CommandHandler(
-    LocalNode self,
-    Term term,
-    LeaderController control,
-    PolicySetSelector policies,
-    RegisteredExecutors registered,
-    NodeRegistry registry,
-    Replication replication,
-    MemberChanges memberChanges,
-    FencingCoordinator fencings,
-    ControlLoop loop,
-    Partition partition,
-    Dampening dampening) {
+public final class CommandHandler {
   /** The default of the option {@code fencing-timeout}, in ms. */
   private static final long FENCING_TIMEOUT_MS = 60_000;
+
+  private final LocalNode self;
+  private final Term term;
+  private final LeaderController control;
+  private final PolicySetSelector policies;
+  private final RegisteredExecutors registered;
+  private final NodeRegistry registry;
+  private final Replication replication;
+  private final MemberChanges memberChanges;
+  private final FencingCoordinator fencings;
+  private final ControlLoop loop;
+  private final Partition partition;
+  private final Dampening dampening;
+
+  CommandHandler(
+      LeaderContext leader,
+      Replication replication,
+      MemberChanges memberChanges,
+      ControlLoop loop,
+      Partition partition) {
+    this.self = leader.member().self();
+    this.term = leader.term();
+    this.control = leader.control();
+    this.policies = leader.policies();
+    this.registered = leader.registered();
+    this.registry = leader.registry();
+    this.replication = replication;
+    this.memberChanges = memberChanges;
+    this.fencings = leader.fencings();
+    this.loop = loop;
+    this.partition = partition;
+    this.dampening = new Dampening(leader, loop);
+  }
+
+  Dampening dampening() {
+    return dampening;
+  }
 
   /** Executes a command once the leader's lease is known to be valid, and replies to the client. */
   public void handle(Command command, Consumer<Reply> client) {
@@ -47,15 +73,15 @@ public record CommandHandler(
   }
 
   private void executeCommand(Command command, Consumer<Reply> client) {
-    if (command instanceof Command.OnBehalfOf asked) {
-      restricted(asked, client);
+    if (command instanceof Command.OnBehalfOf delegated) {
+      executeOnBehalf(delegated, client);
       return;
     }
     String node = nodeOf(command);
     if (node != null && !isKnownClusterNode(node)) {
       client.accept(
           invalid(
-              "node [" + node + "] is not in this cluster; 'rulemaker status' lists the nodes"));
+              "node '" + node + "' is not in this cluster; 'rulemaker status' lists the nodes"));
       return;
     }
     if (command instanceof Command.ChangeConfiguration change) {
@@ -63,9 +89,9 @@ public record CommandHandler(
     } else if (command instanceof Command.ConfirmChange) {
       replication.confirm(client);
     } else if (command instanceof Command.Happen happen) {
-      happen(happen.event(), client);
+      inject(happen.event(), client);
     } else if (command instanceof Command.Dampen request) {
-      dampening.hold(request.change(), request.delayMs(), client);
+      dampening.delay(request.change(), request.delayMs(), client);
     } else if (command instanceof Command.FenceNow request) {
       fence(request, client);
     } else if (command instanceof Command.ConfirmDown confirmation) {
@@ -77,7 +103,7 @@ public record CommandHandler(
     } else if (command instanceof Command.Record record) {
       client.accept(control.recorder().page(record.epoch(), record.after(), loop.isSettled()));
     } else {
-      client.accept(invalid("the leader does not support the command [" + command + "]"));
+      client.accept(invalid("the leader does not support the command '" + command + "'"));
     }
   }
 
@@ -90,18 +116,18 @@ public record CommandHandler(
     return registry.mayRunResources(name) || control.isLaunchedByResource(name);
   }
 
-  private void restricted(Command.OnBehalfOf asked, Consumer<Reply> client) {
-    if (asked.command() instanceof Command.ChangeConfiguration change) {
-      replication.request(change, asked, client); // performs its own access check
+  private void executeOnBehalf(Command.OnBehalfOf delegated, Consumer<Reply> client) {
+    if (delegated.command() instanceof Command.ChangeConfiguration change) {
+      replication.request(change, delegated, client); // performs its own access check
       return;
     }
     try {
-      Access.of(asked, control.cib(), self.wallMs()).check(asked.command());
+      new Access(delegated, control.cib(), self.wallMs()).check(delegated.command());
     } catch (Access.CommandDeniedException e) {
       client.accept(e.reply());
       return;
     }
-    executeCommand(asked.command(), client);
+    executeCommand(delegated.command(), client);
   }
 
   private static Reply invalid(String reason) {
@@ -117,17 +143,21 @@ public record CommandHandler(
     } else if (command instanceof Command.ConfirmDown confirmation) {
       return confirmation.node();
     } else if (command instanceof Command.Happen happen) {
-      Event event = happen.event();
-      return event instanceof Event.AttributeChanged change
-          ? change.node()
-          : event instanceof Event.HistoryCleared cleared
-              ? cleared.node()
-              : event instanceof Event.ShutdownRequested request ? request.node() : null;
+      return nodeOf(happen.event());
     }
     return null;
   }
 
-  private void happen(Event event, Consumer<Reply> client) {
+  private static String nodeOf(Event event) {
+    if (event instanceof Event.AttributeChanged change) {
+      return change.node();
+    } else if (event instanceof Event.HistoryCleared cleared) {
+      return cleared.node();
+    }
+    return event instanceof Event.ShutdownRequested request ? request.node() : null;
+  }
+
+  private void inject(Event event, Consumer<Reply> client) {
     if (event instanceof Event.ShutdownRequested request) {
       // Reply first: a node without resources might otherwise exit before the reply reaches it.
       client.accept(
@@ -152,26 +182,19 @@ public record CommandHandler(
 
   private void fence(Command.FenceNow request, Consumer<Reply> client) {
     String node = request.node();
-    FenceNode action =
-        new FenceNode(
-            null,
-            term.number(),
-            new FencingRequest(
-                node,
-                request.action(),
-                FENCING_TIMEOUT_MS,
-                0,
-                control.controller().watchdogMs(node)));
+    long watchdogMs = control.controller().watchdogMs(node);
+    FencingRequest fencing =
+        new FencingRequest(node, request.action(), FENCING_TIMEOUT_MS, 0, watchdogMs);
     fencings.begin(
-        action,
+        new FenceNode(null, term.number(), fencing),
         "a client",
         term.instance(node),
         term.followers().names(),
-        result -> client.accept(answer(node, request.action(), result)));
+        result -> client.accept(fencingReply(node, request.action(), result)));
     loop.submit(List.of());
   }
 
-  private static Reply answer(String node, String action, FencingResult result) {
+  private static Reply fencingReply(String node, String action, FencingResult result) {
     String what = "fencing of " + node + " (" + action + ")";
     return result.succeeded()
         ? new Reply.Done(what + " succeeded")
@@ -181,11 +204,11 @@ public record CommandHandler(
   private void confirm(String node, Consumer<Reply> client) {
     if (term.followers().has(node)) {
       client.accept(
-          invalid("[" + node + "] is a connected member, so it is not down; stop it first"));
+          invalid("'" + node + "' is a connected member, so it is not down; stop it first"));
       return;
     }
     if (registered.isExecutorConnected(node)) {
-      client.accept(invalid("[" + node + "] is connected, so it is not down; stop it first"));
+      client.accept(invalid("'" + node + "' is connected, so it is not down; stop it first"));
       return;
     }
     FencingResult result = new FencingResult(Outcome.DONE, "confirmed by an operator", null);
@@ -196,9 +219,7 @@ public record CommandHandler(
     }
     for (PendingFencing fencing : confirmedFencings) {
       loop.submit(fencing.resultEvents(result));
-      if (fencing.client() != null) {
-        fencing.client().accept(result);
-      }
+      fencing.notifyClient(result);
     }
     partition.confirmedDown();
     client.accept(new Reply.Done(node + " is now considered down"));

@@ -10,8 +10,8 @@ import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.Timers;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.Outbox;
+import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.control.LeaderController;
-import io.rulemaker.membership.leader.executors.ProbedExecutors;
 import io.rulemaker.membership.leader.registry.ExecutorShutdowns;
 import io.rulemaker.membership.leader.registry.NodeRegistry;
 import io.rulemaker.membership.leader.registry.WatchdogPromises;
@@ -46,33 +46,26 @@ public final class ControlLoop {
   /** The permissions to leave that wait until no voter change is due. */
   private final List<Effect.LetLeave> pendingLeaves = new ArrayList<>();
 
-  public ControlLoop(
-      LocalNode self,
-      Outbox out,
-      Term term,
-      LeaderController control,
-      DerivedEvents derived,
+  ControlLoop(
+      LeaderContext leader,
+      ExecutorActionRouter router,
       ActionDispatcher dispatcher,
       Replication replication,
-      NodeRegistry registry,
-      WatchdogPromises promises,
-      VoterChanges voterChanges,
       MemberChanges memberChanges,
-      ExecutorShutdowns shutdowns,
-      ProbedExecutors probed) {
-    this.self = self;
-    this.out = out;
-    this.term = term;
-    this.control = control;
-    this.derived = derived;
+      ExecutorShutdowns shutdowns) {
+    this.self = leader.member().self();
+    this.out = leader.member().out();
+    this.term = leader.term();
+    this.control = leader.control();
+    this.derived = new DerivedEvents(term, leader.registered(), router, leader.registry());
     this.dispatcher = dispatcher;
     this.replication = replication;
-    this.registry = registry;
-    this.promises = promises;
-    this.voterChanges = voterChanges;
+    this.registry = leader.registry();
+    this.promises = leader.promises();
+    this.voterChanges = new VoterChanges(leader, replication, memberChanges);
     this.memberChanges = memberChanges;
     this.shutdowns = shutdowns;
-    this.probed = probed;
+    this.probed = new ProbedExecutors(leader);
   }
 
   /** Runs the controller once the leader's lease is known to be valid. */
@@ -106,7 +99,7 @@ public final class ControlLoop {
     }
   }
 
-  public void handleDecision(MemberInput.Decided result) {
+  void handleDecision(MemberInput.Decided result) {
     if (control.isAwaitingDecision(result.requestId())) {
       control.recordDecisionSuccess();
       term.guard().endDecision(() -> publishAndExecute(control.resumeWith(result.decision())));
@@ -114,7 +107,7 @@ public final class ControlLoop {
     }
   }
 
-  public void handleFailedDecision(MemberInput.DecisionFailed result) {
+  void handleFailedDecision(MemberInput.DecisionFailed result) {
     if (!control.isAwaitingDecision(result.requestId())) {
       return;
     }
@@ -126,13 +119,9 @@ public final class ControlLoop {
     }
   }
 
-  public void handlePoliciesLoaded() {
-    control.policyChange().ifPresent(this::submit);
-  }
-
-  /** Schedules again, because date rules may apply differently after the clock was set. */
-  public void handleClockStep() {
-    submit(new Event.ClockStepped());
+  void handleTimer(String name) {
+    probed.handleTimer(name);
+    control.handleTimer(name).ifPresent(this::submit);
   }
 
   /** Sends status changes to the followers. */
@@ -189,10 +178,10 @@ public final class ControlLoop {
     } else if (effect instanceof Effect.Decided decided) {
       out.add(new MemberOutput.Publish(decided));
       control.inputs().save(decided.transition());
-      probed.begun();
+      probed.recordTransitionStart();
     } else if (effect instanceof Effect.TransitionEnded ended) {
       out.add(new MemberOutput.Publish(ended));
-      probed.ended(ended.outcome());
+      probed.recordTransitionEnd(ended.outcome());
     }
   }
 
@@ -271,7 +260,7 @@ public final class ControlLoop {
   /** Updates the node list in the CIB, and releases whatever was waiting for it. */
   void updateRegistry() {
     if (term.hasConfirmedQuorum()) {
-      replication.writeNodes();
+      replication.writeRecords();
     }
     dispatcher.releaseRegistered();
     registry.leaveRequests().releaseUnlisted(replication.isSoleWriter(), replication.idle());

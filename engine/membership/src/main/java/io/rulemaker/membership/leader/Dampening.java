@@ -2,9 +2,9 @@ package io.rulemaker.membership.leader;
 
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Event.AttributeChanged;
-import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.core.Outbox;
+import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.control.Attributes;
 import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.lease.Term;
@@ -34,15 +34,15 @@ final class Dampening {
 
   private record PendingChange(AttributeChanged change, Consumer<Reply> client) {}
 
-  Dampening(Outbox out, Term term, LeaderController control, ControlLoop loop) {
-    this.out = out;
-    this.term = term;
-    this.control = control;
+  Dampening(LeaderContext leader, ControlLoop loop) {
+    this.out = leader.member().out();
+    this.term = leader.term();
+    this.control = leader.control();
     this.loop = loop;
   }
 
   /** Delays a change, replacing any pending change of the same attribute on the same node. */
-  void hold(AttributeChanged change, long delayMs, Consumer<Reply> client) {
+  void delay(AttributeChanged change, long delayMs, Consumer<Reply> client) {
     PendingChange older =
         byName
             .computeIfAbsent(change.name(), name -> new LinkedHashMap<>())
@@ -54,21 +54,21 @@ final class Dampening {
   }
 
   /** Handles a timer; ignores one that belongs to another class. */
-  void timer(String timer) {
+  void handleTimer(String timer) {
     if (!timer.startsWith(TIMER)) {
       return;
     }
     Map<String, PendingChange> due = byName.remove(timer.substring(TIMER.length()));
     if (due != null) {
-      term.whenLeaseValid(() -> write(due));
+      term.whenLeaseValid(() -> apply(due));
     }
   }
 
-  private void write(Map<String, PendingChange> due) {
+  private void apply(Map<String, PendingChange> due) {
     List<Event> events = new ArrayList<>();
     for (PendingChange pending : due.values()) {
       AttributeChanged change = Attributes.evaluated(pending.change(), control.cib());
-      if (!Objects.equals(change.value(), current(change))) {
+      if (!Objects.equals(change.value(), Attributes.currentValue(change, control.cib()))) {
         events.add(change);
       }
     }
@@ -76,16 +76,6 @@ final class Dampening {
       loop.run(events);
     }
     due.values().forEach(pending -> pending.client().accept(new Reply.Done("")));
-  }
-
-  private String current(AttributeChanged change) {
-    for (var state : control.cib().child("status").children("node_state")) {
-      if (change.node().equals(state.get("uname"))) {
-        return StatusDocument.transientAttribute(
-            state, StatusDocument.attributeBlockName(change.forAgents()), change.name());
-      }
-    }
-    return null;
   }
 
   /** Drops all pending changes; their clients are told that the leader was lost. */

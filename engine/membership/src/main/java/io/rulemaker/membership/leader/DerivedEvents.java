@@ -33,14 +33,10 @@ record DerivedEvents(
 
   /** A deferred event may still report a quorum that was lost while it waited. */
   private Event withoutLostQuorum(Event event) {
-    return event instanceof MembershipChanged change && change.quorate() && !term.quorate()
-        ? new MembershipChanged(
-            change.leader(),
-            change.joined(),
-            change.lost(),
-            change.left(),
-            false,
-            change.histories())
-        : event;
+    if (event instanceof MembershipChanged old && old.quorate() && !term.quorate()) {
+      return new MembershipChanged(
+          old.leader(), old.joined(), old.lost(), old.left(), false, old.histories());
+    }
+    return event;
   }
 }

@@ -1,14 +1,12 @@
 package io.rulemaker.membership.leader;
 
-import io.rulemaker.cib.value.ExecutionStatus;
-import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.controller.Event;
-import io.rulemaker.controller.Event.OperationFinished;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.executor.ConnectionAgent;
+import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.executors.RegisteredExecutors;
 import io.rulemaker.membership.leader.registry.RegistrationBarrier;
 import io.rulemaker.scheduler.model.Node;
@@ -39,12 +37,11 @@ final class ExecutorActionRouter {
   /** Deferred attempts to connect to awaited executors, which would fail if dispatched now. */
   private final Map<String, List<PerformOperation>> attempts = new HashMap<>();
 
-  ExecutorActionRouter(
-      LocalNode self, Outbox out, RegisteredExecutors registered, RegistrationBarrier barrier) {
-    this.self = self;
-    this.out = out;
-    this.registered = registered;
-    this.barrier = barrier;
+  ExecutorActionRouter(LeaderContext leader) {
+    this.self = leader.member().self();
+    this.out = leader.member().out();
+    this.registered = leader.registered();
+    this.barrier = leader.registry().barrier();
   }
 
   /** Sends or queues an action if it is for an executor; returns whether it was. */
@@ -81,13 +78,9 @@ final class ExecutorActionRouter {
   List<Event> abandon(String node) {
     registered.recordLost(node);
     queued.remove(node);
-    OperationResult failed =
-        OperationResult.failed(
-            ExitCode.ERROR, ExecutionStatus.ERROR, "executor " + node + " is not connected");
+    OperationResult failed = ConnectionAgent.notConnected(node);
     List<Event> events = new ArrayList<>();
-    for (PerformOperation action : drainConnectionAttempts(node)) {
-      events.add(new OperationFinished(action.key(), action.node(), action.request(), failed));
-    }
+    drainConnectionAttempts(node).forEach(action -> events.add(action.finished(failed)));
     return events;
   }
 
@@ -105,19 +98,14 @@ final class ExecutorActionRouter {
     return actions;
   }
 
-  /**
-   * After a view change, schedules the timeout of actions queued for executors that are now absent.
-   */
+  /** Schedules the timeout of the actions that are queued for executors that are now absent. */
   void handleViewChange() {
     Set<String> waitedFor = new TreeSet<>(queued.keySet());
     waitedFor.addAll(barrier.executorsWithDeferredActions());
     waitedFor.stream().filter(registered::isAbsent).forEach(this::deferResponse);
   }
 
-  /**
-   * Defers the response to a later step, because the next decision may immediately repeat the
-   * action.
-   */
+  /** Responds in a later step, because the next decision may immediately repeat the action. */
   private void deferResponse(String node) {
     out.timer(TIMER + node, self.leaseMs() / 2);
   }

@@ -3,15 +3,18 @@ package io.rulemaker.membership.leader;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Event.OperationFinished;
 import io.rulemaker.controller.FailCountAttributes;
+import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.membership.MemberMessage.Report;
 import io.rulemaker.membership.MemberMessage.ReportAck;
+import io.rulemaker.membership.core.AlertSource;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.fencing.FencingCoordinator;
+import io.rulemaker.membership.leader.context.LeaderContext;
+import io.rulemaker.membership.leader.control.Attributes;
 import io.rulemaker.membership.leader.control.LeaderController;
-import io.rulemaker.membership.leader.executors.Acknowledgements;
 import io.rulemaker.membership.leader.executors.AwaitedExecutors;
 import io.rulemaker.membership.leader.executors.RegisteredExecutors;
 import io.rulemaker.membership.leader.executors.StartBarrier;
@@ -34,12 +37,14 @@ public final class Executors {
   private final LocalNode self;
   private final Outbox out;
   private final MemberView view;
+  private final AlertSource alerts;
   private final Term term;
   private final LeaderController control;
   private final NodeRegistry registry;
   private final FencingCoordinator fencings;
   private final StatusPublisher publisher;
   private final RegisteredExecutors registered;
+  private final AwaitedExecutors awaited;
   private final UnprobedExecutors unprobed;
   private final StartBarrier startBarrier;
   private final ExecutorActionRouter router;
@@ -49,115 +54,102 @@ public final class Executors {
   private final ControlLoop loop;
   private final boolean startupFencing;
 
-  /**
-   * The first {@code RegisterExecutor} of each registered executor, which lists its pending actions
-   * at that time.
-   */
+  /** The first registration of each executor, which lists its pending actions at that time. */
   private final Map<String, MemberMessage.RegisterExecutor> initialRegistrations = new HashMap<>();
 
-  public Executors(
-      LocalNode self,
-      Outbox out,
-      MemberView view,
-      Term term,
-      LeaderController control,
-      NodeRegistry registry,
-      FencingCoordinator fencings,
-      StatusPublisher publisher,
-      RegisteredExecutors registered,
-      UnprobedExecutors unprobed,
+  Executors(
+      LeaderContext leader,
       StartBarrier startBarrier,
       ExecutorActionRouter router,
       ActionDispatcher dispatcher,
       ExecutorShutdowns shutdowns,
-      Acknowledgements acknowledgements,
-      ControlLoop loop,
-      boolean startupFencing) {
-    this.self = self;
-    this.out = out;
-    this.view = view;
-    this.term = term;
-    this.control = control;
-    this.registry = registry;
-    this.fencings = fencings;
-    this.publisher = publisher;
-    this.registered = registered;
-    this.unprobed = unprobed;
+      ControlLoop loop) {
+    this.self = leader.member().self();
+    this.out = leader.member().out();
+    this.view = leader.member().view();
+    this.alerts = leader.member().alerts();
+    this.term = leader.term();
+    this.control = leader.control();
+    this.registry = leader.registry();
+    this.fencings = leader.fencings();
+    this.publisher = leader.publisher();
+    this.registered = leader.registered();
+    this.awaited = registered.awaited();
+    this.unprobed = leader.unprobed();
     this.startBarrier = startBarrier;
     this.router = router;
     this.dispatcher = dispatcher;
     this.shutdowns = shutdowns;
-    this.acknowledgements = acknowledgements;
+    this.acknowledgements = new Acknowledgements(leader);
     this.loop = loop;
-    this.startupFencing = startupFencing;
+    this.startupFencing = leader.start().startupFencing();
+  }
+
+  public boolean isRegistered(String node) {
+    return registered.has(node);
   }
 
   /** Starts waiting for the executors that were up, with the given timeout in ms. */
   void await(long forMs) {
-    registered.awaited().names().forEach(unprobed::wasUp);
-    registered.awaited().drainLost(view.executors());
-    if (registered.awaited().any()) {
+    awaited.names().forEach(unprobed::wasUp);
+    awaited.drainLost(view.executors());
+    if (awaited.any()) {
       out.timer(AwaitedExecutors.TIMER, forMs);
     }
   }
 
-  /**
-   * Handles an executor's {@code RegisterExecutor}, which the executor repeats until it gets a
-   * response.
-   */
+  /** Handles a registration, which the executor repeats until it gets a response. */
   void registerExecutor(String node, MemberMessage.RegisterExecutor message) {
+    String instance = message.instance();
     if (message.term() != term.number() || !view.executors().contains(node)) {
       return;
     }
-    if (fencings.wasFenced(node, message.instance())) {
-      out.send(node, new MemberMessage.FencedInstance(term.number(), node, message.instance()));
+    if (fencings.wasFenced(node, instance)) {
+      out.send(node, new MemberMessage.FencedInstance(term.number(), node, instance));
       return;
     }
-    fencings.recordInstanceUp(node, message.instance());
-    String before = registered.add(node, message.instance());
-    view.recordInstance(node, message.instance());
+    fencings.recordInstanceUp(node, instance);
+    String before = registered.add(node, instance);
+    view.recordInstance(node, instance);
     registry.recordExecutorRegistered(node);
-    if (registered.awaited().remove(node)) {
+    if (awaited.remove(node)) {
       unprobed.recordRegistration(node);
       startBarrier.recordRegistration(node, message.lastReport());
-      long known = publisher.lastProcessedReport(node, message.instance());
+      long known = publisher.lastProcessedReport(node, instance);
       startBarrier.recordReport(node, Math.max(known, message.acknowledged()));
     }
-    boolean other = before != null && !before.equals(message.instance());
-    if (other) {
+    boolean restarted = before != null && !before.equals(instance);
+    if (restarted) {
       loop.submit(new Event.RemoteLost(node, false));
     }
     // Earlier leaders may have acknowledged reports that this leader has not seen.
-    boolean missed =
-        message.acknowledged() > publisher.lastProcessedReport(node, message.instance());
+    boolean missed = message.acknowledged() > publisher.lastProcessedReport(node, instance);
     Runnable acknowledge =
-        () ->
-            publisher.acknowledge(new ReportAck(node, message.instance(), message.acknowledged()));
+        () -> publisher.acknowledge(new ReportAck(node, instance, message.acknowledged()));
     if (!missed) {
       acknowledge.run();
     }
-    boolean heldLost = before == null && isMarkedLost(node);
+    boolean markedLost = before == null && isMarkedLost(node);
     boolean reprobe =
-        (registered.clearLost(node) && !other) || missed || (heldLost && unprobed.isUnknown(node));
+        (registered.clearLost(node) && !restarted)
+            || missed
+            || (markedLost && unprobed.isUnknown(node));
     if (reprobe) {
       loop.submit(new Event.RemoteJoined(node)); // triggers a probe
-    } else if (heldLost) {
-      loop.submit(
-          new Event.HistoryCleared(node, null, true)); // clears only the history of its connection
+    } else if (markedLost) {
+      loop.submit(new Event.HistoryCleared(node, null, true)); // clears its connection's failures
     }
     if (missed) {
       // Only after the probe is recorded, or the next leader would trust the outdated history.
       term.whenLeaseValid(acknowledge);
     }
-    if (!message.instance().equals(before)) {
+    if (!instance.equals(before)) {
       initialRegistrations.put(node, message);
     }
     if (before == null && !message.busyResources().isEmpty()) {
-      List<Event> unknown =
-          new ArrayList<>(); // actions from earlier leaders: probes wait for them to finish
-      message
-          .busyResources()
-          .forEach(each -> unknown.add(new Event.HistoryCleared(each, node, false)));
+      // Earlier leaders dispatched these actions; the probes wait for them to finish.
+      List<Event> unknown = new ArrayList<>();
+      message.busyResources().forEach(id -> unknown.add(new Event.HistoryCleared(id, node, false)));
       loop.submit(unknown);
     }
     if (before == null) {
@@ -181,19 +173,13 @@ public final class Executors {
     }
   }
 
-  /**
-   * Returns whether an earlier leader marked an executor as lost although this leader has always
-   * seen it.
-   */
+  /** Returns whether an earlier leader has marked an executor as lost. */
   private boolean isMarkedLost(String node) {
-    return control.cib().child("status").children("node_state").stream()
+    return StatusDocument.statesOf(control.cib()).stream()
         .anyMatch(state -> FailCountAttributes.isStartImpossible(state, node));
   }
 
-  /**
-   * Handles a view change. Executors lost at the same time are reported in a single batch of
-   * events.
-   */
+  /** Reports the executors that are no longer connected, in a single batch of events. */
   public void handleViewChange() {
     List<Event> losses = new ArrayList<>();
     for (String node : List.copyOf(registered.names())) {
@@ -201,10 +187,9 @@ public final class Executors {
         losses.add(forget(node));
       }
     }
-    registered
-        .awaited()
-        .drainLost(view.executors())
-        .forEach(node -> losses.addAll(eventsForMissingExecutor(node)));
+    for (String node : awaited.drainLost(view.executors())) {
+      losses.addAll(eventsForMissingExecutor(node));
+    }
     if (!losses.isEmpty()) {
       loop.submit(losses);
     }
@@ -212,10 +197,7 @@ public final class Executors {
     term.whenLeaseValid(dispatcher::releaseConnectionAttempts);
   }
 
-  /**
-   * Returns the events for an executor that was up but never registered, so its resources are
-   * unknown.
-   */
+  /** Returns the events for an executor that was up but never registered with this leader. */
   private List<Event> eventsForMissingExecutor(String node) {
     List<Event> events = router.abandon(node);
     events.add(new Event.RemoteLost(node, startupFencing));
@@ -230,18 +212,18 @@ public final class Executors {
    */
   private void abandonUnprobed() {
     List<Event> losses = new ArrayList<>();
-    for (String node : registered.awaited().names()) {
+    for (String node : awaited.names()) {
       if (!unprobed.isProbeAwaited(node)) {
         continue;
       }
       if (startupFencing && control.fences()) {
-        registered.awaited().remove(node);
+        awaited.remove(node);
         losses.addAll(eventsForMissingExecutor(node));
       } else {
         control.note(
-            "Starts are blocked until the resources are known on executor ["
+            "Starts are blocked until the resources are known on executor '"
                 + node
-                + "], which is connected but does not respond. Check whether its disk is full, or"
+                + "', which is connected but does not respond. Check whether its disk is full, or"
                 + " power it off");
       }
     }
@@ -256,11 +238,35 @@ public final class Executors {
     return new Event.RemoteLost(node, false);
   }
 
+  /** Makes an executor whose status was discarded probe the resources that it started. */
+  void requestProbe(String node) {
+    acknowledgements.send(node, true);
+  }
+
+  /** Processes the next report of a registered executor. */
+  void processReport(String node, Report report) {
+    startBarrier.recordReport(node, report.number());
+    if (report.isAbout(node)) { // an executor may report only about itself
+      alerts.operation(report.event());
+      if (!isOutdated(node, report)) {
+        loop.run(List.of(Attributes.evaluated(eventOf(report), control.cib())));
+      }
+    }
+    acknowledgements.scheduleAcknowledgement(node);
+  }
+
+  /** Attributes an executor's result to the leader's node, which holds the connection. */
+  private Event eventOf(Report report) {
+    return report.event() instanceof OperationFinished done
+        ? new OperationFinished(done.key(), self.name(), done.request(), done.result())
+        : report.event();
+  }
+
   /**
    * Returns whether a report predates a still pending action from an earlier leader for the same
    * resource. Such a report is stale; a probe determines the actual state.
    */
-  boolean isOutdated(String node, Report report) {
+  private boolean isOutdated(String node, Report report) {
     MemberMessage.RegisterExecutor first = initialRegistrations.get(node);
     return first != null
         && report.number() <= first.lastReport()
@@ -284,7 +290,7 @@ public final class Executors {
   /** Handles a timer; ignores one that is not related to executors. */
   void handleTimer(String name) {
     if (name.equals(AwaitedExecutors.TIMER)) {
-      if (registered.awaited().onTimeout()) {
+      if (awaited.onTimeout()) {
         out.timer(
             AwaitedExecutors.TIMER, StartBarrier.REGISTRATION_TIMEOUT_LEASES * self.leaseMs());
       } else {
@@ -294,16 +300,5 @@ public final class Executors {
     }
     router.handleTimer(name).ifPresent(loop::submit);
     acknowledgements.handleTimer(name);
-  }
-
-  /**
-   * Returns the event of an executor's report, attributed to the leader's node because the leader
-   * holds the connection.
-   */
-  Event eventOf(Report report) {
-    if (!(report.event() instanceof OperationFinished done)) {
-      return report.event();
-    }
-    return new OperationFinished(done.key(), self.name(), done.request(), done.result());
   }
 }

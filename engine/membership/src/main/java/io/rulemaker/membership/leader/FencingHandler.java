@@ -11,7 +11,7 @@ import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.fencing.FencingCoordinator;
 import io.rulemaker.membership.fencing.PendingFencing;
-import io.rulemaker.membership.leader.executors.Acknowledgements;
+import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.executors.RegisteredExecutors;
 import io.rulemaker.membership.lease.Term;
 import java.util.ArrayList;
@@ -21,24 +21,30 @@ import java.util.List;
  * Handles the results that fencers report. A fencing applies only to the instance that it targeted,
  * never to one that started later.
  */
-record FencingHandler(
-    LocalNode self,
-    Outbox out,
-    MemberView view,
-    Term term,
-    RegisteredExecutors registered,
-    FencingCoordinator fencings,
-    ControlLoop loop,
-    Acknowledgements acknowledgements,
-    Executors executors,
-    Partition partition) {
+final class FencingHandler {
+  private final LocalNode self;
+  private final Outbox out;
+  private final MemberView view;
+  private final Term term;
+  private final RegisteredExecutors registered;
+  private final FencingCoordinator fencings;
+  private final ControlLoop loop;
+  private final Executors executors;
+  private final Partition partition;
 
-  /**
-   * Handles the result of a fencing.
-   *
-   * @param targetInstance the instance that ran on the target, according to the fencer; null if
-   *     unknown
-   */
+  FencingHandler(LeaderContext leader, ControlLoop loop, Executors executors, Partition partition) {
+    this.self = leader.member().self();
+    this.out = leader.member().out();
+    this.view = leader.member().view();
+    this.term = leader.term();
+    this.registered = leader.registered();
+    this.fencings = leader.fencings();
+    this.loop = loop;
+    this.executors = executors;
+    this.partition = partition;
+  }
+
+  /** Handles a fencer's result; {@code targetInstance} is null if the fencer did not know it. */
   void handle(String fencer, FencingFinished reported, String targetInstance) {
     FencingFinished event = fencings.validate(fencer, reported);
     boolean known = fencings.isPending(fencer, event);
@@ -76,11 +82,11 @@ record FencingHandler(
   }
 
   private void ended(PendingFencing fencing, FencingResult result) {
-    String target = fencing.action.request().target();
+    String target = fencing.target();
     List<Event> events = new ArrayList<>();
     if (!fencing.confirmsTargetDown(result)) {
       events.addAll(fencing.resultEvents(result));
-    } else if (!fencing.isOutlived()) {
+    } else if (!fencing.hasTargetRestarted()) {
       events.addAll(fencing.resultEvents(result));
       events.addAll(removeFenced(target));
     } else if (term.followers().has(target)) {
@@ -89,17 +95,15 @@ record FencingHandler(
     } else if (registered.has(target)) {
       events.addAll(fencing.awaitedEvents(result));
       events.add(new Event.RemoteJoined(target)); // triggers a probe
-      acknowledgements.send(target, true);
+      executors.requestProbe(target);
     } else {
       String reason =
-          "[" + target + "] rejoined before the fencing was confirmed, and was lost again";
+          "'" + target + "' rejoined before the fencing was confirmed, and was lost again";
       events.addAll(
           fencing.awaitedEvents(new FencingResult(Outcome.FAILED, reason, result.device())));
     }
     loop.run(events);
-    if (fencing.client() != null) {
-      fencing.client().accept(result);
-    }
+    fencing.notifyClient(result);
   }
 
   /** Removes a fenced node that was considered connected; returns the events for the controller. */

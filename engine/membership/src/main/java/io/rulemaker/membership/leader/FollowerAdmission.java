@@ -9,8 +9,10 @@ import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.core.Quorum;
 import io.rulemaker.membership.fencing.FencingCoordinator;
+import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.registry.NodeRegistry;
 import io.rulemaker.membership.leader.registry.WatchdogPromises;
+import io.rulemaker.membership.leader.replication.MemberChanges;
 import io.rulemaker.membership.leader.replication.Replication;
 import io.rulemaker.membership.lease.CommittedCib;
 import io.rulemaker.membership.lease.Followers;
@@ -29,6 +31,7 @@ public final class FollowerAdmission {
   private final Term term;
   private final CommittedCib committed;
   private final Replication replication;
+  private final MemberChanges memberChanges;
   private final FencingCoordinator fencings;
   private final NodeRegistry registry;
   private final WatchdogPromises promises;
@@ -39,44 +42,37 @@ public final class FollowerAdmission {
   /** Whether a node is assumed to be down only because of {@code startup-fencing=false}. */
   private final boolean assumesNodesDown;
 
-  public FollowerAdmission(
-      LocalNode self,
-      Outbox out,
-      Disk disk,
-      Quorum quorum,
-      StatusReplica replica,
-      Term term,
-      CommittedCib committed,
+  FollowerAdmission(
+      LeaderContext leader,
       Replication replication,
-      FencingCoordinator fencings,
-      NodeRegistry registry,
-      WatchdogPromises promises,
+      MemberChanges memberChanges,
       ControlLoop loop,
       Partition partition,
-      ReportHandler reports,
-      boolean assumesNodesDown) {
-    this.self = self;
-    this.out = out;
-    this.disk = disk;
-    this.quorum = quorum;
-    this.replica = replica;
-    this.term = term;
-    this.committed = committed;
+      ReportHandler reports) {
+    this.self = leader.member().self();
+    this.out = leader.member().out();
+    this.disk = leader.member().disk();
+    this.quorum = leader.member().quorum();
+    this.replica = leader.member().replica();
+    this.term = leader.term();
+    this.committed = leader.committed();
     this.replication = replication;
-    this.fencings = fencings;
-    this.registry = registry;
-    this.promises = promises;
+    this.memberChanges = memberChanges;
+    this.fencings = leader.fencings();
+    this.registry = leader.registry();
+    this.promises = leader.promises();
     this.loop = loop;
     this.partition = partition;
     this.reports = reports;
-    this.assumesNodesDown = assumesNodesDown;
+    this.assumesNodesDown = !leader.start().assumedDown().isEmpty();
   }
 
-  /**
-   * Handles a {@code VoteResponse} from a node that was not a follower or had lost contact with
-   * this leader.
-   */
-  void admit(String node, VoteResponse vote) {
+  /** Handles a vote that arrives after the election. */
+  public void admit(String node, VoteResponse vote) {
+    // Do not admit a member that is about to be removed from the list: it would be lost and fenced.
+    if (vote.term() != term.number() || !term.isActive() || memberChanges.isRemovalFinal(node)) {
+      return;
+    }
     if (vote.instance().equals(term.followers().instance(node))) {
       sendStatus(node);
       return; // an existing follower that had lost contact with this leader
@@ -93,7 +89,7 @@ public final class FollowerAdmission {
     }
     if (joining.needsNewTerm(fencings.targets())
         || replication.holdsExpiredGrants(vote.instance())) {
-      partition.campaign().run();
+      partition.requestNewTerm();
       return;
     }
     if (term.followers().has(node)) {

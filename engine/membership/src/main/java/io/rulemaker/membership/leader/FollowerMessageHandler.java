@@ -5,33 +5,59 @@ import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.membership.core.DuplicateFilter;
 import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Outbox;
+import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.control.PolicySetSelector;
 import io.rulemaker.membership.leader.executors.RegisteredExecutors;
 import io.rulemaker.membership.leader.registry.WatchdogPromises;
 import io.rulemaker.membership.leader.replication.Replication;
 import io.rulemaker.membership.lease.Term;
 
-/**
- * Handles the messages that a leader receives from its followers and executors.
- *
- * @param forwarded the commands that this member has executed, in this term or an earlier one
- */
-public record FollowerMessageHandler(
-    Outbox out,
-    MemberView view,
-    DuplicateFilter forwarded,
-    Term term,
-    PolicySetSelector policies,
-    WatchdogPromises promises,
-    RegisteredExecutors registered,
-    Replication replication,
-    ControlLoop loop,
-    Executors executors,
-    Partition partition,
-    ReportHandler reports,
-    FollowerAdmission admission,
-    Readmission readmission,
-    CommandHandler commands) {
+/** Handles the messages that a leader receives from its followers and executors. */
+public final class FollowerMessageHandler {
+  private final Outbox out;
+  private final MemberView view;
+  private final DuplicateFilter forwarded;
+  private final Term term;
+  private final PolicySetSelector policies;
+  private final WatchdogPromises promises;
+  private final RegisteredExecutors registered;
+  private final Replication replication;
+  private final ControlLoop loop;
+  private final Executors executors;
+  private final Partition partition;
+  private final ReportHandler reports;
+  private final FollowerAdmission admission;
+  private final Readmission readmission;
+  private final CommandHandler commands;
+
+  FollowerMessageHandler(
+      LeaderContext leader,
+      Replication replication,
+      ControlLoop loop,
+      Executors executors,
+      Partition partition,
+      ReportHandler reports,
+      FollowerAdmission admission,
+      CommandHandler commands) {
+    this.out = leader.member().out();
+    this.view = leader.member().view();
+    this.forwarded = leader.member().forwarded();
+    this.term = leader.term();
+    this.policies = leader.policies();
+    this.promises = leader.promises();
+    this.registered = leader.registered();
+    this.replication = replication;
+    this.loop = loop;
+    this.executors = executors;
+    this.partition = partition;
+    this.reports = reports;
+    this.admission = admission;
+    this.readmission =
+        new Readmission(
+            out, leader.member().quorum(), term, leader.committed(), replication, partition);
+    this.commands = commands;
+  }
+
   /** Handles a message, unless it is for another term or its sender is unknown. */
   public void handle(String sender, Message message) {
     if (message instanceof MemberMessage.HeartbeatResponse response) {
@@ -42,8 +68,8 @@ public record FollowerMessageHandler(
       reports.handle(sender, report);
     } else if (message instanceof MemberMessage.RegisterExecutor registration) {
       if (registration.term() > term.number()) {
-        view.observeTerm(registration.term()); // it has accepted a term that has no leader
-        partition.campaign().run();
+        view.observeTerm(registration.term()); // the executor accepted a term that has no leader
+        partition.requestNewTerm();
       } else {
         executors.registerExecutor(sender, registration);
       }
@@ -72,7 +98,7 @@ public record FollowerMessageHandler(
   private void handleFollowerMessage(String sender, Message message) {
     if (message instanceof MemberMessage.ReplicateResponse response
         && response.term() == term.number()) {
-      if (replication.progress().storedBy(sender, response.number(), response.problem())) {
+      if (replication.progress().recordWrite(sender, response.number(), response.problem())) {
         loop.commitIfStored();
       }
     } else if (message instanceof MemberMessage.CheckPoliciesResponse response

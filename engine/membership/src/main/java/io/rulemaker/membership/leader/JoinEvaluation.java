@@ -31,8 +31,8 @@ record JoinEvaluation(
     String node,
     VoteResponse vote) {
   /**
-   * Whether the node knows what the leader should have begun with: a newer configuration, or a
-   * surer status of a node that does not follow and is not being fenced anyway.
+   * Returns whether the node has state that the leader should have started from: a newer
+   * configuration, or a more reliable status of a node that is neither a follower nor being fenced.
    */
   boolean needsNewTerm(List<String> beingFenced) {
     if (vote.version().compareTo(version) > 0 && vote.version().writtenIn() != term.number()) {
@@ -51,24 +51,19 @@ record JoinEvaluation(
               && (beingFenced.contains(copy.name())
                   || Takeover.isIrrelevant(
                       quorum, disk.durable().cib(), vote.status(), copy.name()));
-      if (absent && !irrelevant && moreReliableCopy(copy, replica.node(copy.name()))) {
+      if (absent && !irrelevant && isMoreReliable(copy)) {
         return true;
       }
     }
     return false;
   }
 
-  private static boolean moreReliableCopy(NodeSnapshot copy, StatusReplica.NodeEntry known) {
-    if (known == null || copy.confirmedTerm() != known.confirmedTerm()) {
-      return known == null || copy.confirmedTerm() > known.confirmedTerm();
-    }
-    return copy.confirmedNumber() > known.confirmedNumber();
+  private boolean isMoreReliable(NodeSnapshot copy) {
+    StatusReplica.NodeEntry known = replica.node(copy.name());
+    return known == null || NodeSnapshot.BY_CONFIRMATION.compare(copy, known.copy()) > 0;
   }
 
-  /**
-   * Returns whether the node's status is missing because its {@code VoteResponse} responded to an
-   * earlier vote request.
-   */
+  /** Returns whether the vote lacks the node's status because it answers an earlier request. */
   boolean lacksStatus() {
     return vote.statusTerm() > 0 && vote.statusTerm() != term.number() && vote.status() == null;
   }
@@ -76,13 +71,9 @@ record JoinEvaluation(
   /** Returns the event that reports the joined node and its status to the controller. */
   MembershipChanged membership(boolean quorate) {
     Element history = history();
+    List<Element> histories = history == null ? List.of() : List.of(history);
     return new MembershipChanged(
-        self.name(),
-        List.of(node),
-        List.of(),
-        List.of(),
-        quorate,
-        history == null ? List.of() : List.of(history));
+        self.name(), List.of(node), List.of(), List.of(), quorate, histories);
   }
 
   private Element history() {
@@ -90,20 +81,17 @@ record JoinEvaluation(
       return null;
     }
     if (vote.statusTerm() == term.number()) {
-      // It followed this leader before, so its status is known unless it has since been considered
-      // down.
+      // It followed this leader before, so its status is known unless it was marked down since.
       StatusReplica.NodeEntry known = replica.node(node);
       boolean lost = known != null && "member".equals(known.head().get("expected"));
       return lost ? delivered(known.copy()) : null;
     }
-    if (vote.status() != null) {
-      for (NodeSnapshot copy : vote.status().nodes()) {
-        if (node.equals(copy.name())) {
-          return delivered(copy);
-        }
-      }
-    }
-    return null;
+    List<NodeSnapshot> copies = vote.status() == null ? List.of() : vote.status().nodes();
+    return copies.stream()
+        .filter(copy -> node.equals(copy.name()))
+        .findFirst()
+        .map(this::delivered)
+        .orElse(null);
   }
 
   private Element delivered(NodeSnapshot copy) {

@@ -8,38 +8,60 @@ import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Quorum;
 import io.rulemaker.membership.core.WitnessVote;
 import io.rulemaker.membership.fencing.FencingCoordinator;
+import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.registry.NodeRegistry;
 import io.rulemaker.membership.leader.replication.Replication;
 import io.rulemaker.membership.lease.Term;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * The leader's partition: its followers and whether they form a quorum.
- *
- * @param campaign starts an election in a new term, used when a node has promised a higher one
- */
-public record Partition(
-    LocalNode self,
-    MemberView view,
-    Quorum quorum,
-    WitnessVote witness,
-    Term term,
-    Replication replication,
-    FencingCoordinator fencings,
-    NodeRegistry registry,
-    ActionDispatcher dispatcher,
-    ControlLoop loop,
-    Runnable campaign) {
+/** The leader's partition: its followers and whether they form a quorum. */
+public final class Partition {
+  private final LocalNode self;
+  private final MemberView view;
+  private final Quorum quorum;
+  private final WitnessVote witness;
+  private final Term term;
+  private final Replication replication;
+  private final FencingCoordinator fencings;
+  private final NodeRegistry registry;
+  private final ActionDispatcher dispatcher;
+  private final ControlLoop loop;
+  private final Reelection reelection;
+
+  Partition(
+      LeaderContext leader,
+      Replication replication,
+      ActionDispatcher dispatcher,
+      ControlLoop loop,
+      Reelection reelection) {
+    this.self = leader.member().self();
+    this.view = leader.member().view();
+    this.quorum = leader.member().quorum();
+    this.witness = leader.member().witness();
+    this.term = leader.term();
+    this.replication = replication;
+    this.fencings = leader.fencings();
+    this.registry = leader.registry();
+    this.dispatcher = dispatcher;
+    this.loop = loop;
+    this.reelection = reelection;
+  }
+
   /** Recomputes quorum after the followers or voters have changed. */
   void count() {
     if (term.count()) {
       fencings.quorumLost();
       dispatcher.handleQuorumLoss();
       if (witnessCouldRestoreQuorum()) {
-        campaign.run(); // an election waits for its vote, and nothing is stopped meanwhile
+        reelection.campaign(); // the election waits for the witness without stopping resources
       }
     }
+  }
+
+  /** Starts a re-election, because another node knows a higher term or newer state. */
+  void requestNewTerm() {
+    reelection.campaign();
   }
 
   public void handleWitnessResponse() {
@@ -50,7 +72,7 @@ public record Partition(
     boolean rolledBack =
         quorum.isQuorum(term.followers().names()) && witness.hasNewerCibVersion(term.number());
     if (rolledBack || witness.hasVotedInHigherTerm(term.number())) {
-      campaign.run();
+      reelection.campaign();
       return;
     }
     recountVotes();

@@ -36,8 +36,6 @@ record Readmission(
   }
 
   private boolean isDocumentComplete() {
-    return term.hasConfirmedQuorum()
-        && replication.idle()
-        && committed.version().writtenIn() == term.number();
+    return term.hasConfirmedQuorum() && replication.idle() && committed.isWrittenIn(term);
   }
 }

@@ -6,40 +6,47 @@ import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.membership.MemberMessage.Report;
 import io.rulemaker.membership.MemberMessage.ReportAck;
 import io.rulemaker.membership.MemberMessage.VoteResponse;
-import io.rulemaker.membership.core.AlertSource;
 import io.rulemaker.membership.core.Outbox;
+import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.control.Attributes;
 import io.rulemaker.membership.leader.control.LeaderController;
-import io.rulemaker.membership.leader.executors.Acknowledgements;
 import io.rulemaker.membership.leader.executors.RegisteredExecutors;
-import io.rulemaker.membership.leader.executors.StartBarrier;
 import io.rulemaker.membership.leader.registry.ExecutorShutdowns;
 import io.rulemaker.membership.lease.Term;
 import io.rulemaker.membership.status.StatusPublisher;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Processes the reports of members and executors exactly once and in per-node order, across leader
- * changes.
- */
-public record ReportHandler(
-    Outbox out,
-    AlertSource alerts,
-    Term term,
-    StatusPublisher publisher,
-    LeaderController control,
-    RegisteredExecutors registered,
-    StartBarrier startBarrier,
-    ExecutorShutdowns shutdowns,
-    ControlLoop loop,
-    Acknowledgements acknowledgements,
-    Executors executors,
-    FencingHandler fencingResults) {
-  /**
-   * Records which of a follower's reports earlier leaders processed, so that they are not processed
-   * again.
-   */
+/** Processes each node's reports exactly once and in order, even across leader changes. */
+public final class ReportHandler {
+  private final Outbox out;
+  private final Term term;
+  private final StatusPublisher publisher;
+  private final LeaderController control;
+  private final RegisteredExecutors registered;
+  private final ExecutorShutdowns shutdowns;
+  private final ControlLoop loop;
+  private final Executors executors;
+  private final FencingHandler fencingResults;
+
+  ReportHandler(
+      LeaderContext leader,
+      ExecutorShutdowns shutdowns,
+      ControlLoop loop,
+      Executors executors,
+      FencingHandler fencingResults) {
+    this.out = leader.member().out();
+    this.term = leader.term();
+    this.publisher = leader.publisher();
+    this.control = leader.control();
+    this.registered = leader.registered();
+    this.shutdowns = shutdowns;
+    this.loop = loop;
+    this.executors = executors;
+    this.fencingResults = fencingResults;
+  }
+
+  /** Records which of a follower's reports earlier leaders have already processed. */
   void recordProcessedReports(String node, VoteResponse vote) {
     publisher.acknowledge(new ReportAck(node, vote.instance(), vote.acknowledged()));
   }
@@ -50,12 +57,10 @@ public record ReportHandler(
     for (Report report : reports) {
       if (report.number() > publisher.lastProcessedReport(node, report.instance())) {
         publisher.acknowledge(new ReportAck(node, report.instance(), report.number()));
-        if (report.event() instanceof FencingFinished fencing) {
-          if (!fencingResults.recordInheritedFencing(fencing, report.targetInstance())) {
-            continue;
-          }
+        if (!(report.event() instanceof FencingFinished fencing)
+            || fencingResults.recordInheritedFencing(fencing, report.targetInstance())) {
+          events.add(report.event());
         }
-        events.add(report.event());
       }
     }
     return events;
@@ -78,27 +83,19 @@ public record ReportHandler(
     if (!next) {
       // A duplicate, or an earlier report was lost, in which case both will be resent.
       if (registered.has(node) && !report.instance().equals(instance)) {
-        // Another instance has registered for this node since, so the sender must register
-        // again.
+        // Another instance has registered for this node since, so the sender must register again.
         out.send(node, new MemberMessage.Resign(term.number(), "another instance has registered"));
       }
       return;
     }
     publisher.acknowledge(new ReportAck(node, report.instance(), report.number()));
     if (registered.has(node)) {
-      startBarrier.recordReport(node, report.number());
-      if (report.isAbout(node)) { // an executor may report only about itself
-        alerts.operation(report.event());
-        if (!executors.isOutdated(node, report)) {
-          loop.run(List.of(Attributes.evaluated(executors.eventOf(report), control.cib())));
-        }
-      }
-      acknowledgements.scheduleAcknowledgement(node);
+      executors.processReport(node, report);
     } else if (report.event() instanceof FencingFinished fencing) {
       fencingResults.handle(node, fencing, report.targetInstance());
     } else {
       loop.run(List.of(Attributes.evaluated(report.event(), control.cib())));
-      shutdowns.ended(report.event()).ifPresent(loop::submit);
+      shutdowns.handleResult(report.event()).ifPresent(loop::submit);
     }
   }
 }

@@ -27,8 +27,16 @@ public final class CommittedCib {
     return document.cib();
   }
 
+  public Element configuration() {
+    return cib().child("configuration");
+  }
+
   public ConfigurationVersion version() {
     return ConfigurationVersion.of(document);
+  }
+
+  public boolean isWrittenIn(Term term) {
+    return document.writtenIn() == term.number();
   }
 
   /** Returns the nodes that it lists as possibly running resources. */

@@ -7,10 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * A leader's followers and the time of each one's last response. The leader counts as its own
- * follower.
- */
+/** A leader's followers, including itself, and the time of each one's last response. */
 public final class Followers {
   /**
    * The send time of a request that may be arbitrarily old, so that its response grants no lease.
@@ -46,10 +43,10 @@ public final class Followers {
    * Adds a follower. Its lease does not start now, because its vote may have been delayed and it
    * may have voted for another leader since.
    *
-   * @param askedMs a time no later than when this leader requested that vote
+   * @param requestedMs a time no later than when this leader requested that vote
    */
-  public void add(String node, String instance, long askedMs) {
-    all.put(node, new Follower(instance, self.nowMs(), askedMs));
+  public void add(String node, String instance, long requestedMs) {
+    all.put(node, new Follower(instance, self.nowMs(), requestedMs));
   }
 
   public void remove(String node) {
@@ -66,7 +63,7 @@ public final class Followers {
     return follower == null ? null : follower.instance;
   }
 
-  /** Returns the instances of all followers, including the leader, by node name. */
+  /** Returns the instances of all followers by node name. */
   public Map<String, String> instances() {
     Map<String, String> instances = new TreeMap<>();
     all.forEach((node, follower) -> instances.put(node, follower.instance));
@@ -84,7 +81,6 @@ public final class Followers {
     return follower != null && follower.introduced;
   }
 
-  /** Returns the names of all followers, including the leader. */
   public List<String> names() {
     return List.copyOf(all.keySet());
   }

@@ -5,6 +5,7 @@ import io.rulemaker.membership.MemberMessage.VoteRequest;
 import io.rulemaker.membership.Timers;
 import io.rulemaker.membership.core.Disk;
 import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.core.Quorum;
@@ -32,25 +33,19 @@ public final class Heartbeats {
   private long lastSentMs;
   private boolean watchdogsReleased;
 
-  public Heartbeats(
-      LocalNode self,
-      Outbox out,
-      Disk disk,
-      MemberView view,
-      Quorum quorum,
-      WitnessVote witness,
-      StatusReplica replica,
+  Heartbeats(
+      MemberContext member,
       long term,
       Followers followers,
       CommittedCib committed,
       FencingCoordinator fencings) {
-    this.self = self;
-    this.out = out;
-    this.disk = disk;
-    this.view = view;
-    this.quorum = quorum;
-    this.witness = witness;
-    this.replica = replica;
+    this.self = member.self();
+    this.out = member.out();
+    this.disk = member.disk();
+    this.view = member.view();
+    this.quorum = member.quorum();
+    this.witness = member.witness();
+    this.replica = member.replica();
     this.term = term;
     this.followers = followers;
     this.committed = committed;

@@ -3,10 +3,12 @@ package io.rulemaker.membership.lease;
 import io.rulemaker.membership.MemberMessage.Heartbeat;
 import io.rulemaker.membership.Timers;
 import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.core.Quorum;
 import io.rulemaker.membership.core.WitnessVote;
+import io.rulemaker.membership.fencing.FencingCoordinator;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -30,22 +32,19 @@ public final class Term {
   private long revalidatedMs = Long.MIN_VALUE;
 
   public Term(
-      LocalNode self,
-      Outbox out,
-      MemberView view,
-      Quorum quorum,
-      WitnessVote witness,
+      MemberContext member,
       long number,
       Followers followers,
-      Heartbeats heartbeats) {
-    this.self = self;
-    this.out = out;
-    this.view = view;
-    this.quorum = quorum;
-    this.witness = witness;
+      CommittedCib committed,
+      FencingCoordinator fencings) {
+    this.self = member.self();
+    this.out = member.out();
+    this.view = member.view();
+    this.quorum = member.quorum();
+    this.witness = member.witness();
     this.number = number;
     this.followers = followers;
-    this.heartbeats = heartbeats;
+    this.heartbeats = new Heartbeats(member, number, followers, committed, fencings);
   }
 
   public long number() {

@@ -2,6 +2,7 @@ package io.rulemaker.membership.status;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.report.ResilienceSummary;
+import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberMessage.NodeChange;
 import io.rulemaker.membership.MemberMessage.ReportAck;
@@ -14,6 +15,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * Computes the status changes made by a controller step, so that only the delta is sent. The
@@ -65,12 +67,13 @@ public final class StatusPublisher {
   /** Records a decision made by policies in shadow mode. */
   public void shadow(MemberInput.ShadowDecided update, long nowMs) {
     Reply.Findings known = known();
-    findings = known.with(Reply.Shadow.after(known.shadow(), update, nowMs));
+    findings =
+        new Reply.Findings(Reply.Shadow.after(known.shadow(), update, nowMs), known.survival());
   }
 
   /** Records the predicted impact of each failure. */
   public void survival(ResilienceSummary update) {
-    findings = known().with(update);
+    findings = new Reply.Findings(known().shadow(), update);
   }
 
   private Reply.Findings known() {
@@ -83,26 +86,15 @@ public final class StatusPublisher {
    * @param before the previous status, which records when each node's state was last confirmed
    */
   public StatusSnapshot begin(Element cib, StatusSnapshot before, boolean settled) {
-    replica.replace(
-        new StatusSnapshot(
-            term,
-            0,
-            before.root(),
-            before.nodes(),
-            null,
-            List.of(),
-            before.notes(),
-            before.fencings(),
-            false,
-            before.findings()));
-    List<Element> states = cib.child("status").children("node_state");
+    replica.beginTerm(term, before);
+    List<Element> states = StatusDocument.statesOf(cib);
     List<String> removed = new ArrayList<>(replica.nodeNames());
     states.forEach(state -> removed.remove(state.get("uname")));
-    remember(compare(cib, states, removed, settled));
+    recordPublished(compare(cib, states, removed, settled));
     return replica.copy();
   }
 
-  private void remember(StatusUpdate update) {
+  private void recordPublished(StatusUpdate update) {
     root = update.root();
     notes.clear();
     fencings = null;
@@ -114,13 +106,13 @@ public final class StatusPublisher {
   /**
    * Returns the changes since the last call, or null if there are none.
    *
-   * @param touched the node states that may have changed
+   * @param modified the node states that may have changed
    * @param removed the nodes whose state was removed
    */
   public StatusUpdate changes(
-      Element cib, Collection<Element> touched, List<String> removed, boolean settled) {
-    StatusUpdate update = compare(cib, touched, removed, settled);
-    boolean nothing =
+      Element cib, Collection<Element> modified, List<String> removed, boolean settled) {
+    StatusUpdate update = compare(cib, modified, removed, settled);
+    boolean unchanged =
         update.nodes().isEmpty()
             && update.removedNodes().isEmpty()
             && update.tickets() == null
@@ -130,27 +122,20 @@ public final class StatusPublisher {
             && !processedReportsChanged
             && settled == replica.settled()
             && update.root().contentEquals(root);
-    if (nothing) {
+    if (unchanged) {
       return null;
     }
-    remember(update);
+    recordPublished(update);
     return update;
   }
 
   private StatusUpdate compare(
-      Element cib, Collection<Element> touched, List<String> removed, boolean settled) {
+      Element cib, Collection<Element> modified, List<String> removed, boolean settled) {
     Element rootNow = new Element("root");
     ROOT.forEach(name -> rootNow.set(name, cib.get(name)));
-    List<NodeChange> nodes = new ArrayList<>();
-    for (Element state : touched) {
-      NodeChange change = compare(state);
-      if (change != null) {
-        nodes.add(change);
-      }
-    }
+    List<NodeChange> nodes = modified.stream().map(this::compare).filter(Objects::nonNull).toList();
     Element tickets = cib.child("status").child("tickets");
-    boolean sameTickets =
-        tickets == null || (replica.tickets() != null && replica.tickets().contentEquals(tickets));
+    boolean sameTickets = tickets == null || same(replica.tickets(), tickets);
     return new StatusUpdate(
         term,
         replica.number() + 1,
@@ -172,32 +157,28 @@ public final class StatusPublisher {
     NodeEntry known = replica.node(state.get("uname"));
     Element head = state.copyWithoutChildren();
     Element attributes = state.child("transient_attributes");
-    Map<String, Element> now = historiesOf(state);
-    List<Element> changed = new ArrayList<>();
-    List<String> forgotten = new ArrayList<>();
-    now.forEach(
-        (id, history) -> {
-          Element old = known == null ? null : known.histories.get(id);
-          if (old == null || !old.contentEquals(history)) {
-            changed.add(history.copy());
-          }
-        });
-    if (known != null) {
-      known.histories.keySet().stream().filter(id -> !now.containsKey(id)).forEach(forgotten::add);
-    }
-    boolean sameHead = known != null && known.head != null && known.head.contentEquals(head);
+    Map<String, Element> now = new LinkedHashMap<>();
+    StatusDocument.historiesOf(state).forEach(history -> now.put(history.id(), history));
+    Map<String, Element> before = known == null ? Map.of() : known.histories;
+    List<Element> changed =
+        now.values().stream()
+            .filter(history -> !same(before.get(history.id()), history))
+            .map(Element::copy)
+            .toList();
+    List<String> removed = before.keySet().stream().filter(id -> !now.containsKey(id)).toList();
+    boolean sameHead = known != null && same(known.head, head);
     boolean sameAttributes = known != null && same(known.attributes, attributes);
-    if (sameHead && sameAttributes && changed.isEmpty() && forgotten.isEmpty()) {
+    if (sameHead && sameAttributes && changed.isEmpty() && removed.isEmpty()) {
       return null;
     }
-    boolean certain = known == null || known.head == null || becameCertain(known.head, head);
+    boolean confirmed = known == null || known.head == null || becameConfirmed(known.head, head);
     return new NodeChange(
         head,
         attributes == null ? null : attributes.copy(),
         changed,
-        forgotten,
-        certain ? term : known.confirmedTerm,
-        certain ? replica.number() + 1 : known.confirmedNumber);
+        removed,
+        confirmed ? term : known.confirmedTerm,
+        confirmed ? replica.number() + 1 : known.confirmedNumber);
   }
 
   /**
@@ -205,7 +186,7 @@ public final class StatusPublisher {
    * not a confirmation: when a new leader compares copies, an older confirmed state takes
    * precedence.
    */
-  private static boolean becameCertain(Element before, Element now) {
+  private static boolean becameConfirmed(Element before, Element now) {
     boolean member = "member".equals(now.get("join")) && !"member".equals(before.get("join"));
     boolean down = "down".equals(now.get("expected")) && !"down".equals(before.get("expected"));
     return member || down;
@@ -213,17 +194,5 @@ public final class StatusPublisher {
 
   private static boolean same(Element left, Element right) {
     return left == null || right == null ? left == right : left.contentEquals(right);
-  }
-
-  private static Map<String, Element> historiesOf(Element state) {
-    Map<String, Element> histories = new LinkedHashMap<>();
-    Element lrm = state.child("lrm");
-    Element resources = lrm == null ? null : lrm.child("lrm_resources");
-    if (resources != null) {
-      for (Element history : resources.children("lrm_resource")) {
-        histories.put(history.id(), history);
-      }
-    }
-    return histories;
   }
 }

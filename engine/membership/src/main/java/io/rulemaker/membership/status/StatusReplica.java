@@ -20,7 +20,7 @@ import java.util.Map;
  * Its elements are shared with messages, so they are replaced rather than modified.
  */
 public final class StatusReplica {
-  private static final int NOTES = 50;
+  private static final int MAX_NOTES = 50;
 
   private final Map<String, NodeEntry> nodes = new LinkedHashMap<>();
   private final Deque<String> notes = new ArrayDeque<>();
@@ -51,16 +51,6 @@ public final class StatusReplica {
       return attributes;
     }
 
-    /** Returns the term in which the node was last confirmed to be up or down. */
-    public long confirmedTerm() {
-      return confirmedTerm;
-    }
-
-    /** Returns the number of the update in that term that carried the confirmation. */
-    public long confirmedNumber() {
-      return confirmedNumber;
-    }
-
     public NodeSnapshot copy() {
       return new NodeSnapshot(
           head, attributes, List.copyOf(histories.values()), confirmedTerm, confirmedNumber);
@@ -87,7 +77,6 @@ public final class StatusReplica {
     return fencings;
   }
 
-  /** Returns the results of the leader's background analysis. */
   public Reply.Findings findings() {
     return findings;
   }
@@ -105,7 +94,7 @@ public final class StatusReplica {
     return nodes.get(name);
   }
 
-  NodeEntry getOrCreateNode(String name) {
+  private NodeEntry getOrCreateNode(String name) {
     return nodes.computeIfAbsent(name, n -> new NodeEntry());
   }
 
@@ -113,7 +102,6 @@ public final class StatusReplica {
     return nodes.keySet();
   }
 
-  /** Replaces the whole copy. */
   public void replace(StatusSnapshot copy) {
     nodes.clear();
     notes.clear();
@@ -134,6 +122,16 @@ public final class StatusReplica {
       entry.confirmedNumber = node.confirmedNumber();
       node.histories().forEach(history -> entry.histories.put(history.id(), history));
     }
+  }
+
+  /** Restarts the update sequence in a new term, keeping the known nodes, notes and fencings. */
+  void beginTerm(long newTerm, StatusSnapshot before) {
+    replace(before);
+    term = newTerm;
+    number = 0;
+    tickets = null;
+    acknowledgements = List.of();
+    settled = false;
   }
 
   /** Returns whether an update is the next in sequence and can be applied. */
@@ -158,7 +156,7 @@ public final class StatusReplica {
     }
     for (String note : update.notes()) {
       notes.add(note);
-      if (notes.size() > NOTES) {
+      if (notes.size() > MAX_NOTES) {
         notes.remove();
       }
     }
@@ -176,7 +174,6 @@ public final class StatusReplica {
     change.histories().forEach(history -> entry.histories.put(history.id(), history));
   }
 
-  /** Returns a full snapshot of the status for use in a message. */
   public StatusSnapshot copy() {
     return new StatusSnapshot(
         term,
@@ -191,19 +188,26 @@ public final class StatusReplica {
         findings);
   }
 
-  /** Adds the status to a CIB that has none. */
-  public void writeInto(Element cib) {
-    CibVersion stored = CibVersion.of(cib);
-    root.forEachAttribute(cib::set);
-    CibVersion known = CibVersion.of(cib);
-    if (stored.adminEpoch() != known.adminEpoch() || stored.epoch() != known.epoch()) {
-      stored.writeTo(cib); // otherwise an old configuration would appear to be the newest
-    }
+  /** Returns a copy of a CIB that has no status, with this status added. */
+  public Element withStatus(Element configured) {
+    Element cib = configured.copy();
+    applyRoot(root, cib);
     Element status = cib.getOrCreateChild("status");
     nodes.values().forEach(entry -> status.add(stateOf(entry.copy())));
     if (tickets != null) {
       status.add(tickets.copy());
     }
+    return cib;
+  }
+
+  /** Copies a status's root attributes to a CIB; returns the version that the CIB then has. */
+  public static CibVersion applyRoot(Element root, Element cib) {
+    CibVersion stored = CibVersion.of(cib);
+    root.forEachAttribute(cib::set);
+    if (!stored.configuration().equals(CibVersion.of(cib).configuration())) {
+      stored.writeTo(cib); // otherwise an old configuration would appear to be the newest
+    }
+    return CibVersion.of(cib);
   }
 
   /** Builds the complete {@code node_state} element of a node. */

@@ -3,9 +3,10 @@ package io.rulemaker.membership.status;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Task;
 import io.rulemaker.controller.Event.OperationFinished;
+import io.rulemaker.controller.status.HistoryWriter;
+import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.membership.MemberMessage.NodeSnapshot;
 import io.rulemaker.membership.MemberMessage.Report;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -50,29 +51,19 @@ public final class UndeliveredActions {
    */
   public static Element without(NodeSnapshot copy, Predicate<String> known) {
     Element state = StatusReplica.stateOf(copy);
-    List<Element> uncertain = new ArrayList<>();
-    state.walk(
-        element -> {
-          if (element.is("lrm_rsc_op") && "-1".equals(element.get("op-status"))) {
-            if (Task.DEMOTE.toString().equals(element.get("operation"))) {
-              rewriteAsPromotion(element);
-            } else if (!known.test(element.get("transition-key", ""))) {
-              uncertain.add(element.parent());
-            }
+    for (Element history : StatusDocument.historiesOf(state)) {
+      List<Element> operations = history.children("lrm_rsc_op");
+      for (Element operation : operations) {
+        if (HistoryWriter.isPending(operation)) {
+          if (Task.DEMOTE.toString().equals(operation.get("operation"))) {
+            // Record the successful promotion that preceded it.
+            HistoryWriter.rewriteAsSuccess(operation, history.id(), Task.PROMOTE);
+          } else if (!known.test(operation.get("transition-key", ""))) {
+            history.removeChildren(operations::contains);
           }
-        });
-    uncertain.forEach(history -> history.children("lrm_rsc_op").forEach(Element::detach));
+        }
+      }
+    }
     return state;
-  }
-
-  /** Rewrites the record of a pending demote as the successful promote that preceded it. */
-  private static void rewriteAsPromotion(Element record) {
-    String resource = record.parent().id();
-    record
-        .set("operation", Task.PROMOTE.toString())
-        .set("operation_key", resource + "_" + Task.PROMOTE + "_0")
-        .set("transition-magic", "0:0;" + record.get("transition-key"))
-        .set("op-status", "0")
-        .set("rc-code", "0");
   }
 }

@@ -6,7 +6,6 @@ import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.port.MemberDocument;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -15,7 +14,7 @@ import java.util.HexFormat;
 
 /**
  * The on-disk format of a member's persistent state. The first line holds the digest of the rest of
- * the file. The second holds the promised epoch, the epoch in which the configuration was written,
+ * the file. The second holds the promised term, the term in which the configuration was written,
  * and the recovering flag. The configuration, if any, follows as XML.
  */
 public final class DocumentFile {
@@ -35,22 +34,14 @@ public final class DocumentFile {
 
   /** Serializes a member's state to file content. */
   public static byte[] write(MemberDocument document) {
+    String flag = document.recovering() ? " " + RECOVERING : "";
     String body =
-        "promised "
-            + document.promised()
-            + " written-in "
-            + document.writtenIn()
-            + (document.recovering() ? " " + RECOVERING : "")
-            + "\n";
+        "promised " + document.promised() + " written-in " + document.writtenIn() + flag + "\n";
     if (document.cib() != null) {
       body += CibWriter.write(document.cib());
     }
-    byte[] content = body.getBytes(StandardCharsets.UTF_8);
-    byte[] head = (MAGIC + digest(content) + "\n").getBytes(StandardCharsets.UTF_8);
-    ByteArrayOutputStream file = new ByteArrayOutputStream(head.length + content.length);
-    file.writeBytes(head);
-    file.writeBytes(content);
-    return file.toByteArray();
+    String head = MAGIC + digest(body.getBytes(StandardCharsets.UTF_8)) + "\n";
+    return (head + body).getBytes(StandardCharsets.UTF_8);
   }
 
   /**
@@ -59,16 +50,16 @@ public final class DocumentFile {
    * @throws CorruptFileException if it is incomplete, was modified, or has an unknown format
    */
   public static MemberDocument read(byte[] file) throws CorruptFileException {
-    int headEnd = lineEnd(file, 0);
+    int headEnd = lineEnd(file);
     String head = new String(file, 0, headEnd, StandardCharsets.UTF_8);
     if (!head.startsWith(MAGIC)) {
-      throw new CorruptFileException("the file does not begin with [" + MAGIC.strip() + "]", null);
+      throw new CorruptFileException("the file does not begin with '" + MAGIC.strip() + "'", null);
     }
     byte[] content = Arrays.copyOfRange(file, headEnd + 1, file.length);
     if (!head.substring(MAGIC.length()).equals(digest(content))) {
       throw new CorruptFileException("checksum mismatch", null);
     }
-    int lineEnd = lineEnd(content, 0);
+    int lineEnd = lineEnd(content);
     String[] words = new String(content, 0, lineEnd, StandardCharsets.UTF_8).split(" ");
     byte[] xml = Arrays.copyOfRange(content, lineEnd + 1, content.length);
     try {
@@ -76,19 +67,17 @@ public final class DocumentFile {
           xml.length == 0
               ? null
               : CibReader.read(new ByteArrayInputStream(xml), "the stored configuration");
+      boolean recovering = words.length > 4 && words[4].equals(RECOVERING);
       return new MemberDocument(
-          Long.parseLong(words[1]),
-          Long.parseLong(words[3]),
-          cib,
-          words.length > 4 && words[4].equals(RECOVERING));
+          Long.parseLong(words[1]), Long.parseLong(words[3]), cib, recovering);
     } catch (CibException | RuntimeException e) {
       throw new CorruptFileException(
           "unsupported format, possibly written by another version: " + e.getMessage(), e);
     }
   }
 
-  private static int lineEnd(byte[] bytes, int from) throws CorruptFileException {
-    for (int i = from; i < bytes.length; i++) {
+  private static int lineEnd(byte[] bytes) throws CorruptFileException {
+    for (int i = 0; i < bytes.length; i++) {
       if (bytes[i] == '\n') {
         return i;
       }

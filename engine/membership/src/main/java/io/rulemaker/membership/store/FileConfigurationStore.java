@@ -20,12 +20,11 @@ import java.util.regex.Pattern;
 /**
  * Stores a member's persistent state as files in a directory (L-10). Each version is a new file
  * that is written completely, including its digest, before it gets its final name, so a power
- * failure never corrupts earlier versions. The file name also contains the promised epoch, which
+ * failure never corrupts earlier versions. The file name also contains the promised term, which
  * therefore survives even if the content becomes unreadable. Must be used by only one process and
  * one thread at a time.
  */
 public final class FileConfigurationStore implements ConfigurationStore {
-  /** The number of versions to retain. */
   public static final int RETAINED_VERSIONS = 100;
 
   private static final int FILES_RETAINED_WHEN_FULL = 10;
@@ -36,14 +35,9 @@ public final class FileConfigurationStore implements ConfigurationStore {
   private final Consumer<String> warnings;
   private long newest = -1;
 
-  /** A version on disk. */
   private record Version(long number, long promised, String file) {}
 
-  /**
-   * Creates a store.
-   *
-   * @param warnings receives a one-line warning for each corrupt version
-   */
+  /** Creates a store; {@code warnings} receives one line for each corrupt version. */
   public FileConfigurationStore(StoreDirectory directory, Consumer<String> warnings) {
     this.directory = directory;
     this.warnings = warnings;
@@ -62,7 +56,7 @@ public final class FileConfigurationStore implements ConfigurationStore {
         boolean rolledBack = version != versions.get(0);
         if (rolledBack) {
           warnings.accept(
-              "loaded the configuration from the older version [" + path(version) + "]");
+              "loaded the configuration from the older version '" + path(version) + "'");
         }
         return Optional.of(
             new MemberDocument(
@@ -71,23 +65,21 @@ public final class FileConfigurationStore implements ConfigurationStore {
                 document.cib(),
                 document.recovering() || rolledBack));
       } catch (DocumentFile.CorruptFileException | IOException e) {
-        warnings.accept("version [" + path(version) + "] is corrupt: " + e.getMessage());
+        warnings.accept("version '" + path(version) + "' is corrupt: " + e.getMessage());
       }
     }
-    throw new StoreException(
-        "all ["
-            + versions.size()
-            + "] versions of the configuration in ["
-            + directory
-            + "] are corrupt; if the other members are healthy, remove the directory and"
-            + " restart the service",
-        null);
+    String problem =
+        "all %d versions of the configuration in '%s' are corrupt; if the other members are"
+            + " healthy, remove the directory and restart the service";
+    throw new StoreException(problem.formatted(versions.size(), directory), null);
   }
 
   @Override
   public void store(MemberDocument document) throws StoreException {
     try {
-      prepare();
+      if (newest < 0) {
+        newest = versions().stream().mapToLong(Version::number).max().orElse(0);
+      }
       long number = ++newest; // never reused, even if the write fails
 
       String file = "cib-" + number + "-" + document.promised() + ".xml";
@@ -104,7 +96,7 @@ public final class FileConfigurationStore implements ConfigurationStore {
       }
     } catch (IOException e) {
       throw new StoreException(
-          "cannot persist the configuration in [" + directory + "]: " + reason(e), e);
+          "cannot persist the configuration in '" + directory + "': " + reason(e), e);
     }
   }
 
@@ -119,14 +111,13 @@ public final class FileConfigurationStore implements ConfigurationStore {
     for (Version version : versions()) {
       try {
         Element cib = DocumentFile.read(directory.read(version.file())).cib();
-        CibVersion number = cib == null ? null : CibVersion.of(cib);
-        String name = number == null ? null : number.configuration();
+        String name = cib == null ? null : CibVersion.of(cib).configuration();
         if (name != null && (wanted == null || wanted.equals(name))) {
           found.putIfAbsent(
               name,
               new Reply.StoredVersion(
                   name,
-                  cib.get("cib-last-written", "unknown"),
+                  cib.get(CibVersion.WRITTEN, "unknown"),
                   cib.get("update-client", "unknown"),
                   cib.get("update-reason", "unknown"),
                   ConfiguredPolicies.of(cib),
@@ -152,18 +143,8 @@ public final class FileConfigurationStore implements ConfigurationStore {
         : e.getClass().getSimpleName() + ": " + e.getMessage();
   }
 
-  private void prepare() throws StoreException {
-    if (newest >= 0) {
-      return;
-    }
-    List<Version> versions = versions();
-    newest = versions.isEmpty() ? 0 : versions.get(0).number();
-  }
-
   private void removeOld(int retainCount) throws IOException, StoreException {
-    List<Version> versions = versions();
-    for (Version version :
-        versions.subList(Math.min(retainCount, versions.size()), versions.size())) {
+    for (Version version : versions().stream().skip(retainCount).toList()) {
       directory.delete(version.file());
     }
   }
@@ -180,7 +161,7 @@ public final class FileConfigurationStore implements ConfigurationStore {
         }
       }
     } catch (IOException e) {
-      throw new StoreException("cannot read directory [" + directory + "]: " + reason(e), e);
+      throw new StoreException("cannot read directory '" + directory + "': " + reason(e), e);
     }
     versions.sort(Comparator.comparingLong(Version::number).reversed());
     return versions;

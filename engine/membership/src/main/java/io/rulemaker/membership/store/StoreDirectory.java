@@ -11,7 +11,6 @@ public interface StoreDirectory {
   /** Returns the file names in any order; empty if the directory does not exist yet. */
   List<String> list() throws IOException;
 
-  /** Returns the content of a file. */
   byte[] read(String name) throws IOException;
 
   /**

@@ -27,7 +27,9 @@ record DisasterRecovery(
     Quorum quorum,
     WitnessVote witness,
     QuorumState state,
-    Role role) {
+    Recovery recovery,
+    Campaigner campaigner,
+    StepDown stepDown) {
   /** The number of terms to skip: enough for a million elections since the backup. */
   private static final long SKIPPED_TERMS = 1L << 26;
 
@@ -40,22 +42,21 @@ record DisasterRecovery(
       client.accept(refusal);
       return;
     }
-    role.resign("an operator requested disaster recovery");
+    stepDown.resign("an operator requested disaster recovery");
     view.observeTerm(view.highestTerm() + SKIPPED_TERMS);
     long term = quorum.nextTerm();
     disk.promise(term, problem -> {});
     disk.store(term, disk.durable().cib(), problem -> {});
-    disk.endRecovery(problem -> client.accept(stored(term, problem)));
+    disk.endRecovery(problem -> client.accept(complete(term, problem)));
   }
 
-  private Reply stored(long term, String problem) {
+  private Reply complete(long term, String problem) {
     if (problem != null) {
-      return new Reply.Refused(
-          Reply.Kind.INVALID,
-          "Cannot persist the recovery: " + problem + ". Fix the data directory and try again.");
+      String reason = "Cannot persist the recovery: %s. Fix the data directory and try again.";
+      return new Reply.Refused(Reply.Kind.INVALID, reason.formatted(problem));
     }
     for (String member : view.others()) {
-      MemberMessage.Recovering announcement = role.recovery().announcementOf(member);
+      MemberMessage.Recovering announcement = recovery.announcementOf(member);
       if (announcement != null) {
         out.send(
             member,
@@ -64,14 +65,13 @@ record DisasterRecovery(
     }
     // The operator has confirmed that the absent members are down.
     quorum.counter().recordAllMembersSeen();
-    role.seekLeader();
+    campaigner.seekLeader();
     return new Reply.Done("Recovered from the configuration of " + self.name());
   }
 
   private Reply refusal() {
-    Leadership leading = state.leadership();
     Follower following = state.follower();
-    if (leading != null ? leading.term().quorate() : following != null && following.quorate()) {
+    if (state.isQuorate()) {
       return invalid("the cluster has quorum, and restored members catch up automatically.");
     }
     if (following != null) {
@@ -92,19 +92,16 @@ record DisasterRecovery(
     if (witness.isHeldByAnother()) {
       return temporary("another member holds the vote of the witness, so it may be running.");
     }
-    return rejectIfNewerCibExists(leading);
+    return rejectIfNewerCibExists(state.leadership());
   }
 
-  /**
-   * Returns a rejection unless this member is known to have the newest CIB of all connected
-   * members.
-   */
+  /** Returns a rejection unless this member has the newest CIB of all connected members. */
   private Reply rejectIfNewerCibExists(Leadership leading) {
     for (String member : view.others()) {
       if (leading != null && leading.term().followers().has(member)) {
         continue; // a leader's CIB is at least as new as those of its followers
       }
-      MemberMessage.Recovering announcement = role.recovery().announcementOf(member);
+      MemberMessage.Recovering announcement = recovery.announcementOf(member);
       if (announcement == null) {
         return temporary("the configuration of " + member + " is not known yet.");
       }

@@ -3,15 +3,17 @@ package io.rulemaker.membership.voter;
 import io.rulemaker.cib.value.ExecutionStatus;
 import io.rulemaker.cib.value.ExitCode;
 import io.rulemaker.controller.Effect;
-import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.Message;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.membership.MemberMessage;
+import io.rulemaker.membership.MemberMessage.CheckPolicies;
+import io.rulemaker.membership.MemberMessage.CheckPoliciesResponse;
 import io.rulemaker.membership.Timers;
 import io.rulemaker.membership.core.Disk;
 import io.rulemaker.membership.core.LocalActions;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.LocalPolicies;
+import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.core.Quorum;
 import io.rulemaker.membership.core.Reports;
@@ -42,28 +44,18 @@ final class LeaderMessageHandler {
   /** The newest configuration received from a leader; null before the first. */
   private MemberMessage.Replicate newestReplicate;
 
-  LeaderMessageHandler(
-      LocalNode self,
-      Outbox out,
-      Disk disk,
-      Quorum quorum,
-      WitnessVote witness,
-      Watchdogs watchdog,
-      StatusReplica replica,
-      Reports localReports,
-      LocalActions localActions,
-      LocalPolicies localPolicies) {
-    this.self = self;
-    this.out = out;
-    this.disk = disk;
-    this.quorum = quorum;
-    this.witness = witness;
-    this.watchdog = watchdog;
-    this.replica = replica;
-    this.localReports = localReports;
-    this.localActions = localActions;
-    this.localPolicies = localPolicies;
-    this.lagMonitor = new ReplicaLagMonitor(self, out, disk, replica);
+  LeaderMessageHandler(MemberContext member) {
+    this.self = member.self();
+    this.out = member.out();
+    this.disk = member.disk();
+    this.quorum = member.quorum();
+    this.witness = member.witness();
+    this.watchdog = member.watchdog();
+    this.replica = member.replica();
+    this.localReports = member.localReports();
+    this.localActions = member.localActions();
+    this.localPolicies = member.localPolicies();
+    this.lagMonitor = new ReplicaLagMonitor(member);
   }
 
   /** Cancels any departure, because the member that received this one's vote is unaware of it. */
@@ -88,7 +80,7 @@ final class LeaderMessageHandler {
     watchdog.released(heartbeat.watchdogsReleased() && !fenced);
     out.timer(Timers.LEASE, self.leaseMs() + 1);
     if (heartbeat.allMembersSeen() && disk.version().compareTo(heartbeat.version()) >= 0) {
-      // Requires the newest configuration: with quorum on its own, this member would otherwise
+      // This requires the newest configuration: with quorum on its own, this member would otherwise
       // continue from a stale one.
       quorum.counter().recordAllMembersSeen();
     }
@@ -132,12 +124,7 @@ final class LeaderMessageHandler {
     } else if (message instanceof MemberMessage.Replicate copy && copy.term() == term) {
       store(sender, copy);
     } else if (message instanceof MemberMessage.CheckPolicies request && request.term() == term) {
-      localPolicies.check(
-          request.policies(),
-          problem ->
-              out.send(
-                  sender,
-                  new MemberMessage.CheckPoliciesResponse(term, request.number(), problem)));
+      checkPolicies(sender, request);
     } else if (message instanceof Effect.PerformOperation action && action.term() == term) {
       if (!departing) {
         localActions.perform(action);
@@ -168,14 +155,19 @@ final class LeaderMessageHandler {
               ExitCode.ERROR,
               ExecutionStatus.INVALID,
               "this node had lost contact with the leader");
-      Event refusal =
-          new Event.OperationFinished(action.key(), action.node(), action.request(), result);
-      localReports.add(refusal, null, self.nowMs());
+      localReports.add(action.finished(result), null, self.nowMs());
     }
   }
 
   private void sendLeaveRequest(String leader, long term) {
     out.send(leader, new MemberMessage.LeaveRequest(term, self.instance()));
+  }
+
+  private void checkPolicies(String leader, CheckPolicies request) {
+    localPolicies.check(
+        request.policies(),
+        problem ->
+            out.send(leader, new CheckPoliciesResponse(request.term(), request.number(), problem)));
   }
 
   /** Stores a configuration, unless the message is a delayed duplicate that would roll one back. */

@@ -3,9 +3,9 @@ package io.rulemaker.membership.voter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.cib.value.Booleans;
+import io.rulemaker.controller.Event;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.controller.port.Message;
-import io.rulemaker.membership.Command;
 import io.rulemaker.membership.MemberInput;
 import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.membership.MemberOutput;
@@ -14,22 +14,17 @@ import io.rulemaker.membership.Participant;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.SelfFencing;
 import io.rulemaker.membership.SelfFencing.Standing;
-import io.rulemaker.membership.Timers;
-import io.rulemaker.membership.Voting;
-import io.rulemaker.membership.core.AlertSource;
+import io.rulemaker.membership.WitnessMessage.WitnessVoteResponse;
 import io.rulemaker.membership.core.Disk;
-import io.rulemaker.membership.core.DuplicateFilter;
-import io.rulemaker.membership.core.LocalActions;
 import io.rulemaker.membership.core.LocalNode;
-import io.rulemaker.membership.core.LocalPolicies;
+import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.core.Quorum;
-import io.rulemaker.membership.core.Reports;
 import io.rulemaker.membership.core.TermFilter;
-import io.rulemaker.membership.core.Watchdogs;
-import io.rulemaker.membership.core.WitnessVote;
+import io.rulemaker.membership.election.Candidacy;
 import io.rulemaker.membership.leader.Leadership;
+import io.rulemaker.membership.leader.LeadershipFactory;
 import io.rulemaker.membership.status.StatusPublisher;
 import io.rulemaker.membership.status.StatusReplica;
 import io.rulemaker.membership.voter.MemberState.Follower;
@@ -47,100 +42,51 @@ import java.util.List;
  * <p>Not thread-safe: steps must not run concurrently.
  */
 public final class Member implements Participant {
-  private static final long DEFAULT_ESCALATION_MS = 20 * 60_000L;
-
-  private final Outbox out = new Outbox();
-  private final StatusReplica replica = new StatusReplica();
   private final QuorumState state = new QuorumState();
-  private final TermFilter terms = new TermFilter(out);
-  private final Disk disk;
+  private final MemberContext member;
   private final LocalNode self;
-  private final MemberView view;
-  private final Quorum quorum;
-  private final WitnessVote witness;
-  private final Watchdogs watchdog;
-  private final Reports localReports;
-  private final LocalActions localActions;
-  private final LocalPolicies localPolicies;
-  private final AlertSource alerts;
-  private final PendingCommands commands;
+  private final Outbox out;
+  private final TermFilter terms;
+  private final StepDown stepDown;
+  private final ElectionHandler elections;
   private final Role role;
+  private final ClientHandler clients;
   private final MessageHandler messages;
-  private final DisasterRecovery disasterRecovery;
 
-  /**
-   * Creates a member from its persisted state.
-   *
-   * @param document the last persisted state; null on the first start
-   */
+  /** Creates a member from its last persisted state, which is null on the first start. */
   public Member(MemberSettings settings, PolicySet rules, MemberDocument document) {
-    disk = new Disk(out, usable(document));
-    self = new LocalNode(settings, out, disk.durable().cib());
-    view = new MemberView(self, out, disk);
-    quorum = new Quorum(self, view, rules);
-    quorum.adopt(disk.durable());
-    witness = new WitnessVote(self, out, disk, view, quorum);
-    watchdog = new Watchdogs(self, disk, quorum, witness);
-    localReports = new Reports(self.name(), self.instance());
-    localActions = new LocalActions(out, view, replica);
-    localPolicies = new LocalPolicies(out);
-    alerts = new AlertSource(self, out, view, replica);
-    commands = new PendingCommands(self, out, disk, view, replica);
-    DuplicateFilter forwarded = new DuplicateFilter();
-    Leadership.Factory leaderships =
-        (won, campaign) ->
-            new Leadership(
-                self,
-                out,
-                disk,
-                view,
-                quorum,
-                witness,
-                watchdog,
-                replica,
-                localReports,
-                localActions,
-                localPolicies,
-                alerts,
-                rules,
-                forwarded,
-                won,
-                campaign);
-    VoteRequestHandler votes =
-        new VoteRequestHandler(
-            self, out, disk, view, quorum, replica, localReports, localActions, state);
-    LeaderMessageHandler leaderMessages =
-        new LeaderMessageHandler(
-            self,
-            out,
-            disk,
-            quorum,
-            witness,
-            watchdog,
-            replica,
-            localReports,
-            localActions,
-            localPolicies);
-    role =
-        new Role(
-            self,
-            out,
-            disk,
-            view,
-            quorum,
-            witness,
-            replica,
-            localActions,
-            localPolicies,
-            state,
-            commands,
-            votes,
-            leaderMessages,
-            leaderships);
+    member = MemberContext.create(settings, rules, usable(document));
+    self = member.self();
+    out = member.out();
+    terms = new TermFilter(out);
+    stepDown = new StepDown(member, state);
+    Candidacy candidacy = new Candidacy(member);
+    Campaigner campaigner = new Campaigner(member, state, candidacy);
+    Recovery recovery = new Recovery(member, campaigner);
+    LeaderMessageHandler leaderMessages = new LeaderMessageHandler(member);
+    LeadershipFactory leaderships = new LeadershipFactory(member, campaigner);
+    MemberView view = member.view();
+    Quorum quorum = member.quorum();
+    elections =
+        new ElectionHandler(out, view, quorum, state, candidacy, campaigner, stepDown, leaderships);
+    role = new Role(member, state, leaderMessages, elections, recovery);
+    clients = new ClientHandler(member, state, recovery, stepDown, campaigner);
     messages =
         new MessageHandler(
-            self, out, disk, view, quorum, replica, state, commands, leaderMessages, role);
-    disasterRecovery = new DisasterRecovery(self, out, disk, view, quorum, witness, state, role);
+            self,
+            out,
+            member.disk(),
+            view,
+            quorum,
+            member.replica(),
+            member.requests(),
+            state,
+            clients,
+            leaderMessages,
+            elections,
+            recovery,
+            stepDown,
+            role);
   }
 
   private static MemberDocument usable(MemberDocument document) {
@@ -172,13 +118,13 @@ public final class Member implements Participant {
   public static Member resumed(MemberSettings settings, PolicySet policies, Element cib) {
     Element configured = cib.copy();
     configured.children("status").forEach(Element::detach);
-    Member member = new Member(settings, policies, new MemberDocument(0, 0, configured));
-    StatusReplica known = member.replica;
-    new StatusPublisher(known, 1).begin(cib, known.copy(), true);
+    Member resumed = new Member(settings, policies, new MemberDocument(0, 0, configured));
+    StatusReplica replica = resumed.member.replica();
+    new StatusPublisher(replica, 1).begin(cib, replica.copy(), true);
     if (Booleans.isTrue(cib.get("have-quorum"))) {
-      member.quorum.counter().recordAllMembersSeen();
+      resumed.member.quorum().counter().recordAllMembersSeen();
     }
-    return member;
+    return resumed;
   }
 
   @Override
@@ -188,7 +134,7 @@ public final class Member implements Participant {
 
   @Override
   public boolean leads() {
-    return state.leadership() != null && !view.isIsolated();
+    return state.leadership() != null && !member.view().isIsolated();
   }
 
   @Override
@@ -198,7 +144,7 @@ public final class Member implements Participant {
 
   @Override
   public SelfFencing selfFencing(long nowMs) {
-    return new SelfFencing(watchdog.mode(), standing(nowMs), failureTimeout());
+    return new SelfFencing(member.watchdog().mode(), standing(nowMs), failureTimeout());
   }
 
   private Standing standing(long nowMs) {
@@ -218,30 +164,26 @@ public final class Member implements Participant {
 
   @Override
   public List<MemberOutput> step(MemberInput input, long nowMs) {
-    if (role.isStopped()) {
+    if (stepDown.isStopped()) {
       return List.of();
     }
     self.beginStep(nowMs);
     try {
-      advance(input);
+      role.beginStep();
+      handleInput(input);
+      role.finishStep();
+      member.alerts().detectChanges();
     } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
       handleFailedStep(input, e);
     }
     return out.take();
   }
 
-  private void advance(MemberInput input) {
-    role.beginStep();
-    handleInput(input);
-    role.finishStep();
-    alerts.detectChanges();
-  }
-
   /** Handles an internal error during a step, and notifies the client whose command failed. */
   private void handleFailedStep(MemberInput input, Throwable defect) {
     Reply answer = out.failed(self.instance(), input, defect);
-    if (input instanceof MemberInput.ClientRequest handleClientRequest) {
-      commands.failed(handleClientRequest.request(), answer);
+    if (input instanceof MemberInput.ClientRequest client) {
+      member.requests().reply(client.request(), answer);
     } else if (input instanceof MemberInput.MessageReceived received
         && received.message() instanceof MemberMessage.ForwardRequest forward) {
       out.send(received.sender(), new MemberMessage.ForwardResponse(forward.id(), answer));
@@ -253,114 +195,69 @@ public final class Member implements Participant {
     if (input instanceof MemberInput.ViewChanged event) {
       role.handleView(event.view());
     } else if (input instanceof MemberInput.Outranked event) {
-      role.resign(event.reason());
+      stepDown.resign(event.reason());
     } else if (input instanceof MemberInput.MessageReceived received) {
-      if (!received.sender().equals(self.name())
-          && isPlausible(received.sender(), received.message())) {
-        messages.handle(received.sender(), received.message());
-      }
+      handleMessage(received.sender(), received.message());
     } else if (input instanceof MemberInput.WitnessResponded event) {
-      if (state.follower() != null) {
-        witness.releaseAbandonedVote(event.response());
-      }
-      if (terms.accepts("the witness", event.response(), TermFilter.voterLimit(view.highestTerm()))
-          && witness.handleResponse(event.response())) {
-        role.handleWitnessResponse();
-      }
+      handleWitnessResponse(event.response());
     } else if (input instanceof MemberInput.WatchdogArmed armed) {
-      watchdog.armed(armed.timeoutMs());
+      member.watchdog().armed(armed.timeoutMs());
     } else if (input instanceof MemberInput.Stored stored) {
       completeWrite(stored.writeId(), null);
-    } else if (input instanceof MemberInput.StoreFailed refused) {
-      completeWrite(refused.writeId(), refused.reason());
-    } else if (input instanceof MemberInput.Decided answer) {
-      role.ifLeading(leader -> leader.loop().handleDecision(answer));
-    } else if (input instanceof MemberInput.DecisionFailed answer) {
-      role.ifLeading(leader -> leader.loop().handleFailedDecision(answer));
+    } else if (input instanceof MemberInput.StoreFailed failure) {
+      completeWrite(failure.writeId(), failure.reason());
     } else if (input instanceof MemberInput.PoliciesLoaded event) {
-      localPolicies.handleLoaded(event);
-      role.ifLeading(leader -> leader.loop().handlePoliciesLoaded());
-    } else if (input instanceof MemberInput.PoliciesChecked answer) {
-      localPolicies.handleChecked(answer);
-    } else if (input instanceof MemberInput.ShadowDecided event) {
-      role.ifLeading(leader -> leader.handleShadowDecision(event));
-    } else if (input instanceof MemberInput.SurvivalFound event) {
-      role.ifLeading(leader -> leader.handleSurvivalResult(event));
-    } else if (input instanceof MemberInput.LocalEvent handleLocalEvent) {
-      handleLocalEvent(handleLocalEvent);
-    } else if (input instanceof MemberInput.ClientRequest handleClientRequest) {
-      handleClientRequest(handleClientRequest.request(), handleClientRequest.command());
+      member.localPolicies().handleLoaded(event);
+    } else if (input instanceof MemberInput.PoliciesChecked result) {
+      member.localPolicies().handleChecked(result);
+    } else if (input instanceof MemberInput.LocalEvent local) {
+      handleLocalEvent(local.event());
+    } else if (input instanceof MemberInput.ClientRequest client) {
+      clients.handle(client.request(), client.command());
     } else if (input instanceof MemberInput.ClockStepped stepped) {
       self.setWallOffsetMs(stepped.offsetMs());
-      role.ifLeading(leader -> leader.loop().handleClockStep());
     } else if (input instanceof MemberInput.TimerFired fired) {
       role.handleTimer(fired.timer());
+    }
+    state.ifLeading(leader -> leader.handleControllerInput(input));
+  }
+
+  private void handleMessage(String sender, Message message) {
+    long known = member.view().highestTerm();
+    boolean voter = member.view().isMember(sender);
+    long limit = voter ? TermFilter.voterLimit(known) : TermFilter.executorLimit(known);
+    if (!sender.equals(self.name()) && terms.accepts(sender, message, limit)) {
+      messages.handle(sender, message);
+    }
+  }
+
+  private void handleWitnessResponse(WitnessVoteResponse response) {
+    if (state.follower() != null) {
+      member.witness().releaseAbandonedVote(response);
+    }
+    long limit = TermFilter.voterLimit(member.view().highestTerm());
+    if (terms.accepts("the witness", response, limit)
+        && member.witness().handleResponse(response)) {
+      elections.handleWitnessResponse();
     }
   }
 
   private void completeWrite(long writeId, String problem) {
-    for (Disk.Callback callback : disk.complete(writeId, problem)) {
+    for (Disk.Callback callback : member.disk().complete(writeId, problem)) {
       callback.done(problem);
-      role.ifLeading(Leadership::handleLocalWrite);
+      elections.handleCompletedWrite();
+      state.ifLeading(Leadership::handleLocalWrite);
     }
   }
 
-  private boolean isPlausible(String sender, Message message) {
-    long known = view.highestTerm();
-    long limit =
-        view.isMember(sender) ? TermFilter.voterLimit(known) : TermFilter.executorLimit(known);
-    return terms.accepts(sender, message, limit);
-  }
-
-  private void handleLocalEvent(MemberInput.LocalEvent handleLocalEvent) {
-    String targetInstance = localActions.finish(handleLocalEvent.event());
-    alerts.operation(handleLocalEvent.event());
-    MemberMessage.Report report =
-        localReports.add(handleLocalEvent.event(), targetInstance, self.nowMs());
-    Leadership leading = state.leadership();
-    Follower following = state.follower();
-    if (leading != null) {
-      leading.messages().handle(self.name(), report);
-    } else if (following != null) {
-      out.send(following.leader(), report);
-    }
-  }
-
-  private void handleClientRequest(long request, Command command) {
-    Leadership leading = state.leadership();
-    Follower following = state.follower();
-    if (command instanceof Command.Query) {
-      Voting voting = new Voting(role.recovery().members(), witness.verdict());
-      out.add(new MemberOutput.ClientResponse(request, commands.state(state).with(voting)));
-      return;
-    }
-    if (command instanceof Command.Recover) {
-      disasterRecovery.run(reply -> out.add(new MemberOutput.ClientResponse(request, reply)));
-      return;
-    }
-    if (command.requestsShutdownOf(self.name())
-        && disk.isRecovering()
-        && state.current().votedFor() == null) {
-      // It cannot elect itself to stop its resources, and a leader may never appear.
-      out.add(new MemberOutput.ClientResponse(request, new Reply.Done(self.name() + " exits")));
-      boolean neverConfigured = disk.durable().writtenIn() == 0;
-      role.stop(
-          neverConfigured && localActions.runsNothing(), "it is recovering and has no leader");
-      return;
-    }
-    if (command.requestsShutdownOf(self.name())) {
-      self.requestShutdown();
-      out.timer(
-          Timers.ESCALATION,
-          self.options(disk.durable().cib())
-              .durationMs("shutdown-escalation", DEFAULT_ESCALATION_MS));
-    }
-    if (leading != null) {
-      commands.handle(request, command, leading.commands());
-    } else if (following != null) {
-      commands.forward(request, command, following.leader());
-    } else {
-      commands.reject(request);
+  private void handleLocalEvent(Event event) {
+    String targetInstance = member.localActions().finish(event);
+    member.alerts().operation(event);
+    MemberMessage.Report report = member.localReports().add(event, targetInstance, self.nowMs());
+    if (state.leadership() != null) {
+      state.leadership().messages().handle(self.name(), report);
+    } else if (state.follower() != null) {
+      out.send(state.follower().leader(), report);
     }
   }
 }

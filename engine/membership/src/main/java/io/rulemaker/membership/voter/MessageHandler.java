@@ -4,6 +4,9 @@ import io.rulemaker.controller.port.Message;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.membership.MemberOutput;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.membership.Voting;
+import io.rulemaker.membership.core.ClientRequests;
 import io.rulemaker.membership.core.Disk;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.MemberView;
@@ -20,20 +23,21 @@ record MessageHandler(
     MemberView view,
     Quorum quorum,
     StatusReplica replica,
+    ClientRequests requests,
     QuorumState state,
-    PendingCommands commands,
+    ClientHandler clients,
     LeaderMessageHandler leaderMessages,
+    ElectionHandler elections,
+    Recovery recovery,
+    StepDown stepDown,
     Role role) {
-  /**
-   * Handles a message. From a non-voting node, only the messages that executors may send are
-   * accepted.
-   */
+  /** Handles a message. From an executor, only the types that it may send are accepted. */
   void handle(String sender, Message message) {
     if (!view.isMember(sender)
         && !(view.executors().contains(sender) && MemberMessage.isAllowedFromExecutor(message))) {
       if (message instanceof MemberMessage.Heartbeat) {
-        // If the sender has become a member, another member will reply with the new list; if it was
-        // removed, it learns that now.
+        // If the sender was added, another member replies with the new list. If it was removed,
+        // it learns that from this member.
         view.sendHello(view.others());
         view.sendHello(List.of(sender));
       }
@@ -54,28 +58,28 @@ record MessageHandler(
       }
     } else if (message instanceof MemberMessage.VoteRejection rejection) {
       view.observeTerm(rejection.votedTerm());
-      role.handleVoteRejection(sender, rejection);
+      elections.handleRejection(sender, rejection);
     } else if (message instanceof MemberMessage.Heartbeat heartbeat) {
       view.observeTerm(heartbeat.term());
       role.handleHeartbeat(sender, heartbeat);
     } else if (message instanceof MemberMessage.Recovering announcement) {
-      role.recovery().handleAnnouncement(sender, announcement);
+      recovery.handleAnnouncement(sender, announcement);
     } else if (message instanceof MemberMessage.Readmit readmission) {
-      role.recovery().handleReadmission(readmission);
+      recovery.handleReadmission(readmission);
     } else if (message instanceof MemberMessage.Resign resignation) {
       role.handleResignation(sender, resignation);
     } else if (message instanceof MemberMessage.FencedInstance fenced) {
       if (fenced.instance().equals(self.instance())) {
-        role.stop(false, MemberOutput.Leave.FENCED);
+        stepDown.stop(false, MemberOutput.Leave.FENCED);
       }
-    } else if (message instanceof MemberMessage.ForwardResponse answer) {
-      commands.handleResponse(answer);
+    } else if (message instanceof MemberMessage.ForwardResponse response) {
+      requests.relay(response.id(), response.reply());
     } else if (state.leadership() != null) {
       handleAsLeader(sender, message);
     } else if (message instanceof MemberMessage.RegisterExecutor) {
       view.sendHello(List.of(sender)); // the sender's member list is out of date
     } else if (leaderMessages.handle(state.follower(), sender, message)) {
-      role.stop(true, "its resources have stopped");
+      stepDown.stop(true, "its resources have stopped");
     }
   }
 
@@ -85,28 +89,29 @@ record MessageHandler(
    * unfenced, and two nodes would write to the storage.
    */
   private boolean rejectsFenced(String sender, Message message) {
-    String named =
+    String claimedInstance =
         message instanceof MemberMessage.Hello hello
             ? hello.instance()
             : message instanceof MemberMessage.VoteResponse vote ? vote.instance() : null;
-    boolean leads =
+    boolean fromLeaderOrCandidate =
         message instanceof MemberMessage.Heartbeat || message instanceof MemberMessage.VoteRequest;
-    String instance = leads ? view.instanceOf(sender) : named;
+    String instance = fromLeaderOrCandidate ? view.instanceOf(sender) : claimedInstance;
     if (instance == null
         || replica.fencings().stream()
             .noneMatch(past -> past.target().equals(sender) && instance.equals(past.instance()))) {
       return false;
     }
     out.send(sender, new MemberMessage.FencedInstance(disk.latest().promised(), sender, instance));
-    return named != null; // otherwise the sender may be a newer instance
+    return claimedInstance != null; // otherwise the sender may be a newer instance
   }
 
   private void handleAsLeader(String sender, Message message) {
     if (message instanceof MemberMessage.ForwardRequest request
         && request.command() instanceof Command.Query
-        && state.leadership().hasExecutor(sender)) {
+        && state.leadership().executors().isRegistered(sender)) {
       // Executors have no copy of the status.
-      out.send(sender, new MemberMessage.ForwardResponse(request.id(), commands.state(state)));
+      Reply reply = clients.clusterState(Voting.NONE);
+      out.send(sender, new MemberMessage.ForwardResponse(request.id(), reply));
     } else {
       state.leadership().messages().handle(sender, message);
     }
@@ -114,13 +119,13 @@ record MessageHandler(
 
   private void handleHello(String sender, MemberMessage.Hello hello) {
     view.handleHello(sender, hello);
-    if (role.stopIfRemoved()) {
+    if (stepDown.stopIfRemoved()) {
       return;
     }
     if (state.election() != null) {
       state.election().handleHello(sender);
     } else {
-      role.ifLeading(leader -> leader.term().heartbeats().invite(sender, hello.instance()));
+      state.ifLeading(leader -> leader.term().heartbeats().invite(sender, hello.instance()));
     }
   }
 
@@ -129,6 +134,6 @@ record MessageHandler(
     if (vote.term() == disk.promised()) {
       quorum.counter().setRecovering(sender, vote.recovering());
     }
-    role.handleVote(sender, vote);
+    elections.handleVote(sender, vote);
   }
 }

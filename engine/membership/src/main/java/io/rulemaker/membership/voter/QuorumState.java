@@ -11,6 +11,7 @@ import io.rulemaker.membership.voter.MemberState.Unattached;
 import io.rulemaker.membership.voter.MemberState.Voted;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Holds the {@link MemberState}, and performs and validates all transitions. A member starts as
@@ -61,6 +62,19 @@ final class QuorumState {
 
   Election election() {
     return current.election();
+  }
+
+  /** Returns whether this member leads a quorum or follows the leader of one. */
+  boolean isQuorate() {
+    return leadership() != null
+        ? leadership().term().quorate()
+        : follower() != null && follower().quorate();
+  }
+
+  void ifLeading(Consumer<Leadership> work) {
+    if (leadership() != null) {
+      work.accept(leadership());
+    }
   }
 
   /**

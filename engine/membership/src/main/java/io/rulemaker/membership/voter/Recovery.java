@@ -5,6 +5,7 @@ import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.membership.Timers;
 import io.rulemaker.membership.core.Disk;
 import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.core.Quorum;
@@ -32,31 +33,19 @@ final class Recovery {
   private final MemberView view;
   private final Quorum quorum;
   private final WitnessVote witness;
-  private final Runnable whenRecovered;
+  private final Campaigner campaigner;
   private final Map<String, Announcement> announcements = new HashMap<>();
 
   private record Announcement(MemberMessage.Recovering message, long receivedMs) {}
 
-  /**
-   * Creates the recovery state of a member.
-   *
-   * @param whenRecovered called when this member has its vote again
-   */
-  Recovery(
-      LocalNode self,
-      Outbox out,
-      Disk disk,
-      MemberView view,
-      Quorum quorum,
-      WitnessVote witness,
-      Runnable whenRecovered) {
-    this.self = self;
-    this.out = out;
-    this.disk = disk;
-    this.view = view;
-    this.quorum = quorum;
-    this.witness = witness;
-    this.whenRecovered = whenRecovered;
+  Recovery(MemberContext member, Campaigner campaigner) {
+    this.self = member.self();
+    this.out = member.out();
+    this.disk = member.disk();
+    this.view = member.view();
+    this.quorum = member.quorum();
+    this.witness = member.witness();
+    this.campaigner = campaigner;
   }
 
   /** Announces, once per lease, that this member is recovering. */
@@ -69,7 +58,6 @@ final class Recovery {
     }
   }
 
-  /** Processes the announcement of another member. */
   void handleAnnouncement(String sender, MemberMessage.Recovering message) {
     announcements.put(sender, new Announcement(message, self.nowMs()));
     bootstrapIfAllDisksEmpty();
@@ -101,7 +89,6 @@ final class Recovery {
     }
   }
 
-  /** Processes the permission to vote again. */
   void handleReadmission(MemberMessage.Readmit message) {
     view.observeTerm(message.term());
     if (message.instance().equals(self.instance())
@@ -142,7 +129,7 @@ final class Recovery {
             if (!isNew(disk.version())) {
               out.note("This member has caught up and votes again");
             }
-            whenRecovered.run();
+            campaigner.seekLeader();
           }
         });
   }

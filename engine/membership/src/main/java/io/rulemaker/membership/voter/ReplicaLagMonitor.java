@@ -4,6 +4,7 @@ import io.rulemaker.membership.ConfigurationVersion;
 import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.membership.core.Disk;
 import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.status.StatusReplica;
 
@@ -21,11 +22,11 @@ final class ReplicaLagMonitor {
   private final Lag configuration = new Lag();
   private final Lag status = new Lag();
 
-  ReplicaLagMonitor(LocalNode self, Outbox out, Disk disk, StatusReplica replica) {
-    this.self = self;
-    this.out = out;
-    this.disk = disk;
-    this.replica = replica;
+  ReplicaLagMonitor(MemberContext member) {
+    this.self = member.self();
+    this.out = member.out();
+    this.disk = member.disk();
+    this.replica = member.replica();
   }
 
   /** Compares this member's versions with those advertised in a leader's heartbeat. */
@@ -36,9 +37,9 @@ final class ReplicaLagMonitor {
           leader,
           new MemberMessage.ReplicateResponse(heartbeat.term(), 0, "it missed the latest version"));
     }
-    boolean has =
+    boolean upToDate =
         replica.term() == heartbeat.term() && replica.number() >= heartbeat.statusNumber();
-    if (status.isDue(heartbeat.statusNumber() != 0 && !has)) {
+    if (status.isDue(heartbeat.statusNumber() != 0 && !upToDate)) {
       out.send(leader, new MemberMessage.Resync(heartbeat.term()));
     }
   }
@@ -47,10 +48,7 @@ final class ReplicaLagMonitor {
   private final class Lag {
     private long sinceMs = Long.MAX_VALUE;
 
-    /**
-     * Returns whether to send a request now: this member has been behind for a lease since the last
-     * one.
-     */
+    /** Returns whether this member has been behind for a lease since its last request. */
     boolean isDue(boolean behind) {
       sinceMs = behind ? Math.min(sinceMs, self.nowMs()) : Long.MAX_VALUE;
       boolean due = behind && self.nowMs() - sinceMs >= self.leaseMs();

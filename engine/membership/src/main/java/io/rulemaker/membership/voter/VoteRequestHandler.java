@@ -8,6 +8,7 @@ import io.rulemaker.membership.Timers;
 import io.rulemaker.membership.core.Disk;
 import io.rulemaker.membership.core.LocalActions;
 import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.core.Quorum;
@@ -40,24 +41,15 @@ final class VoteRequestHandler {
 
   private long leaderLostMs = Long.MIN_VALUE;
 
-  VoteRequestHandler(
-      LocalNode self,
-      Outbox out,
-      Disk disk,
-      MemberView view,
-      Quorum quorum,
-      StatusReplica replica,
-      Reports localReports,
-      LocalActions localActions,
-      QuorumState state) {
-    this.self = self;
-    this.out = out;
-    this.disk = disk;
-    this.view = view;
-    this.quorum = quorum;
-    this.replica = replica;
-    this.localReports = localReports;
-    this.localActions = localActions;
+  VoteRequestHandler(MemberContext member, QuorumState state) {
+    this.self = member.self();
+    this.out = member.out();
+    this.disk = member.disk();
+    this.view = member.view();
+    this.quorum = member.quorum();
+    this.replica = member.replica();
+    this.localReports = member.localReports();
+    this.localActions = member.localActions();
     this.state = state;
   }
 
@@ -89,7 +81,7 @@ final class VoteRequestHandler {
     return true;
   }
 
-  /** A leader keeps its claim to a quorum while that quorum re-elects it. */
+  /** A leader still counts as quorate while its quorum re-elects it. */
   private boolean leadsQuorum() {
     return state.leadership() != null
         && (state.leadership().term().hasConfirmedQuorum()

@@ -39,7 +39,7 @@ public final class Witness {
 
     /** Returns the ballot of a witness that has never voted. */
     public static WitnessState blank(String witness) {
-      return new WitnessState(witness, 0, null, 0, new ConfigurationVersion(0, 0, 0, 0));
+      return new WitnessState(witness, 0, null, 0, ConfigurationVersion.OLDEST);
     }
   }
 
@@ -67,7 +67,7 @@ public final class Witness {
       // The holder may miss this response and rely on an earlier, longer lease.
       boolean shortens = request.leaseMs() > 0 && nowMs + request.leaseMs() < heldUntilMs;
       boolean keepsLease = shortens || request.leaseMs() == 0;
-      WitnessState next = given(request, keepsLease ? ballot.leaseMs() : request.leaseMs());
+      WitnessState next = afterGrant(request, keepsLease ? ballot.leaseMs() : request.leaseMs());
       if (!next.equals(ballot)) {
         disk.accept(next);
         ballot = next;
@@ -85,7 +85,7 @@ public final class Witness {
         ballot.kept());
   }
 
-  private WitnessState given(WitnessVoteRequest request, long leaseMs) {
+  private WitnessState afterGrant(WitnessVoteRequest request, long leaseMs) {
     boolean newer =
         request.minVersion() != null && request.minVersion().compareTo(ballot.kept()) > 0;
     return new WitnessState(
@@ -96,7 +96,6 @@ public final class Witness {
         newer ? request.minVersion() : ballot.kept());
   }
 
-  /** Returns the persisted ballot. */
   public WitnessState ballot() {
     return ballot;
   }

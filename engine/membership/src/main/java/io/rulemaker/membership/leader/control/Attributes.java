@@ -22,26 +22,23 @@ public final class Attributes {
     return event instanceof AttributeChanged change ? evaluated(change, cib) : event;
   }
 
-  /** Returns the change with its value evaluated. */
   public static AttributeChanged evaluated(AttributeChanged change, Element cib) {
     Matcher sum = change.value() == null ? null : SUM.matcher(change.value());
     if (sum == null || !sum.matches()) {
       return change;
     }
-    int by = sum.group(2) == null ? 1 : Integer.parseInt(sum.group(2));
-    String value = Score.text(Score.add(current(change, cib), by));
+    int increment = sum.group(2) == null ? 1 : Integer.parseInt(sum.group(2));
+    String current = currentValue(change, cib);
+    String value =
+        Score.text(Score.add(current == null ? 0 : Score.parse(current).orElse(0), increment));
     return new AttributeChanged(change.node(), change.name(), value, change.forAgents());
   }
 
-  private static int current(AttributeChanged change, Element cib) {
-    for (Element state : cib.child("status").children("node_state")) {
-      if (change.node().equals(state.get("uname"))) {
-        String value =
-            StatusDocument.transientAttribute(
-                state, StatusDocument.attributeBlockName(change.forAgents()), change.name());
-        return value == null ? 0 : Score.parse(value).orElse(0);
-      }
-    }
-    return 0;
+  /** Returns the value that an attribute has before a change; null if it is unset. */
+  public static String currentValue(AttributeChanged change, Element cib) {
+    String block = StatusDocument.attributeBlockName(change.forAgents());
+    return StatusDocument.stateOf(cib, change.node())
+        .map(state -> StatusDocument.transientAttribute(state, block, change.name()))
+        .orElse(null);
   }
 }

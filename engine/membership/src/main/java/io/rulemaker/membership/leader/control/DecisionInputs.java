@@ -29,7 +29,7 @@ public final class DecisionInputs {
   private static final Map<String, Integer> LIMITS = Map.of(INPUT, 4000, WARNING, 5000, ERROR, -1);
 
   private final Outbox out;
-  private final Deque<MemberOutput.SaveInput> open = new ArrayDeque<>();
+  private final Deque<MemberOutput.SaveInput> queued = new ArrayDeque<>();
   private List<Problem> reportedProblems = List.of();
   private List<String> hints = List.of();
   private Element input;
@@ -52,22 +52,22 @@ public final class DecisionInputs {
     List<Problem> problems = List.copyOf(decision.cluster().problems);
     String series = series(problems, decision);
     String limit = decision.cluster().options().texts.get(series + "-series-max");
-    open.add(
+    queued.add(
         new MemberOutput.SaveInput(0, series, Integers.parse(limit, LIMITS.get(series)), input));
     List<String> notes = new ArrayList<>();
     problems.stream()
         .filter(problem -> !reportedProblems.contains(problem))
         .forEach(problem -> notes.add(problem.toString()));
     reportedProblems = problems;
-    List<String> now = OperatorHints.of(decision.cluster());
-    now.stream().filter(hint -> !hints.contains(hint)).forEach(notes::add);
-    hints = now;
+    List<String> current = OperatorHints.of(decision.cluster());
+    current.stream().filter(hint -> !hints.contains(hint)).forEach(notes::add);
+    hints = current;
     return notes;
   }
 
   /** Stores the oldest queued input under the number now assigned to its decision. */
   public void save(long decision) {
-    MemberOutput.SaveInput next = open.remove();
+    MemberOutput.SaveInput next = queued.remove();
     out.add(new MemberOutput.SaveInput(decision, next.series(), next.limit(), next.cib()));
   }
 
@@ -75,10 +75,8 @@ public final class DecisionInputs {
     if (problems.stream().anyMatch(problem -> problem.severity() == Severity.ERROR)) {
       return ERROR;
     }
-    return problems.isEmpty() && !fences(decision) ? INPUT : WARNING;
-  }
-
-  private static boolean fences(Decision decision) {
-    return decision.graph().actions().stream().anyMatch(action -> action.is(Task.STONITH));
+    boolean fences =
+        decision.graph().actions().stream().anyMatch(action -> action.is(Task.STONITH));
+    return problems.isEmpty() && !fences ? INPUT : WARNING;
   }
 }

@@ -10,14 +10,13 @@ import io.rulemaker.membership.MemberMessage.StatusSnapshot;
 import io.rulemaker.membership.MemberMessage.StatusUpdate;
 import io.rulemaker.membership.MemberOutput;
 import io.rulemaker.membership.core.LocalNode;
-import io.rulemaker.membership.core.LocalPolicies;
+import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.core.Reports;
 import io.rulemaker.membership.fencing.FencingCoordinator;
 import io.rulemaker.membership.lease.Term;
 import io.rulemaker.membership.status.StatusPublisher;
-import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.ClusterSnapshot;
 import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.model.Node;
@@ -60,21 +59,16 @@ public final class LeaderController {
   private long requestedMs;
 
   public LeaderController(
-      LocalNode self,
-      Outbox out,
-      MemberView view,
-      Reports localReports,
-      LocalPolicies localPolicies,
-      PolicySet rules,
+      MemberContext member,
       Term term,
       FencingCoordinator fencings,
       StatusPublisher publisher,
       PolicySetSelector policies,
       Element cib) {
-    this.self = self;
-    this.out = out;
-    this.view = view;
-    this.localReports = localReports;
+    this.self = member.self();
+    this.out = member.out();
+    this.view = member.view();
+    this.localReports = member.localReports();
     this.term = term;
     this.fencings = fencings;
     this.publisher = publisher;
@@ -82,8 +76,8 @@ public final class LeaderController {
     byte[] instance = (self.instance() + " " + term.number()).getBytes(StandardCharsets.UTF_8);
     String id = UUID.nameUUIDFromBytes(instance).toString();
     Controller.Identity identity = new Controller.Identity(id, self.name(), term.number());
-    this.controller = new Controller(this::beginDecision, rules, identity, cib);
-    this.recorder = new StreamRecorder(self, localPolicies, controller, policies, term.number());
+    this.controller = new Controller(this::beginDecision, member.rules(), identity, cib);
+    this.recorder = new StreamRecorder(member, controller, policies, term.number());
     this.inputs = new DecisionInputs(out);
   }
 
@@ -99,7 +93,6 @@ public final class LeaderController {
     return inputs;
   }
 
-  /** Returns the CIB, with configuration and status. */
   public Element cib() {
     return controller.cib();
   }
@@ -130,15 +123,20 @@ public final class LeaderController {
 
   /** Returns whether a resource brings up the named node, as of the last decision. */
   public boolean isLaunchedByResource(String name) {
-    Decision last = controller.decision();
-    Node node = last == null ? null : last.cluster().nodes.named(name);
+    Node node = nodeNamed(name);
     return node != null && node.connection() != null;
+  }
+
+  /** Returns a node as of the last decision; null if it is unknown or there was no decision. */
+  public Node nodeNamed(String name) {
+    Decision last = controller.decision();
+    return last == null ? null : last.cluster().nodes.named(name);
   }
 
   /** Returns the nodes whose shutdown has been requested since they last started or were fenced. */
   public Set<String> nodesShuttingDown() {
     Set<String> nodes = new HashSet<>();
-    for (Element state : cib().child("status").children("node_state")) {
+    for (Element state : StatusDocument.statesOf(cib())) {
       String requested = StatusDocument.transientAttribute(state, "shutdown");
       if (requested != null && !requested.equals("0")) {
         nodes.add(state.get("uname"));
@@ -165,7 +163,7 @@ public final class LeaderController {
   private void requestDecision(ClusterSnapshot snapshot) {
     request = new MemberOutput.Decide(out.nextRequestId(), snapshot, policies.next());
     requestedMs = self.nowMs();
-    policies.begins(request.policies());
+    policies.recordDecisionStart(request.policies());
     out.add(request);
   }
 
@@ -194,11 +192,11 @@ public final class LeaderController {
   public boolean retryFailedDecision(String reason) {
     boolean userPolicies = request.policies() != null;
     if (policies.failed(request.policies(), reason)) {
-      note(
-          (userPolicies
-                  ? "Disabled the custom policies because a decision failed: "
-                  : "Cannot compute a decision; no actions run until one succeeds: ")
-              + reason);
+      String consequence =
+          userPolicies
+              ? "Disabled the custom policies because a decision failed: "
+              : "Cannot compute a decision; no actions run until one succeeds: ";
+      note(consequence + reason);
     }
     if (userPolicies) {
       requestDecision(request.snapshot());

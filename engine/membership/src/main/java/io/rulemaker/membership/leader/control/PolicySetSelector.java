@@ -5,8 +5,9 @@ import io.rulemaker.controller.PolicyRecord;
 import io.rulemaker.controller.PolicyRecord.SetAside;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.LocalPolicies;
+import io.rulemaker.membership.core.MemberContext;
 import java.util.Collection;
-import java.util.Set;
+import java.util.Objects;
 
 /**
  * Chooses the user policy set for a leader's decisions: the newest set that has not caused a
@@ -15,38 +16,27 @@ import java.util.Set;
  */
 public final class PolicySetSelector {
   /** The backoff after the first failure of a set, in ms. */
-  public static final long PAUSE_MS = 10 * 60_000;
+  public static final long BACKOFF_MS = 10 * 60_000;
 
-  /**
-   * The backoff if the leader's service died during a decision, in ms; a retry could take down
-   * another node.
-   */
+  /** The backoff if the leader crashed during a decision; a retry could take down another node. */
   static final long CRASH_BACKOFF_MS = 24 * 60 * 60_000;
 
   private static final int MAX_BACKOFF_DOUBLINGS = 10;
 
-  /**
-   * The maximum number of failures of a set for which an operator's cleanup ends the backoff early.
-   */
+  /** The number of failures of a set after which a cleanup no longer ends the backoff early. */
   private static final int MAX_MANUAL_RETRIES = 3;
 
   private final LocalNode self;
   private final LocalPolicies localPolicies;
   private PolicyRecord known;
 
-  /**
-   * Starts from the policy record of earlier leaders.
-   *
-   * @param cib the CIB that holds the record
-   * @param alive the instances that are known to be running
-   */
-  public PolicySetSelector(
-      LocalNode self, LocalPolicies localPolicies, Element cib, Set<String> alive) {
-    this.self = self;
-    this.localPolicies = localPolicies;
+  /** Starts from the policy record in a CIB, given the instances that are known to be running. */
+  public PolicySetSelector(MemberContext member, Element cib, Collection<String> alive) {
+    this.self = member.self();
+    this.localPolicies = member.localPolicies();
     this.known = PolicyRecord.of(cib);
     if (known.tried() != null && !alive.contains(known.triedBy())) {
-      setAside(
+      quarantine(
           known.tried(), CRASH_BACKOFF_MS, "the leader was lost while it evaluated these policies");
     }
   }
@@ -70,26 +60,23 @@ public final class PolicySetSelector {
     return null;
   }
 
-  /**
-   * Records whether a member can use the configured policies.
-   *
-   * @param problem why it cannot; null if it can
-   */
+  /** Records why a member cannot use the configured policies; null means that it can. */
   public void usableBy(String node, String problem) {
     known = known.usableBy(node, problem);
   }
 
-  /** Discards the policy problems of all nodes other than the given connected members. */
-  public void retainProblemsOf(Collection<String> members) {
+  /** Records this node's own policy problem, and drops those of nodes that are not followers. */
+  public void refreshProblems(Collection<String> followers) {
+    usableBy(self.name(), localPolicies.loaded().problem());
     for (String node : known.unusableBy().keySet()) {
-      if (!members.contains(node)) {
+      if (!followers.contains(node)) {
         known = known.usableBy(node, null);
       }
     }
   }
 
   /** Records that a decision is starting. */
-  void begins(String policies) {
+  void recordDecisionStart(String policies) {
     if (policies != null && !policies.equals(known.good())) {
       known = known.trying(policies, self.instance());
     }
@@ -105,9 +92,7 @@ public final class PolicySetSelector {
   /** Records that a decision succeeded. */
   void decided(String policies) {
     known = known.decided(policies);
-    String newest =
-        localPolicies.loaded().sets().isEmpty() ? null : localPolicies.loaded().sets().get(0);
-    if (newest != null && newest.equals(policies == null ? "" : policies)) {
+    if (Objects.equals(newestSet(), policies == null ? "" : policies)) {
       known = known.withFailuresCleared(policies);
     }
   }
@@ -117,23 +102,20 @@ public final class PolicySetSelector {
    * wait; otherwise a script that runs cleanups continuously would prevent all decisions.
    */
   public void retryNewest() {
-    SetAside last =
-        localPolicies.loaded().sets().isEmpty()
-            ? null
-            : known.setAside(localPolicies.loaded().sets().get(0));
+    SetAside last = known.setAside(newestSet());
     if (last != null && last.times() <= MAX_MANUAL_RETRIES) {
       known = known.failed(new SetAside(last.policies(), last.times(), self.wallMs(), last.why()));
     }
   }
 
-  /**
-   * Records that a decision failed.
-   *
-   * @return whether the operator must be notified
-   */
+  private String newestSet() {
+    return localPolicies.loaded().sets().stream().findFirst().orElse(null);
+  }
+
+  /** Records that a decision failed; returns whether the operator must be notified. */
   boolean failed(String policies, String reason) {
     if (policies != null) {
-      setAside(policies, PAUSE_MS, reason);
+      quarantine(policies, BACKOFF_MS, reason);
       return true;
     }
     String before = known.undecided();
@@ -141,10 +123,10 @@ public final class PolicySetSelector {
     return !known.undecided().equals(before);
   }
 
-  private void setAside(String policies, long pauseMs, String reason) {
+  private void quarantine(String policies, long backoffMs, String reason) {
     SetAside before = known.setAside(policies);
     int times = before == null ? 0 : before.times();
-    long untilMs = self.wallMs() + (pauseMs << Math.min(times, MAX_BACKOFF_DOUBLINGS));
+    long untilMs = self.wallMs() + (backoffMs << Math.min(times, MAX_BACKOFF_DOUBLINGS));
     known = known.failed(new SetAside(policies, times + 1, untilMs, reason));
   }
 }

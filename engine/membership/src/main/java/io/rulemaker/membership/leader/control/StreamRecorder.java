@@ -10,6 +10,7 @@ import io.rulemaker.controller.Recording.StepTaken;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.LocalPolicies;
+import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.transition.GraphXml;
 import java.util.ArrayDeque;
@@ -23,10 +24,7 @@ import java.util.List;
  * client that was recording the previous leader needs time to reconnect.
  */
 public final class StreamRecorder {
-  /**
-   * How long a line is retained, and how long recording continues after the last client poll, in
-   * ms.
-   */
+  /** How long a line is retained, and how long recording continues after the last poll. */
   static final long RETENTION_MS = 15_000;
 
   private static final int MAX_LINES = 4_096;
@@ -43,45 +41,41 @@ public final class StreamRecorder {
   private List<Event> events = List.of();
   private long startedMs;
   private long last;
-  private long begun;
-  private long askedMs;
-  private boolean wanted;
-  private SegmentBegun deciding;
+  private long segmentStart;
+  private long polledMs;
+  private boolean segmentRequested;
+  private SegmentBegun pendingCheckpoint;
 
   private record Line(long number, long atMs, Recording what) {}
 
   StreamRecorder(
-      LocalNode self,
-      LocalPolicies localPolicies,
-      Controller controller,
-      PolicySetSelector policies,
-      long term) {
-    this.policies = policies;
-    this.self = self;
-    this.localPolicies = localPolicies;
+      MemberContext member, Controller controller, PolicySetSelector policies, long term) {
+    this.self = member.self();
+    this.localPolicies = member.localPolicies();
     this.controller = controller;
+    this.policies = policies;
     this.term = term;
   }
 
   /** Starts recording at the beginning of the leadership, before the first decision. */
   public void begin() {
-    askedMs = self.nowMs();
+    polledMs = self.nowMs();
     addSegmentStart(checkpoint());
   }
 
   private boolean isRecording() {
-    return self.nowMs() - askedMs <= RETENTION_MS;
+    return self.nowMs() - polledMs <= RETENTION_MS;
   }
 
   private SegmentBegun checkpoint() {
-    int own = policies.next() == null ? 0 : localPolicies.loaded().rules();
-    return controller.checkpoint(self.wallMs()).withUserRuleCount(own);
+    int customRules = policies.next() == null ? 0 : localPolicies.loaded().rules();
+    return controller.checkpoint(self.wallMs()).withUserRuleCount(customRules);
   }
 
   /** Records that a decision is about to be made. */
   void deciding() {
-    if (isRecording() && wanted && deciding == null) {
-      deciding = checkpoint();
+    if (isRecording() && segmentRequested && pendingCheckpoint == null) {
+      pendingCheckpoint = checkpoint();
     }
   }
 
@@ -95,19 +89,16 @@ public final class StreamRecorder {
     decisions.clear();
   }
 
-  /**
-   * Records that a decision failed. Its step cannot be replayed, so recording restarts at the next
-   * decision.
-   */
+  /** Records a failed decision. Its step cannot be replayed, so a new segment must begin. */
   void undecided() {
-    deciding = null;
-    wanted = true;
-    begun = 0;
+    pendingCheckpoint = null;
+    segmentRequested = true;
+    segmentStart = 0;
   }
 
   /** Records a completed decision and finishes its step. */
   void decided(Decision decision, Effects effects) {
-    Effect.Decided effect = effects.decisions().get(0);
+    Effect.Decided effect = effects.of(Effect.Decided.class).get(0);
     if (isRecording()) {
       decisions.add(
           new Recording.Decided(
@@ -124,27 +115,27 @@ public final class StreamRecorder {
     if (controller.decides()) {
       return;
     }
-    SegmentBegun beginning = deciding;
-    deciding = null;
+    SegmentBegun checkpoint = pendingCheckpoint;
+    pendingCheckpoint = null;
     if (!isRecording()) {
       lines.clear();
-      wanted = false;
+      segmentRequested = false;
       last++; // skip a number so that a returning client detects the gap
       return;
     }
-    if (beginning != null) {
+    if (checkpoint != null) {
       // The checkpoint already includes the changes that this step made before the decision.
-      addSegmentStart(beginning.withDecisionCauses(decisions.get(0).causes()));
+      addSegmentStart(checkpoint.withDecisionCauses(decisions.get(0).causes()));
       add(new StepTaken(startedMs, List.of(), decisions));
-    } else if (begun > 0 && (!events.isEmpty() || !decisions.isEmpty())) {
+    } else if (segmentStart > 0 && (!events.isEmpty() || !decisions.isEmpty())) {
       add(new StepTaken(startedMs, events, decisions));
     }
   }
 
-  private void addSegmentStart(SegmentBegun beginning) {
-    wanted = false;
-    add(beginning);
-    begun = last;
+  private void addSegmentStart(SegmentBegun checkpoint) {
+    segmentRequested = false;
+    add(checkpoint);
+    segmentStart = last;
   }
 
   private void add(Recording what) {
@@ -164,16 +155,16 @@ public final class StreamRecorder {
     if (!isRecording()) {
       lines.clear();
     }
-    askedMs = self.nowMs();
+    polledMs = self.nowMs();
     long from = after;
     if (ofTerm != term || after > last || after < last - lines.size()) {
-      if (!isRetained(begun)) {
+      if (!isRetained(segmentStart)) {
         requestNewSegment();
       }
-      if (!isRetained(begun)) {
+      if (!isRetained(segmentStart)) {
         return new Reply.Recorded(self.name(), 0, 0, List.of(), false);
       }
-      from = begun - 1;
+      from = segmentStart - 1;
     }
     return page(from, settled);
   }
@@ -189,19 +180,21 @@ public final class StreamRecorder {
     if (controller.idle()) {
       addSegmentStart(checkpoint());
     } else {
-      wanted = true;
+      segmentRequested = true;
     }
   }
 
   private Reply.Recorded page(long after, boolean settled) {
     List<Recording> page = new ArrayList<>();
     long to = after;
-    int heavy = 0;
+    int decisionCount = 0;
     for (Line line : lines) {
-      if (line.number() > after && page.size() < MAX_PAGE_LINES && heavy < MAX_PAGE_DECISIONS) {
+      if (line.number() > after
+          && page.size() < MAX_PAGE_LINES
+          && decisionCount < MAX_PAGE_DECISIONS) {
         page.add(line.what());
         to = line.number();
-        heavy +=
+        decisionCount +=
             line.what() instanceof StepTaken step ? step.decisions().size() : MAX_PAGE_DECISIONS;
       }
     }

@@ -20,7 +20,6 @@ public final class AwaitedExecutors {
   private final Set<String> seen = new HashSet<>();
   private boolean overdue;
 
-  /** Waits for these executors. */
   public AwaitedExecutors(Collection<String> names) {
     this.names = new TreeSet<>(names);
   }
@@ -42,17 +41,12 @@ public final class AwaitedExecutors {
     return names.contains(name);
   }
 
-  /**
-   * Removes an executor that has registered or is known to be down; returns whether it was awaited.
-   */
+  /** Removes an executor that has registered or is down; returns whether it was awaited. */
   public boolean remove(String name) {
     return names.remove(name);
   }
 
-  /**
-   * Ends the grace period, after which absent executors count as lost. Returns false if it had
-   * already ended.
-   */
+  /** Ends the grace period, so that absent executors count as lost; false if it had ended. */
   public boolean onTimeout() {
     boolean first = !overdue;
     overdue = true;

@@ -10,9 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/**
- * The executors that are registered with a leader, and those that were up and are still awaited.
- */
+/** The executors that are registered with a leader, and those that it is still waiting for. */
 public final class RegisteredExecutors {
   private final MemberView view;
   private final UnprobedExecutors unprobed;
@@ -27,7 +25,7 @@ public final class RegisteredExecutors {
     this.unprobed = unprobed;
     this.awaited = new AwaitedExecutors(start.registeredExecutors());
     lost.addAll(start.lostExecutors());
-    start.acknowledgedExecutorReports().forEach(taken -> lost.add(taken.node()));
+    start.acknowledgedExecutorReports().forEach(report -> lost.add(report.node()));
     lost.removeAll(view.executors());
   }
 

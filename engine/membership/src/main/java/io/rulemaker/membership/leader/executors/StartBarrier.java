@@ -2,6 +2,7 @@ package io.rulemaker.membership.leader.executors;
 
 import io.rulemaker.controller.Effect.PerformOperation;
 import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.executor.ConnectionAgent;
 import java.util.ArrayList;
@@ -37,11 +38,11 @@ public final class StartBarrier {
   private final List<PerformOperation> held = new ArrayList<>();
 
   public StartBarrier(
-      LocalNode self, MemberView view, UnprobedExecutors unprobed, RegisteredExecutors registered) {
-    this.self = self;
-    this.view = view;
-    this.unprobed = unprobed;
+      MemberContext member, UnprobedExecutors unprobed, RegisteredExecutors registered) {
+    this.self = member.self();
+    this.view = member.view();
     this.awaited = registered.awaited();
+    this.unprobed = unprobed;
     this.untilMs = self.nowMs() + REGISTRATION_TIMEOUT_LEASES * self.leaseMs();
   }
 

@@ -1,7 +1,8 @@
 package io.rulemaker.membership.leader.executors;
 
 import io.rulemaker.cib.Element;
-import io.rulemaker.cib.value.ExecutionStatus;
+import io.rulemaker.controller.status.HistoryWriter;
+import io.rulemaker.controller.status.StatusDocument;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.leader.control.LeaderController;
 import java.util.HashMap;
@@ -51,21 +52,15 @@ public final class UnprobedExecutors {
     return untilMs.containsKey(node);
   }
 
-  /**
-   * Returns whether an executor's resources are unknown because it has not been probed since it
-   * joined.
-   */
+  /** Returns whether an executor has not been probed since it joined. */
   public boolean isUnknown(String node) {
     return states()
         .filter(state -> node.equals(state.get("uname")))
-        .flatMap(UnprobedExecutors::histories)
+        .flatMap(state -> StatusDocument.historiesOf(state).stream())
         .noneMatch(history -> history.child("lrm_rsc_op") != null);
   }
 
-  /**
-   * Returns whether a resource may be running on one of these executors because it has not been
-   * probed there yet.
-   */
+  /** Returns whether a resource has not been probed on all of these executors yet. */
   boolean mayRun(String resource) {
     untilMs.values().removeIf(until -> self.nowMs() >= until);
     if (untilMs.isEmpty()) {
@@ -74,26 +69,20 @@ public final class UnprobedExecutors {
     Set<String> open = new HashSet<>(untilMs.keySet());
     states()
         .filter(state -> untilMs.containsKey(state.get("uname")))
-        .takeWhile(
-            state -> histories(state).anyMatch(one -> resource.equals(one.id()) && hasResult(one)))
+        .takeWhile(state -> hasResult(state, resource))
         .forEach(state -> open.remove(state.get("uname")));
     return !open.isEmpty();
   }
 
   private Stream<Element> states() {
-    return control.cib().child("status").children("node_state").stream();
+    return StatusDocument.statesOf(control.cib()).stream();
   }
 
-  private static Stream<Element> histories(Element state) {
-    return state.children("lrm").stream()
-        .flatMap(lrm -> lrm.children("lrm_resources").stream())
-        .flatMap(histories -> histories.children().stream());
-  }
-
-  /** Returns whether a history contains a completed operation; it also lists pending ones. */
-  private static boolean hasResult(Element history) {
-    String pending = Integer.toString(ExecutionStatus.PENDING.code);
-    return history.children("lrm_rsc_op").stream()
-        .anyMatch(operation -> !pending.equals(operation.get("op-status")));
+  /** Returns whether a node's history of a resource has an operation that is no longer pending. */
+  private static boolean hasResult(Element state, String resource) {
+    return StatusDocument.historiesOf(state).stream()
+        .filter(history -> resource.equals(history.id()))
+        .flatMap(history -> history.children("lrm_rsc_op").stream())
+        .anyMatch(operation -> !HistoryWriter.isPending(operation));
   }
 }

@@ -7,6 +7,7 @@ import io.rulemaker.cib.value.TransitionKey;
 import io.rulemaker.controller.Effect;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Event.OperationFinished;
+import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.executor.ConnectionAgent;
@@ -36,7 +37,7 @@ public final class ExecutorShutdowns {
   private final NodeRegistry registry;
   private final UnprobedExecutors unprobed;
 
-  /** The executors that are shutting down, each with the last decision made before its request. */
+  /** The executors that are shutting down, each with the last decision before its request. */
   private final Map<String, Decision> leaving = new HashMap<>();
 
   /** The executors whose shutdown is deferred until their resources can be moved. */
@@ -45,32 +46,27 @@ public final class ExecutorShutdowns {
   private final Set<String> releasedExecutors = new HashSet<>();
 
   public ExecutorShutdowns(
-      Outbox out,
-      MemberView view,
+      MemberContext member,
       Term term,
       LeaderController control,
       NodeRegistry registry,
       UnprobedExecutors unprobed) {
-    this.out = out;
-    this.view = view;
+    this.out = member.out();
+    this.view = member.view();
     this.term = term;
     this.control = control;
     this.registry = registry;
     this.unprobed = unprobed;
   }
 
-  /**
-   * Handles an executor's registration, resuming any shutdown it requested from an earlier leader.
-   */
+  /** Resumes a shutdown that a newly registered executor requested from an earlier leader. */
   public void recordRegistration(String node) {
     if (control.nodesShuttingDown().contains(node)) {
       term.whenLeaseValid(() -> recordLeaving(node));
     }
   }
 
-  /**
-   * Forgets an executor that is no longer registered; returns whether it was permitted to leave.
-   */
+  /** Forgets an executor that is no longer registered; returns whether it was allowed to leave. */
   public boolean forget(String node) {
     leaving.remove(node);
     deferredShutdowns.remove(node);
@@ -108,10 +104,8 @@ public final class ExecutorShutdowns {
   }
 
   private boolean isConnected(String node) {
-    Resource connection =
-        control.controller().decision() == null
-            ? null
-            : control.controller().decision().cluster().resourcesById.get(node);
+    Decision last = control.controller().decision();
+    Resource connection = last == null ? null : last.cluster().resourcesById.get(node);
     return connection != null && !connection.seen.activeOn.isEmpty();
   }
 
@@ -121,16 +115,13 @@ public final class ExecutorShutdowns {
 
   /** Permits executors to leave once their connections are stopped. */
   public void releaseStopped() {
-    if (leaving.isEmpty()
-        || !control.controller().idle()
-        || control.controller().decision() == null) {
+    Decision last = control.controller().decision();
+    if (!control.controller().idle() || last == null) {
       return;
     }
     for (String node : List.copyOf(leaving.keySet())) {
-      if (leaving.get(node) == control.controller().decision()) {
-        continue; // this decision predates the shutdown request
-      }
-      if (!isConnected(node)) {
+      boolean decidedSinceRequest = leaving.get(node) != last;
+      if (decidedSinceRequest && !isConnected(node)) {
         connectionStopped(node);
       }
     }
@@ -141,7 +132,7 @@ public final class ExecutorShutdowns {
    * that executor may leave. Without fencing, a lost executor counts as down from then on, which
    * triggers a decision; with fencing, the completed fencing triggers it.
    */
-  public Optional<Event> ended(Event event) {
+  public Optional<Event> handleResult(Event event) {
     if (!(event instanceof OperationFinished done)
         || !ConnectionAgent.isFor(done.request().agent())
         || !done.request().is(Task.STOP)

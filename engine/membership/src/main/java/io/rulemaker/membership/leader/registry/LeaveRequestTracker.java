@@ -54,13 +54,11 @@ public final class LeaveRequestTracker {
     return canExit;
   }
 
-  /**
-   * Dismisses the nodes that the CIB no longer lists, or all of them if the CIB cannot be changed.
-   */
+  /** Releases the nodes that the CIB no longer lists, or all if the CIB cannot be changed. */
   public void releaseUnlisted(boolean soleWriter, boolean replicationIdle) {
-    boolean possible = term.quorate() && soleWriter;
+    boolean canWrite = term.quorate() && soleWriter;
     for (String node : List.copyOf(nodes)) {
-      if (possible && !(replicationIdle && !committed.activeNodes().contains(node))) {
+      if (canWrite && (!replicationIdle || committed.activeNodes().contains(node))) {
         continue;
       }
       if (node.equals(self.name())) {

@@ -2,6 +2,8 @@ package io.rulemaker.membership.leader.registry;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.PossiblyActiveNodes;
+import io.rulemaker.controller.status.StatusDocument;
+import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Quorum;
 import io.rulemaker.membership.leader.control.LeaderController;
@@ -34,32 +36,27 @@ public final class NodeRegistry {
   private List<String> previouslyLostNodes;
 
   public NodeRegistry(
-      MemberView view,
-      Quorum quorum,
+      MemberContext member,
       Term term,
       CommittedCib committed,
       LeaderController control,
       RegisteredExecutors registered,
-      RegistrationBarrier barrier,
-      LeaveRequestTracker leaveRequests,
       List<String> previouslyLostNodes) {
-    this.view = view;
-    this.quorum = quorum;
+    this.view = member.view();
+    this.quorum = member.quorum();
     this.term = term;
     this.committed = committed;
     this.control = control;
     this.registered = registered;
-    this.barrier = barrier;
-    this.leaveRequests = leaveRequests;
+    this.barrier = new RegistrationBarrier(view, term, control, registered);
+    this.leaveRequests = new LeaveRequestTracker(member.self(), member.out(), term, committed);
     this.previouslyLostNodes = previouslyLostNodes;
   }
 
-  /** Returns the barrier that defers actions for nodes that the CIB does not list yet. */
   public RegistrationBarrier barrier() {
     return barrier;
   }
 
-  /** Returns the tracker of departing nodes, which no longer have to be listed. */
   public LeaveRequestTracker leaveRequests() {
     return leaveRequests;
   }
@@ -72,7 +69,7 @@ public final class NodeRegistry {
   /** Returns the nodes that the CIB must currently list. */
   public Set<String> nodesToRegister() {
     Set<String> names = new TreeSet<>(term.followers().names());
-    for (Element state : control.cib().child("status").children("node_state")) {
+    for (Element state : StatusDocument.statesOf(control.cib())) {
       String name = state.get("uname");
       if (view.isMember(name) && "member".equals(state.get("expected"))) {
         names.add(name);
@@ -82,8 +79,7 @@ public final class NodeRegistry {
     names.removeIf(leaveRequests::has);
     names.addAll(registered.names());
     for (String name : committed.activeNodes()) {
-      boolean clear = view.isMember(name) || names.contains(name) || executorsDown.contains(name);
-      if (!clear && isConfigured(name)) {
+      if (!view.isMember(name) && !executorsDown.contains(name) && isConfigured(name)) {
         names.add(name);
       }
     }
@@ -99,7 +95,7 @@ public final class NodeRegistry {
   public boolean othersAreDown() {
     Set<String> others = new HashSet<>(quorum.counter().established());
     others.removeAll(term.followers().names());
-    for (Element state : control.cib().child("status").children("node_state")) {
+    for (Element state : StatusDocument.statesOf(control.cib())) {
       if ("down".equals(state.get("expected"))) {
         others.remove(state.get("uname"));
       }
@@ -116,10 +112,7 @@ public final class NodeRegistry {
     return view.isMember(name) || registered.has(name) || committed.activeNodes().contains(name);
   }
 
-  /**
-   * Discards the deferred actions and the {@code LeaveRequest} of an instance that is no longer
-   * running.
-   */
+  /** Discards the deferred actions and the leave request of an instance that has exited. */
   public void forget(String node) {
     barrier.forget(node);
     leaveRequests.forget(node);

@@ -50,7 +50,7 @@ public final class RegistrationBarrier {
           : Verdict.DISPATCH;
     }
     if (!view.isMember(node) && registered.isAbsent(node)) {
-      return Verdict.DISPATCH; // it is listed, and gets the action, when it registers
+      return Verdict.DISPATCH; // the router queues the action until the executor registers
     }
     deferred.computeIfAbsent(node, name -> new ArrayList<>()).add(action);
     return Verdict.DEFERRED;

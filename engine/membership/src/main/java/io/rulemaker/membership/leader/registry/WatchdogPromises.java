@@ -5,6 +5,7 @@ import io.rulemaker.controller.WatchdogPromise;
 import io.rulemaker.membership.MemberMessage.HeartbeatResponse;
 import io.rulemaker.membership.Timers;
 import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.core.MemberContext;
 import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Outbox;
 import io.rulemaker.membership.core.Quorum;
@@ -36,28 +37,18 @@ public final class WatchdogPromises {
   private final LeaderController control;
 
   /** The members without a promise that have already been reported to the operator. */
-  private final Set<String> without = new HashSet<>();
+  private final Set<String> reportedMissing = new HashSet<>();
 
-  /**
-   * The latest promise of each member. Unlike the status, this retains the promises of fenced
-   * members.
-   */
+  /** The latest promise of each member; unlike the status, this includes fenced members. */
   private final Map<String, WatchdogPromise> latest;
 
   public WatchdogPromises(
-      LocalNode self,
-      Outbox out,
-      MemberView view,
-      Quorum quorum,
-      Watchdogs watchdog,
-      Term term,
-      CommittedCib committed,
-      LeaderController control) {
-    this.self = self;
-    this.out = out;
-    this.view = view;
-    this.quorum = quorum;
-    this.watchdog = watchdog;
+      MemberContext member, Term term, CommittedCib committed, LeaderController control) {
+    this.self = member.self();
+    this.out = member.out();
+    this.view = member.view();
+    this.quorum = member.quorum();
+    this.watchdog = member.watchdog();
     this.term = term;
     this.committed = committed;
     this.control = control;
@@ -70,15 +61,10 @@ public final class WatchdogPromises {
     latest.forEach(
         (node, stored) -> {
           WatchdogPromise promise = stored.extendedToLease(self.leaseMs());
-          boolean covered =
-              control
-                  .controller()
-                  .watchdogPromise(node)
-                  .filter(known -> known.waitMs() >= promise.waitMs())
-                  .isPresent();
+          Optional<WatchdogPromise> known = control.controller().watchdogPromise(node);
+          boolean covered = known.isPresent() && known.get().waitMs() >= promise.waitMs();
           if (!covered && view.isMember(node) && !watchdog.canBothBeQuorate()) {
-            events.add(
-                new Event.AttributeChanged(node, WatchdogPromise.ATTRIBUTE, promise.value(), true));
+            events.add(attributeChange(node, promise.value()));
           }
         });
     return events;
@@ -96,11 +82,11 @@ public final class WatchdogPromises {
   public Optional<Event> recordResponse(String node, HeartbeatResponse response) {
     // A response to an older heartbeat does not show that the follower uses the current lease.
     boolean current = response.sentMs() > self.lease().changedMs() || response.watchdogMs() == 0;
-    return current ? promised(node, response.watchdogMs()) : Optional.empty();
+    return current ? recordPromise(node, response.watchdogMs()) : Optional.empty();
   }
 
   public Optional<Event> recordOwn() {
-    return promised(self.name(), watchdog.promisedMs());
+    return recordPromise(self.name(), watchdog.promisedMs());
   }
 
   /**
@@ -124,7 +110,7 @@ public final class WatchdogPromises {
   /** Releases the members from self-fencing once no leader can rely on it any more. */
   public void releaseIfUnused() {
     boolean released =
-        committed.version().writtenIn() == term.number()
+        committed.isWrittenIn(term)
             && control.hasStarted()
             && control.controller().ignoresWatchdogs();
     watchdog.released(released);
@@ -143,20 +129,20 @@ public final class WatchdogPromises {
     }
   }
 
-  private Optional<Event> promised(String node, long deviceMs) {
+  private Optional<Event> recordPromise(String node, long deviceMs) {
     if (!term.followers().isIntroduced(node) || term.guard().isLeaseInDoubt()) {
       return Optional.empty();
     }
     if (deviceMs > 0) {
-      without.remove(node);
-    } else if (watchdog.isReliedUpon() && without.add(node)) {
+      reportedMissing.remove(node);
+    } else if (watchdog.isReliedUpon() && reportedMissing.add(node)) {
       control.note(
           watchdog.canBothBeQuorate()
               ? "stonith-watchdog-timeout has no effect with two_node, because both nodes would"
                   + " have quorum: add a witness, a third member, or a fence device"
-              : "["
+              : "'"
                   + node
-                  + "] has no armed watchdog, so stonith-watchdog-timeout cannot fence it:"
+                  + "' has no armed watchdog, so stonith-watchdog-timeout cannot fence it:"
                   + " set 'watchdog' in its node.yaml, or configure a fence device");
     }
     WatchdogPromise promise = deviceMs > 0 ? new WatchdogPromise(deviceMs, self.leaseMs()) : null;
@@ -165,13 +151,16 @@ public final class WatchdogPromises {
   }
 
   private Optional<Event> update(String node, Optional<WatchdogPromise> promise) {
-    // A node that is now lost may have been released earlier.
+    // Without watchdog fencing, drop the promise: a lost node may already have been released.
     Optional<WatchdogPromise> wanted =
         control.controller().ignoresWatchdogs() ? Optional.empty() : promise;
     if (wanted.equals(control.controller().watchdogPromise(node))) {
       return Optional.empty();
     }
-    String value = wanted.map(WatchdogPromise::value).orElse(null);
-    return Optional.of(new Event.AttributeChanged(node, WatchdogPromise.ATTRIBUTE, value, true));
+    return Optional.of(attributeChange(node, wanted.map(WatchdogPromise::value).orElse(null)));
+  }
+
+  private static Event attributeChange(String node, String value) {
+    return new Event.AttributeChanged(node, WatchdogPromise.ATTRIBUTE, value, true);
   }
 }

@@ -12,13 +12,14 @@ import java.util.function.UnaryOperator;
 
 /** A pending configuration change. It has no client if the leader initiated it. */
 final class ConfigurationChange {
-  /** The origin of changes that the leader initiates. */
-  static final String LEADER = "rulemaker";
-
-  final String expected;
+  /** The new configuration; null to keep the current one. */
   Element configuration;
+
   final String what;
-  final String origin;
+  String origin = "rulemaker";
+
+  /** See {@link Command.ChangeConfiguration#expected}. */
+  String expected;
 
   /**
    * Receives the reply; null if the leader initiated the change or the client has already been
@@ -56,17 +57,30 @@ final class ConfigurationChange {
   /** The CIB with this change applied; set by {@link DocumentBuilder}. */
   Element cib;
 
-  ConfigurationChange(
-      String expected, Element configuration, String what, String origin, Consumer<Reply> client) {
-    this.expected = expected;
+  ConfigurationChange(Element configuration, String what, Consumer<Reply> client) {
     this.configuration = configuration;
     this.what = what;
-    this.origin = origin;
     this.client = client;
   }
 
-  /** Creates a leader-initiated change. A null configuration leaves the configuration unchanged. */
-  ConfigurationChange(Element configuration, String what) {
-    this(null, configuration, what, LEADER, null);
+  ConfigurationChange(
+      Command.ChangeConfiguration command, Command.OnBehalfOf requester, Consumer<Reply> client) {
+    this(command.configuration(), command.what(), client);
+    this.origin = command.origin();
+    this.expected = command.expected();
+    this.written = command.written();
+    this.undoAfterMs = command.undoAfterMs();
+    this.requester = requester;
+  }
+
+  /** Replies to the client, if one is waiting. */
+  void reply(Reply reply) {
+    if (client != null) {
+      client.accept(reply);
+    }
+  }
+
+  static Reply rejection(Reply.Kind kind, String reason) {
+    return new Reply.Refused(kind, "nothing was changed: " + reason);
   }
 }

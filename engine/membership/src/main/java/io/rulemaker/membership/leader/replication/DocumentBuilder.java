@@ -4,38 +4,22 @@ import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Require;
 import io.rulemaker.controller.Members;
-import io.rulemaker.controller.PossiblyActiveNodes;
 import io.rulemaker.controller.UnconfirmedChange;
 import io.rulemaker.controller.Voters;
-import io.rulemaker.controller.WatchdogPromise;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.Reply.Kind;
 import io.rulemaker.membership.configuration.Access;
 import io.rulemaker.membership.configuration.CibValidator;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.Quorum;
-import io.rulemaker.membership.leader.control.LeaderController;
-import io.rulemaker.membership.leader.control.PolicySetSelector;
-import io.rulemaker.membership.leader.executors.RegisteredExecutors;
-import io.rulemaker.membership.leader.registry.NodeRegistry;
-import io.rulemaker.membership.leader.registry.WatchdogPromises;
-import io.rulemaker.membership.lease.Term;
 import io.rulemaker.scheduler.config.TimeoutCheck;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import java.time.Instant;
 import java.util.Optional;
 
 /** Builds the next CIB from a change, or rejects the change. */
-public record DocumentBuilder(
-    LocalNode self,
-    Quorum quorum,
-    Term term,
-    LeaderController control,
-    RegisteredExecutors registered,
-    NodeRegistry registry,
-    WatchdogPromises promises,
-    PolicySetSelector policies) {
-  private static final String NOTHING = "nothing was changed: ";
+record DocumentBuilder(
+    LocalNode self, Quorum quorum, Housekeeping housekeeping, LeaderRecords records) {
 
   /**
    * Sets {@link ConfigurationChange#cib}.
@@ -49,52 +33,43 @@ public record DocumentBuilder(
     if (change.expected != null
         && (!change.expected.equals(version.configuration())
             || (change.written != null && !change.written.equals(written)))) {
+      String base = change.expected + (change.written == null ? "" : " of " + change.written);
       return refused(
           Kind.CONFLICT,
-          "the configuration was changed concurrently: the current version is ["
-              + version.configuration()
-              + "] of ["
-              + written
-              + "], but the change is based on ["
-              + change.expected
-              + "]"
-              + (change.written == null ? "" : " of [" + change.written + "]")
-              + "; read it and try again");
+          ("the configuration was changed concurrently: the current version is %s of %s, but the"
+                  + " change is based on %s; read it and try again")
+              .formatted(version.configuration(), written, base));
     }
     if (change.requester != null) {
       try {
         change.configuration =
-            Access.of(change.requester, active, self.wallMs()).completed(change.configuration);
+            new Access(change.requester, active, self.wallMs()).authorize(change.configuration);
       } catch (Access.CommandDeniedException e) {
         return Optional.of(e.reply());
       }
     }
     Optional<UnconfirmedChange> unconfirmed = UnconfirmedChange.of(active);
     if (change.undoAfterMs != 0 && change.undoAfterMs > 0 == unconfirmed.isPresent()) {
+      String pending = "the change to version %s is not confirmed yet; confirm it or undo it first";
       return refused(
           Kind.INVALID,
-          unconfirmed.isEmpty()
-              ? "no change is awaiting confirmation"
-              : "the change to version ["
-                  + unconfirmed.get().after()
-                  + "] is not confirmed yet; confirm it or undo it first");
+          unconfirmed
+              .map(other -> pending.formatted(other.after()))
+              .orElse("no change is awaiting confirmation"));
     }
     change.cib = active.copy();
     try {
       writeMembers(change, active);
     } catch (Require.InvalidFieldException e) {
-      return refused(Kind.INVALID, NOTHING + e.getMessage());
+      return Optional.of(ConfigurationChange.rejection(Kind.INVALID, e.getMessage()));
     }
-    PossiblyActiveNodes.write(change.cib, registry.nodesToRegister());
-    WatchdogPromise.writeAll(change.cib, promises.promisesToPersist());
-    policies.known().writeTo(change.cib);
+    records.writeTo(change.cib);
     if (change.undoAfterMs != 0) {
       UnconfirmedChange.remove(change.cib);
     }
     if (change.configuration == null) {
-      version
-          .afterStatusChange()
-          .writeTo(change.cib); // a newer version, but clients see the same CIB epoch
+      // The version is newer, but clients see the same CIB epoch.
+      version.afterStatusChange().writeTo(change.cib);
       return Optional.empty();
     }
     writeConfiguration(change, version);
@@ -102,7 +77,7 @@ public record DocumentBuilder(
         ? Optional.empty()
         : CibValidator.problem(change.cib)
             .or(() -> newTimeoutError(change.cib, active))
-            .flatMap(reason -> refused(Kind.INVALID, NOTHING + reason));
+            .map(reason -> ConfigurationChange.rejection(Kind.INVALID, reason));
   }
 
   /** An error that the active configuration already has must not block other repairs. */
@@ -122,7 +97,7 @@ public record DocumentBuilder(
     former.detach();
     Element configuration = change.cib.insert(0, change.configuration.copy());
     ConfiguredPolicies.keep(former, configuration);
-    addLeaderEntries(configuration);
+    housekeeping.complete(configuration);
     CibVersion next =
         change.insteadOf == null
             ? version.afterConfigurationChange()
@@ -156,11 +131,5 @@ public record DocumentBuilder(
     } else if (change.voters != null) {
       voters.writeTo(change.cib);
     }
-  }
-
-  /** Adds the entries that the leader itself maintains to a configuration. */
-  void addLeaderEntries(Element configuration) {
-    Housekeeping.complete(
-        configuration, term.followers().names(), registered.names(), control, self);
   }
 }

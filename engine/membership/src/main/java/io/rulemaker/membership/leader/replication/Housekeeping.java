@@ -2,15 +2,17 @@ package io.rulemaker.membership.leader.replication;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.control.LeaderController;
+import io.rulemaker.membership.leader.executors.RegisteredExecutors;
+import io.rulemaker.membership.lease.Term;
 import io.rulemaker.scheduler.config.ClusterProperties;
 import io.rulemaker.scheduler.config.FailureTimeout;
 import io.rulemaker.scheduler.config.WatchdogOptions;
 import io.rulemaker.scheduler.model.LocalTime;
 import java.time.ZoneId;
 import java.util.Collection;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.List;
 
 /**
  * Maintains the configuration entries that the leader writes itself (L-4): the nodes, and the
@@ -25,15 +27,21 @@ public final class Housekeeping {
   /** How often a member checks that an executor is connected; the check is very cheap. */
   private static final String CONNECTION_MONITOR_INTERVAL = "1s";
 
-  private Housekeeping() {}
+  private final LocalNode self;
+  private final Term term;
+  private final LeaderController control;
+  private final RegisteredExecutors registered;
+
+  Housekeeping(LeaderContext leader) {
+    this.self = leader.member().self();
+    this.term = leader.term();
+    this.control = leader.control();
+    this.registered = leader.registered();
+  }
 
   /** Adds missing members, executors and properties. */
-  static void complete(
-      Element configuration,
-      Collection<String> members,
-      Collection<String> executors,
-      LeaderController control,
-      LocalNode self) {
+  void complete(Element configuration) {
+    List<String> members = term.followers().names();
     ClusterProperties options = self.options(control.cib());
     // There are no promises before the status exists, and none during maintenance.
     boolean armed =
@@ -47,7 +55,7 @@ public final class Housekeeping {
       // Otherwise the timeout would change with the leader.
       property(configuration, FailureTimeout.PROPERTY, own.toString(), false);
     }
-    executors.forEach(executor -> addExecutor(configuration, executor));
+    registered.names().forEach(executor -> addExecutor(configuration, executor));
   }
 
   /**
@@ -59,17 +67,13 @@ public final class Housekeeping {
       Element configuration, Collection<String> members, boolean watchdogs, String cluster) {
     Element nodes = configuration.getOrCreateChild("nodes");
     for (String member : members) {
-      boolean known =
-          nodes.children("node").stream().anyMatch(node -> member.equals(node.get("uname")));
-      if (!known) {
+      if (!hasNode(nodes, member)) {
         nodes.add(new Element("node").set("id", member).set("uname", member));
       }
     }
-    Map<String, String> wanted = new LinkedHashMap<>();
-    wanted.put("dc-version", VERSION);
-    wanted.put("cluster-infrastructure", "rulemaker");
-    wanted.put("have-watchdog", Boolean.toString(watchdogs));
-    wanted.forEach((name, value) -> property(configuration, name, value, true));
+    property(configuration, "dc-version", VERSION, true);
+    property(configuration, "cluster-infrastructure", "rulemaker", true);
+    property(configuration, "have-watchdog", Boolean.toString(watchdogs), true);
     property(configuration, "cluster-name", cluster, false);
     // Record the time zone, so that all leaders and later simulations use the same local time.
     String zone = ZoneId.systemDefault().getId();
@@ -82,40 +86,29 @@ public final class Housekeeping {
     Element resources = configuration.getOrCreateChild("resources");
     resources.walk(element -> taken[0] |= name.equals(element.id()));
     Element nodes = configuration.getOrCreateChild("nodes");
-    if (taken[0] || nodes.children("node").stream().anyMatch(node -> hasNodeName(node, name))) {
+    if (taken[0] || hasNode(nodes, name)) {
       return;
     }
     nodes.add(new Element("node").set("id", name).set("uname", name).set("type", "remote"));
-    Element connection =
-        resources.add(
-            new Element("primitive")
-                .set("id", name)
-                .set("class", "ocf")
-                .set("provider", "pacemaker")
-                .set("type", "remote"));
-    Element operations = connection.add(new Element("operations"));
-    operations.add(
-        new Element("op")
-            .set("id", name + "-monitor-" + CONNECTION_MONITOR_INTERVAL)
-            .set("name", "monitor")
-            .set("interval", CONNECTION_MONITOR_INTERVAL));
+    Element connection = resources.add(new Element("primitive").set("id", name));
+    connection.set("class", "ocf").set("provider", "pacemaker").set("type", "remote");
+    Element monitor = connection.add(new Element("operations")).add(new Element("op"));
+    monitor.set("id", name + "-monitor-" + CONNECTION_MONITOR_INTERVAL);
+    monitor.set("name", "monitor").set("interval", CONNECTION_MONITOR_INTERVAL);
   }
 
-  private static boolean hasNodeName(Element node, String name) {
-    return name.equals(node.get("uname"));
+  private static boolean hasNode(Element nodes, String name) {
+    return nodes.children("node").stream().anyMatch(node -> name.equals(node.get("uname")));
   }
 
   private static void property(Element configuration, String name, String value, boolean replace) {
     Element options = configuration.getOrCreateChild("crm_config");
-    for (Element set : options.children("cluster_property_set")) {
-      for (Element pair : set.children("nvpair")) {
-        if (name.equals(pair.get("name"))) {
-          if (replace) {
-            pair.set("value", value);
-          }
-          return;
-        }
+    Element existing = options.pair("cluster_property_set", name);
+    if (existing != null) {
+      if (replace) {
+        existing.set("value", value);
       }
+      return;
     }
     Element own = null;
     for (Element set : options.children("cluster_property_set")) {

@@ -10,6 +10,7 @@ import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.Reply.Kind;
 import io.rulemaker.membership.core.MemberView;
 import io.rulemaker.membership.core.Quorum;
+import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.leader.executors.RegisteredExecutors;
 import io.rulemaker.membership.leader.registry.NodeRegistry;
@@ -40,36 +41,26 @@ public final class MemberChanges {
   private final NodeRegistry registry;
   private final RegisteredExecutors registered;
 
-  public MemberChanges(
-      MemberView view,
-      Quorum quorum,
-      Term term,
-      CommittedCib committed,
-      LeaderController control,
-      Replication replication,
-      NodeRegistry registry,
-      RegisteredExecutors registered) {
-    this.view = view;
-    this.quorum = quorum;
-    this.term = term;
-    this.committed = committed;
-    this.control = control;
+  public MemberChanges(LeaderContext leader, Replication replication) {
+    this.view = leader.member().view();
+    this.quorum = leader.member().quorum();
+    this.term = leader.term();
+    this.committed = leader.committed();
+    this.control = leader.control();
     this.replication = replication;
-    this.registry = registry;
-    this.registered = registered;
+    this.registry = leader.registry();
+    this.registered = leader.registered();
   }
 
   /** Adds members or changes their addresses. */
-  public void add(List<Command.MemberAddress> places, Consumer<Reply> client) {
+  public void add(List<Command.MemberAddress> addresses, Consumer<Reply> client) {
     Map<String, List<String>> wanted = new TreeMap<>();
-    for (Command.MemberAddress place : places) {
-      String name = place.node();
-      wanted.put(name, place.addresses());
+    for (Command.MemberAddress member : addresses) {
+      String name = member.node();
+      wanted.put(name, member.addresses());
       if (!view.isMember(name) && isExecutor(name)) {
-        client.accept(
-            new Reply.Refused(
-                Kind.INVALID,
-                "[" + name + "] is an executor; shut it down, or give the member another name"));
+        String reason = "'%s' is an executor; shut it down, or give the member another name";
+        client.accept(new Reply.Refused(Kind.INVALID, reason.formatted(name)));
         return;
       }
     }
@@ -92,10 +83,10 @@ public final class MemberChanges {
 
   /** Starts removing a member, and replies to the client once the removal has started. */
   public void remove(String name, Consumer<Reply> client) {
-    String obstacle =
-        term.quorate() ? obstacle(name) : null; // without quorum, the change is rejected anyway
-    if (obstacle != null) {
-      client.accept(new Reply.Refused(Kind.INVALID, obstacle));
+    // Without quorum, the change is rejected anyway.
+    String problem = term.quorate() ? removalProblem(name) : null;
+    if (problem != null) {
+      client.accept(new Reply.Refused(Kind.INVALID, problem));
       return;
     }
     String what = "member " + name + " is being removed";
@@ -109,35 +100,31 @@ public final class MemberChanges {
         client);
   }
 
-  private String obstacle(String name) {
+  private String removalProblem(String name) {
     Members members = quorum.members();
     if (!members.all().containsKey(name)) {
-      return "[" + name + "] is not one of the members " + members.names();
+      return "'" + name + "' is not one of the members " + members.names();
     }
     for (String other : members.names(State.REMOVED)) {
       if (!other.equals(name)) {
-        return "[" + other + "] is being removed; try again when that is done";
+        return "'" + other + "' is being removed; try again when that is done";
       }
     }
     if (isStateUncertain(name)) {
-      return "cannot verify that ["
-          + name
-          + "] is down, so it may be running resources; power it off, then run 'rulemaker fence"
-          + " confirm "
-          + name
-          + "'";
+      return ("cannot verify that '%1$s' is down, so it may be running resources; power it off,"
+              + " then run 'rulemaker fence confirm %1$s'")
+          .formatted(name);
     }
-    Set<String> rest = new TreeSet<>(quorum.voters().members());
-    rest.remove(name);
+    Set<String> remaining = new TreeSet<>(quorum.voters().members());
+    remaining.remove(name);
     Set<String> connected = new TreeSet<>(term.votesOf(term.followers().names()));
     connected.remove(name);
-    return quorum.counter().enough(connected, new Voters(rest, null))
-        ? null
-        : "without ["
-            + name
-            + "] the connected members "
-            + connected
-            + " would have no quorum; reconnect or remove the lost members first";
+    if (quorum.counter().enough(connected, new Voters(remaining, null))) {
+      return null;
+    }
+    return ("without '%s' the connected members %s would have no quorum; reconnect or remove the"
+            + " lost members first")
+        .formatted(name, connected);
   }
 
   private boolean isStateUncertain(String name) {
@@ -157,7 +144,6 @@ public final class MemberChanges {
     return isDown(name) && !quorum.voters().memberNames().contains(name);
   }
 
-  /** Returns the members that are being removed. */
   public Collection<String> removals() {
     return quorum.members().names(State.REMOVED);
   }

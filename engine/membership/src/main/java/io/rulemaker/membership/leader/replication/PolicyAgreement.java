@@ -6,6 +6,7 @@ import io.rulemaker.membership.MemberMessage.CheckPoliciesResponse;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.LocalPolicies;
 import io.rulemaker.membership.core.Outbox;
+import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.lease.Followers;
 import java.util.Collection;
 import java.util.List;
@@ -29,50 +30,46 @@ public final class PolicyAgreement {
   private final LocalPolicies localPolicies;
   private final long term;
   private final Followers followers;
-  private final Map<Long, PendingCheck> open = new TreeMap<>();
-  private long numbers;
+  private final Map<Long, PendingCheck> pending = new TreeMap<>();
+  private long lastNumber;
 
   private record PendingCheck(
       CheckPolicies message, Set<String> awaited, long sinceMs, Consumer<String> callback) {}
 
-  public PolicyAgreement(
-      LocalNode self, Outbox out, LocalPolicies localPolicies, long term, Followers followers) {
-    this.self = self;
-    this.out = out;
-    this.localPolicies = localPolicies;
-    this.term = term;
-    this.followers = followers;
+  PolicyAgreement(LeaderContext leader) {
+    this.self = leader.member().self();
+    this.out = leader.member().out();
+    this.localPolicies = leader.member().localPolicies();
+    this.term = leader.term().number();
+    this.followers = leader.term().followers();
   }
 
-  /**
-   * Checks the policies on all members.
-   *
-   * @param policies the policies element from a configuration
-   * @param callback receives a one-line message naming the member that cannot use them and why;
-   *     null if all can
-   */
+  /** Checks policies on all members; the callback receives the first problem, or null. */
   void check(Element policies, Consumer<String> callback) {
     localPolicies.check(
         policies,
         problem -> {
-          if (problem != null) {
+          if (problem == null) {
+            askFollowers(policies, callback);
+          } else {
             callback.accept(problem);
-            return;
           }
-          CheckPolicies message = new CheckPolicies(term, ++numbers, policies);
-          Set<String> others = new TreeSet<>(followers.others());
-          open.put(message.number(), new PendingCheck(message, others, self.nowMs(), callback));
-          out.sendAll(others, message);
-          checkPending();
         });
   }
 
-  /** Handles a member's response. */
-  public void handleResponse(String node, CheckPoliciesResponse answer) {
-    PendingCheck check = open.get(answer.number());
+  private void askFollowers(Element policies, Consumer<String> callback) {
+    CheckPolicies message = new CheckPolicies(term, ++lastNumber, policies);
+    Set<String> others = new TreeSet<>(followers.others());
+    pending.put(message.number(), new PendingCheck(message, others, self.nowMs(), callback));
+    out.sendAll(others, message);
+    checkPending();
+  }
+
+  public void handleResponse(String node, CheckPoliciesResponse response) {
+    PendingCheck check = pending.get(response.number());
     if (check != null && check.awaited().remove(node)) {
-      if (answer.problem() != null) {
-        end(check, node + " cannot use these policies: " + answer.problem());
+      if (response.problem() != null) {
+        complete(check, node + " cannot use these policies: " + response.problem());
       }
       checkPending();
     }
@@ -81,27 +78,24 @@ public final class PolicyAgreement {
   /** Completes the checks that are fully answered or have timed out, and resends the others. */
   public void checkPending() {
     Collection<String> members = followers.names();
-    for (PendingCheck check : List.copyOf(open.values())) {
+    for (PendingCheck check : List.copyOf(pending.values())) {
       check.awaited().retainAll(members);
-      long waitsMs = self.nowMs() - check.sinceMs();
+      long elapsedMs = self.nowMs() - check.sinceMs();
       if (check.awaited().isEmpty()) {
-        end(check, null);
-      } else if (waitsMs >= TIMEOUT_MS) {
-        end(
-            check,
-            String.join(", ", check.awaited())
-                + " did not confirm within "
-                + TIMEOUT_MS / 1000
-                + " s that it supports these policies; if it runs an older version, upgrade it"
-                + " first");
-      } else if (waitsMs >= self.leaseMs()) {
+        complete(check, null);
+      } else if (elapsedMs >= TIMEOUT_MS) {
+        String problem =
+            "%s did not confirm within %d s that it supports these policies; if it runs an older"
+                + " version, upgrade it first";
+        complete(check, problem.formatted(String.join(", ", check.awaited()), TIMEOUT_MS / 1000));
+      } else if (elapsedMs >= self.leaseMs()) {
         out.sendAll(check.awaited(), check.message());
       }
     }
   }
 
-  private void end(PendingCheck check, String problem) {
-    open.remove(check.message().number());
+  private void complete(PendingCheck check, String problem) {
+    pending.remove(check.message().number());
     check.callback().accept(problem);
   }
 }

@@ -6,21 +6,15 @@ import io.rulemaker.cib.value.Require;
 import io.rulemaker.controller.Event;
 import io.rulemaker.controller.Event.ConfigurationChanged;
 import io.rulemaker.controller.Members;
-import io.rulemaker.controller.PolicyRecord;
 import io.rulemaker.controller.PossiblyActiveNodes;
-import io.rulemaker.controller.TicketRecord;
 import io.rulemaker.controller.Voters;
-import io.rulemaker.controller.WatchdogPromise;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.membership.Reply.Kind;
-import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.Quorum;
+import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.control.LeaderController;
-import io.rulemaker.membership.leader.control.PolicySetSelector;
-import io.rulemaker.membership.leader.registry.NodeRegistry;
-import io.rulemaker.membership.leader.registry.WatchdogPromises;
 import io.rulemaker.membership.lease.CommittedCib;
 import io.rulemaker.membership.lease.Term;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
@@ -30,7 +24,6 @@ import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -40,18 +33,16 @@ import java.util.function.UnaryOperator;
  * client answered, once a quorum has persisted it (L-9, L-10).
  */
 public final class Replication {
-  private final LocalNode self;
   private final Quorum quorum;
   private final Term term;
   private final CommittedCib committed;
   private final LeaderController control;
+  private final LeaderRecords records;
+  private final Housekeeping housekeeping;
   private final DocumentBuilder builder;
   private final WriteQuorum writeQuorum;
   private final ReplicationProgress progress;
   private final PolicyAgreement agreement;
-  private final NodeRegistry registry;
-  private final WatchdogPromises promises;
-  private final PolicySetSelector policies;
   private final Deque<ConfigurationChange> waiting = new ArrayDeque<>();
 
   /** The changes waiting for members to confirm that they can use the new policies. */
@@ -59,39 +50,21 @@ public final class Replication {
 
   private ConfigurationChange inProgress;
 
-  /** The tickets of the committed CIB, without the grants that expired before this term. */
-  private TicketRecord tickets;
-
   /** Whether the leader's own entries may be missing and have not been written yet. */
   private boolean housekeepingPending;
 
-  public Replication(
-      LocalNode self,
-      Quorum quorum,
-      Term term,
-      CommittedCib committed,
-      LeaderController control,
-      DocumentBuilder builder,
-      WriteQuorum writeQuorum,
-      ReplicationProgress progress,
-      PolicyAgreement agreement,
-      NodeRegistry registry,
-      WatchdogPromises promises,
-      PolicySetSelector policies,
-      TicketRecord tickets) {
-    this.self = self;
-    this.quorum = quorum;
-    this.term = term;
-    this.committed = committed;
-    this.control = control;
-    this.builder = builder;
-    this.writeQuorum = writeQuorum;
-    this.progress = progress;
-    this.agreement = agreement;
-    this.registry = registry;
-    this.promises = promises;
-    this.policies = policies;
-    this.tickets = tickets;
+  public Replication(LeaderContext leader) {
+    this.quorum = leader.member().quorum();
+    this.term = leader.term();
+    this.committed = leader.committed();
+    this.control = leader.control();
+    this.records = new LeaderRecords(leader);
+    this.housekeeping = new Housekeeping(leader);
+    this.builder = new DocumentBuilder(leader.member().self(), quorum, housekeeping, records);
+    this.writeQuorum =
+        new WriteQuorum(quorum, leader.member().witness(), term, control, leader.registry());
+    this.progress = new ReplicationProgress(leader);
+    this.agreement = new PolicyAgreement(leader);
     use(committed.document());
   }
 
@@ -101,12 +74,10 @@ public final class Replication {
     progress.recordCommitted(document);
   }
 
-  /** Returns the component that replicates the newest CIB to the followers' disks. */
   public ReplicationProgress progress() {
     return progress;
   }
 
-  /** Returns the component that checks whether members can use new policies. */
   public PolicyAgreement agreement() {
     return agreement;
   }
@@ -127,66 +98,41 @@ public final class Replication {
         && !writeQuorum.isPossibleWithout(progress.failing());
   }
 
-  /**
-   * Submits a client's change.
-   *
-   * @param requester the user, if ACLs may apply; otherwise null
-   */
+  /** Submits a client's change; the requester is null unless ACLs may apply. */
   public void request(
       Command.ChangeConfiguration command, Command.OnBehalfOf requester, Consumer<Reply> client) {
-    ConfigurationChange change =
-        new ConfigurationChange(
-            command.expected(), command.configuration(), command.what(), command.origin(), client);
-    change.requester = requester;
-    change.written = command.written();
-    change.undoAfterMs = command.undoAfterMs();
-    request(change);
+    request(new ConfigurationChange(command, requester, client));
   }
 
   /** Confirms a change that would otherwise be reverted. */
   public void confirm(Consumer<Reply> client) {
-    ConfigurationChange change =
-        new ConfigurationChange(
-            null, null, "a change was confirmed", ConfigurationChange.LEADER, client);
+    ConfigurationChange change = new ConfigurationChange(null, "a change was confirmed", client);
     change.undoAfterMs = Command.ChangeConfiguration.REVERTS_UNCONFIRMED;
     request(change);
   }
 
   /** Changes a ticket; the client is answered when a quorum has stored the change. */
   public void changeTicket(Event.TicketChanged ticket, Consumer<Reply> client) {
-    ConfigurationChange change =
-        new ConfigurationChange(
-            null,
-            null,
-            "a ticket changed",
-            ConfigurationChange.LEADER,
-            reply -> client.accept(reply instanceof Reply.Done ? new Reply.Done("") : reply));
+    Consumer<Reply> quiet =
+        reply -> client.accept(reply instanceof Reply.Done ? new Reply.Done("") : reply);
+    ConfigurationChange change = new ConfigurationChange(null, "a ticket changed", quiet);
     change.ticket = ticket;
     request(change);
   }
 
-  /** Whether an instance holds ticket grants that this leader has treated as expired. */
+  /** See {@link LeaderRecords#holdsExpiredGrants}. */
   public boolean holdsExpiredGrants(String instance) {
-    return tickets.holders().isEmpty()
-        && TicketRecord.of(committed.cib()).holders().containsValue(instance);
-  }
-
-  private TicketRecord ticketsAfter(Event.TicketChanged change) {
-    TicketRecord after = change == null ? tickets : tickets.with(change, self.wallMs() / 1000);
-    return after.withHolders(term.followers().instances(), registry.nodesToRegister());
+    return records.holdsExpiredGrants(instance);
   }
 
   private void request(ConfigurationChange change) {
-    if (!term.quorate()) {
-      change.client.accept(
-          new Reply.Refused(
-              Kind.NO_QUORUM,
-              "the configuration cannot be changed: the connected members "
-                  + term.followers().names()
-                  + " are not quorate"));
-      return;
+    if (term.quorate()) {
+      add(change);
+    } else {
+      String reason =
+          "the configuration cannot be changed: the connected members %s are not quorate";
+      change.reply(new Reply.Refused(Kind.NO_QUORUM, reason.formatted(term.followers().names())));
     }
-    add(change);
   }
 
   private void add(ConfigurationChange change) {
@@ -205,26 +151,22 @@ public final class Replication {
   }
 
   private void maybeRunHousekeeping() {
-    boolean wanted = housekeepingPending || !isWrittenInThisTerm();
+    boolean wanted = housekeepingPending || !committed.isWrittenIn(term);
     if (wanted && term.quorate() && idle() && isSoleWriter()) {
       housekeepingPending = false;
-      Element completed = committed.cib().child("configuration").copy();
-      builder.addLeaderEntries(completed);
-      boolean complete = completed.contentEquals(committed.cib().child("configuration"));
-      if (!complete || !isWrittenInThisTerm()) {
-        Element same = complete ? null : committed.cib().child("configuration");
-        add(new ConfigurationChange(same, "updated the cluster-maintained properties"));
+      Element completed = committed.configuration().copy();
+      housekeeping.complete(completed);
+      boolean complete = completed.contentEquals(committed.configuration());
+      if (!complete || !committed.isWrittenIn(term)) {
+        Element same = complete ? null : committed.configuration();
+        add(new ConfigurationChange(same, "updated the cluster-maintained properties", null));
       }
     }
   }
 
-  private boolean isWrittenInThisTerm() {
-    return committed.document().writtenIn() == term.number();
-  }
-
   public void changeVoters(Voters voters) {
-    Element same = committed.cib().child("configuration");
-    ConfigurationChange change = new ConfigurationChange(same, "the voters changed");
+    ConfigurationChange change =
+        new ConfigurationChange(committed.configuration(), "the voters changed", null);
     change.voters = voters;
     add(change);
   }
@@ -236,24 +178,15 @@ public final class Replication {
    *     invalid
    */
   public void changeMembers(UnaryOperator<Members> how, String what, Consumer<Reply> client) {
-    ConfigurationChange change =
-        new ConfigurationChange(null, null, what, ConfigurationChange.LEADER, client);
+    ConfigurationChange change = new ConfigurationChange(null, what, client);
     change.members = how;
     request(change);
   }
 
-  /**
-   * Persists the nodes that may be running resources, the watchdog promises, the policy record and
-   * the ticket holders, if any of them changed.
-   */
-  public void writeNodes() {
-    if (idle()
-        && isSoleWriter()
-        && !(registry.nodesToRegister().equals(committed.activeNodes())
-            && promises.promisesToPersist().equals(WatchdogPromise.readAll(committed.cib()))
-            && ticketsAfter(null).equals(TicketRecord.of(committed.cib()))
-            && policies.known().equals(PolicyRecord.of(committed.cib())))) {
-      add(new ConfigurationChange(null, "the active nodes changed"));
+  /** Persists the {@link LeaderRecords} if any of them has changed. */
+  public void writeRecords() {
+    if (idle() && isSoleWriter() && !records.areCommitted()) {
+      add(new ConfigurationChange(null, "the active nodes changed", null));
     }
   }
 
@@ -265,21 +198,11 @@ public final class Replication {
    * can have quorum alone.
    */
   public boolean isRegistered(String node) {
-    boolean own = isWrittenInThisTerm() || quorum.counter().usesTwoNodeQuorum();
+    boolean own = committed.isWrittenIn(term) || quorum.counter().usesTwoNodeQuorum();
     return own
-        && keepsStoredPromise(node)
+        && records.keepsStoredPromise(node)
         && committed.activeNodes().contains(node)
         && (inProgress == null || PossiblyActiveNodes.of(inProgress.cib).contains(node));
-  }
-
-  /**
-   * Returns false if a node has withdrawn or weakened its watchdog promise and that is not
-   * persisted yet. Until then, the node must not start resources.
-   */
-  private boolean keepsStoredPromise(String node) {
-    WatchdogPromise stored = WatchdogPromise.readAll(committed.cib()).get(node);
-    WatchdogPromise current = promises.promisesToPersist().get(node);
-    return stored == null || (current != null && current.waitMs() <= stored.waitMs());
   }
 
   /** Returns whether no other leader can currently write. */
@@ -297,13 +220,9 @@ public final class Replication {
         Optional<Reply> refusal = builder.build(change, committed.cib());
         change.configuration = requested; // rebuilt when the change is dequeued
         if (refusal.isEmpty()) {
-          return Optional.of(
-              new BlockedChange(
-                  change.cib,
-                  reason ->
-                      withdraw(
-                          change,
-                          new Reply.Refused(Kind.NO_QUORUM, "nothing was changed: " + reason))));
+          Consumer<String> reject =
+              reason -> withdraw(change, ConfigurationChange.rejection(Kind.NO_QUORUM, reason));
+          return Optional.of(new BlockedChange(change.cib, reject));
         }
         withdraw(change, refusal.get());
       }
@@ -313,7 +232,7 @@ public final class Replication {
 
   private void withdraw(ConfigurationChange change, Reply refusal) {
     if (waiting.remove(change)) {
-      change.client.accept(refusal);
+      change.reply(refusal);
     }
   }
 
@@ -326,16 +245,16 @@ public final class Replication {
 
   /**
    * Reverts a voter change that the current followers cannot commit, since it would block all other
-   * changes and any actions for new term.followers(). The previous voters are written again. This
-   * is safe because a leader that has the change also needs a quorum of the previous voters.
+   * changes and any actions for new followers. The previous voters are written again. This is safe
+   * because a leader that has the change also needs a quorum of the previous voters.
    */
   private void revertBlockedVoterChange() {
     if (inProgress != null
         && inProgress.voters != null
         && term.quorate()
         && !writeQuorum.isPossible(inProgress.cib)) {
-      Element same = committed.cib().child("configuration");
-      ConfigurationChange instead = new ConfigurationChange(same, "reverted a voter change");
+      ConfigurationChange instead =
+          new ConfigurationChange(committed.configuration(), "reverted a voter change", null);
       instead.voters = quorum.voters();
       instead.insteadOf = CibVersion.of(inProgress.cib);
       use(committed.document());
@@ -358,17 +277,11 @@ public final class Replication {
   private boolean prepare(ConfigurationChange change) {
     Optional<Reply> refusal = builder.build(change, committed.cib());
     if (refusal.isPresent()) {
-      if (change.client != null) {
-        change.client.accept(refusal.get());
-      }
+      change.reply(refusal.get());
       return false;
     }
-    ticketsAfter(change.ticket).writeTo(change.cib);
+    records.ticketsAfter(change.ticket).writeTo(change.cib);
     return change.client == null || change.configuration == null || isAgreed(change);
-  }
-
-  private static void refuse(ConfigurationChange change, String reason) {
-    change.client.accept(new Reply.Refused(Kind.INVALID, "nothing was changed: " + reason));
   }
 
   /**
@@ -377,8 +290,7 @@ public final class Replication {
    */
   private boolean isAgreed(ConfigurationChange change) {
     Element policies =
-        ConfiguredPolicies.changed(
-            committed.cib().child("configuration"), change.cib.child("configuration"));
+        ConfiguredPolicies.changed(committed.configuration(), change.cib.child("configuration"));
     if (policies == null || (change.agreed != null && policies.contentEquals(change.agreed))) {
       return true;
     }
@@ -390,7 +302,7 @@ public final class Replication {
             return; // already rejected because leadership was lost
           }
           if (problem != null) {
-            refuse(change, problem);
+            change.reply(ConfigurationChange.rejection(Kind.INVALID, problem));
             return;
           }
           change.agreed = policies;
@@ -422,19 +334,18 @@ public final class Replication {
     ConfigurationChange change = inProgress;
     use(new MemberDocument(0, term.number(), change.cib));
     quorum.adopt(committed.document());
-    tickets = TicketRecord.of(change.cib);
+    records.handleCommit();
     List<Event> events = new ArrayList<>();
     if (change.ticket != null) {
       events.add(change.ticket);
     }
     if (change.configuration != null) {
-      events.add(
-          new ConfigurationChanged(
-              change.cib.child("configuration").copy(), change.what, change.origin));
+      Element configuration = committed.configuration().copy();
+      events.add(new ConfigurationChanged(configuration, change.what, change.origin));
     }
     String text = "the configuration is version " + CibVersion.of(change.cib).configuration();
     return new Commit(
-        events, change.client == null ? null : () -> change.client.accept(new Reply.Done(text)));
+        events, change.client == null ? null : () -> change.reply(new Reply.Done(text)));
   }
 
   public void startNext() {
@@ -447,21 +358,15 @@ public final class Replication {
    * is unknown.
    */
   public void rejectAllQueued(Kind kind, String reason) {
-    if (inProgress != null && inProgress.client != null) {
-      inProgress.client.accept(
-          new Reply.Refused(
-              Kind.NO_LEADER,
-              reason + "; the change may have been committed, so check the configuration"));
+    if (inProgress != null) {
+      String unknown = reason + "; the change may have been committed, so check the configuration";
+      inProgress.reply(new Reply.Refused(Kind.NO_LEADER, unknown));
       inProgress.client = null; // the change may still be committed later
     }
-    Queue<ConfigurationChange> refused = new ArrayDeque<>(waiting);
-    refused.addAll(awaitingPolicyAgreement);
+    List<ConfigurationChange> rejected = new ArrayList<>(waiting);
+    rejected.addAll(awaitingPolicyAgreement);
     waiting.clear();
     awaitingPolicyAgreement.clear();
-    for (ConfigurationChange change : refused) {
-      if (change.client != null) {
-        change.client.accept(new Reply.Refused(kind, reason));
-      }
-    }
+    rejected.forEach(change -> change.reply(new Reply.Refused(kind, reason)));
   }
 }

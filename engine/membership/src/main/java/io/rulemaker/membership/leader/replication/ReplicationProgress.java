@@ -7,6 +7,7 @@ import io.rulemaker.membership.MemberMessage.Replicate;
 import io.rulemaker.membership.core.Disk;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.Outbox;
+import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.lease.Followers;
 import java.util.HashSet;
@@ -33,31 +34,25 @@ public final class ReplicationProgress {
   /** Whether the local disk has stored the uncommitted CIB since the last poll. */
   private boolean localAcknowledgement;
 
-  private long numbers;
+  private long lastNumber;
   private long sentMs;
   private final Set<String> storedBy = new HashSet<>();
 
   /** The nodes that failed to persist a CIB. */
   private final Set<String> failing = new HashSet<>();
 
-  public ReplicationProgress(
-      LocalNode self,
-      Outbox out,
-      Disk disk,
-      long term,
-      Followers followers,
-      LeaderController control) {
-    this.self = self;
-    this.out = out;
-    this.disk = disk;
-    this.term = term;
-    this.followers = followers;
-    this.control = control;
+  ReplicationProgress(LeaderContext leader) {
+    this.self = leader.member().self();
+    this.out = leader.member().out();
+    this.disk = leader.member().disk();
+    this.term = leader.term().number();
+    this.followers = leader.term().followers();
+    this.control = leader.control();
   }
 
   /** Persists a new CIB locally and sends it to all followers. */
   public void send(Element cib) {
-    newest = new Replicate(term, ++numbers, term, cib);
+    newest = new Replicate(term, ++lastNumber, term, cib);
     committed = false;
     sentMs = self.nowMs();
     storedBy.clear();
@@ -67,7 +62,7 @@ public final class ReplicationProgress {
 
   /** Records the committed CIB as the newest one; no other is being replicated. */
   void recordCommitted(MemberDocument document) {
-    newest = new Replicate(term, ++numbers, document.writtenIn(), document.cib());
+    newest = new Replicate(term, ++lastNumber, document.writtenIn(), document.cib());
     committed = true;
     storedBy.clear();
   }
@@ -87,7 +82,7 @@ public final class ReplicationProgress {
     disk.store(
         copy.cibTerm(),
         copy.cib(),
-        problem -> localAcknowledgement |= storedBy(self.name(), copy.number(), problem));
+        problem -> localAcknowledgement |= recordWrite(self.name(), copy.number(), problem));
   }
 
   /** Returns whether the local disk has stored the uncommitted CIB since the last call. */
@@ -98,7 +93,7 @@ public final class ReplicationProgress {
   }
 
   /** Records the result of a node's write; returns whether it has stored the uncommitted CIB. */
-  public boolean storedBy(String node, long number, String problem) {
+  public boolean recordWrite(String node, long number, String problem) {
     if (problem != null) {
       if (failing.add(node)) {
         control.note(node + " could not store the configuration: " + problem);
@@ -134,9 +129,7 @@ public final class ReplicationProgress {
     }
   }
 
-  /**
-   * Sends the newest CIB to a new follower, unless it is committed and the follower already has it.
-   */
+  /** Sends the newest CIB to a new follower, unless it is committed and the follower has it. */
   public void sendCibIfStale(String node, ConfigurationVersion stored) {
     MemberDocument document = new MemberDocument(0, newest.cibTerm(), newest.cib());
     if (!committed || stored.compareTo(ConfigurationVersion.of(document)) != 0) {

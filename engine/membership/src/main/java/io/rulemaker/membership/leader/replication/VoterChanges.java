@@ -5,6 +5,7 @@ import io.rulemaker.controller.Voters;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.Quorum;
 import io.rulemaker.membership.core.WitnessVote;
+import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.control.LeaderController;
 import io.rulemaker.membership.lease.Term;
 import java.util.List;
@@ -28,19 +29,12 @@ public final class VoterChanges {
 
   private long sinceMs;
 
-  public VoterChanges(
-      LocalNode self,
-      Quorum quorum,
-      WitnessVote witness,
-      Term term,
-      LeaderController control,
-      Replication replication,
-      MemberChanges memberChanges) {
-    this.self = self;
-    this.quorum = quorum;
-    this.witness = witness;
-    this.term = term;
-    this.control = control;
+  public VoterChanges(LeaderContext leader, Replication replication, MemberChanges memberChanges) {
+    this.self = leader.member().self();
+    this.quorum = leader.member().quorum();
+    this.witness = leader.member().witness();
+    this.term = leader.term();
+    this.control = leader.control();
     this.replication = replication;
     this.memberChanges = memberChanges;
   }
@@ -51,9 +45,9 @@ public final class VoterChanges {
    * @return whether a configuration change is in progress, after which this is called again
    */
   public boolean advance() {
-    List<String> now = term.followers().names();
-    if (!now.equals(present)) {
-      present = now;
+    List<String> followers = term.followers().names();
+    if (!followers.equals(present)) {
+      present = followers;
       sinceMs = self.nowMs();
     }
     if (!term.hasConfirmedQuorum()) {
@@ -82,15 +76,15 @@ public final class VoterChanges {
     boolean outgrowsTwoNodeQuorum = quorum.counter().usesTwoNodeQuorum() && wanted.size() > 2;
     if (outgrowsTwoNodeQuorum) {
       Set<String> others = quorum.counter().established();
-      others.removeIf(memberChanges::isDown); // such a member must see another one before it acts
+      others.removeIf(memberChanges::isDown); // a member that is down cannot act alone later
       if (!present.containsAll(others)) {
         return null; // an absent member would assume that it has quorum alone
       }
     }
     if (wanted.size() % 2 == 0) { // an odd number of voters needs no witness for a majority
       Set<String> witnesses = witnesses(voters);
-      boolean two = quorum.members().twoNode() && wanted.size() == 2;
-      if (two && witnesses.isEmpty() && !voters.memberNames().equals(wanted) && isPromised()) {
+      boolean twoNode = quorum.members().twoNode() && wanted.size() == 2;
+      if (twoNode && witnesses.isEmpty() && !voters.memberNames().equals(wanted) && isPromised()) {
         return null; // both would have quorum alone, and no watchdog would reset either
       }
       wanted.addAll(witnesses);

@@ -16,7 +16,7 @@ import java.util.Set;
  * Determines which members must persist a leader's CIB before it is committed, and whether the
  * leader may write now.
  */
-public record WriteQuorum(
+record WriteQuorum(
     Quorum quorum,
     WitnessVote witness,
     Term term,

@@ -27,7 +27,10 @@ class HousekeepingTest {
       TimeZone.setDefault(TimeZone.getTimeZone("America/Lima"));
       Housekeeping.complete(cib.getOrCreateChild("configuration"), List.of("n1"), false, "c");
       assertEquals(ZoneId.of("Asia/Tokyo"), decidedIn(cib));
-      assertEquals(ZoneId.of("America/Lima"), decidedIn(new Element("cib")), "nobody said it");
+      assertEquals(
+          ZoneId.of("America/Lima"),
+          decidedIn(new Element("cib")),
+          "the default is the local time zone");
     } finally {
       TimeZone.setDefault(here);
     }

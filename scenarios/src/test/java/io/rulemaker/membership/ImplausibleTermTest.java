@@ -10,12 +10,12 @@ import io.rulemaker.membership.voter.Witness;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests that no message can exhaust the range of epochs. */
-class ImplausibleEpochTest {
+/** Tests that no message can exhaust the range of terms. */
+class ImplausibleTermTest {
   private static final long HUGE = (1L << 50) - 100;
 
   @Test
-  void ignoresImplausibleEpochInAnyMessageFromAnySender() {
+  void ignoresImplausibleTermInAnyMessageFromAnySender() {
     ScriptedCluster cluster = ExecutorNodeTest.cluster(true);
     SampleMessages samples = new SampleMessages("c", HUGE, cluster.machine("a").state().cib());
     for (Class<?> kind : MemberMessage.class.getPermittedSubclasses()) {
@@ -33,20 +33,20 @@ class ImplausibleEpochTest {
   }
 
   @Test
-  void preventsExecutorFromRaisingEpochIncrementally() {
+  void preventsExecutorFromRaisingTermIncrementally() {
     ScriptedCluster cluster = ExecutorNodeTest.cluster(true);
     for (int bits = 30; bits < 50; bits++) {
-      Message attend = new MemberMessage.RegisterExecutor(1L << bits, "x#1", 0, 0, List.of());
+      Message registration = new MemberMessage.RegisterExecutor(1L << bits, "x#1", 0, 0, List.of());
       cluster
           .machine(cluster.machine("a").state().leader())
-          .step(new MemberInput.MessageReceived("x", attend));
+          .step(new MemberInput.MessageReceived("x", registration));
       cluster.run(ScriptedCluster.LEASE_MS);
     }
     assertSurvivesElections(cluster, 1L << 33);
   }
 
   @Test
-  void doesNotPersistImplausibleEpochOnWitness() {
+  void doesNotPersistImplausibleTermOnWitness() {
     Witness witness = new Witness(Witness.WitnessState.blank("w"), 0);
     ConfigurationVersion document = new ConfigurationVersion(0, HUGE, 1, 0);
     witness.response(
@@ -67,17 +67,17 @@ class ImplausibleEpochTest {
     }
   }
 
-  private static void assertSurvivesElections(ScriptedCluster cluster, long maxEpoch) {
+  private static void assertSurvivesElections(ScriptedCluster cluster, long maxTerm) {
     cluster.run(5 * ScriptedCluster.LEASE_MS);
     cluster.machine(cluster.machine("a").state().leader()).kill();
     cluster.run(5 * ScriptedCluster.LEASE_MS);
     cluster.machines.values().stream().filter(each -> !each.up()).forEach(each -> each.start());
     cluster.settle();
-    assertEquals(1, cluster.placesOf("db").size(), cluster.describe());
+    assertEquals(1, cluster.nodesOf("db").size(), cluster.describe());
     cluster.machines.forEach(
         (name, machine) ->
             assertTrue(
-                machine.disk().promised() < maxEpoch,
+                machine.disk().promised() < maxTerm,
                 name + " promised " + machine.disk().promised()));
   }
 }

@@ -1,9 +1,11 @@
-package io.rulemaker.membership.leader.executors;
+package io.rulemaker.membership.leader;
 
 import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.Outbox;
+import io.rulemaker.membership.leader.context.LeaderContext;
 import io.rulemaker.membership.leader.control.LeaderController;
+import io.rulemaker.membership.leader.executors.RegisteredExecutors;
 import io.rulemaker.membership.status.StatusPublisher;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -11,7 +13,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Confirms executors' registrations and acknowledges their reports. */
-public final class Acknowledgements {
+final class Acknowledgements {
   private static final String TIMER = "acknowledgements";
 
   private final LocalNode self;
@@ -22,32 +24,23 @@ public final class Acknowledgements {
   private final RegisteredExecutors registered;
   private final Set<String> due = new LinkedHashSet<>();
 
-  /**
-   * The executors that must probe the resources they started, and may not have received that
-   * request.
-   */
+  /** The executors that were asked to probe their resources, and may have missed that request. */
   private final Set<String> executorsToReprobe = new HashSet<>();
 
-  public Acknowledgements(
-      LocalNode self,
-      Outbox out,
-      long term,
-      LeaderController control,
-      StatusPublisher publisher,
-      RegisteredExecutors registered) {
-    this.self = self;
-    this.out = out;
-    this.term = term;
-    this.control = control;
-    this.publisher = publisher;
-    this.registered = registered;
+  Acknowledgements(LeaderContext leader) {
+    this.self = leader.member().self();
+    this.out = leader.member().out();
+    this.term = leader.term().number();
+    this.control = leader.control();
+    this.publisher = leader.publisher();
+    this.registered = leader.registered();
   }
 
   /**
    * Schedules an acknowledgement. Acknowledgements are batched, since the executor does not resend
    * a report until half a lease has passed.
    */
-  public void scheduleAcknowledgement(String node) {
+  void scheduleAcknowledgement(String node) {
     executorsToReprobe.remove(node); // a report proves that it received the request
     if (due.isEmpty()) {
       out.timer(TIMER, self.leaseMs() / 8);
@@ -61,31 +54,31 @@ public final class Acknowledgements {
    * @param reprobe whether the executor's status was discarded. The executor then probes the
    *     resources it started, because regular probes miss resources that are no longer configured.
    */
-  public void send(String node, boolean reprobe) {
+  void send(String node, boolean reprobe) {
     due.remove(node);
     if (reprobe) {
       executorsToReprobe.add(node);
     }
     String instance = registered.instance(node);
-    long taken = publisher.lastProcessedReport(node, instance);
+    long processed = publisher.lastProcessedReport(node, instance);
     out.send(
         node,
         new MemberMessage.RegisterExecutorResponse(
             term,
             instance,
-            taken,
+            processed,
             control.noQuorumPolicy(),
             executorsToReprobe.contains(node),
             control.usesStorageFencing()));
   }
 
   /** Drops the pending acknowledgement of an executor that is no longer registered. */
-  public void forget(String node) {
+  void forget(String node) {
     due.remove(node);
   }
 
   /** Handles a timer; ignores one that belongs to another class. */
-  public void handleTimer(String name) {
+  void handleTimer(String name) {
     if (name.equals(TIMER)) {
       List.copyOf(due).forEach(node -> send(node, false));
     }

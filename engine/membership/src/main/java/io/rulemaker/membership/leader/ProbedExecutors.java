@@ -1,9 +1,11 @@
-package io.rulemaker.membership.leader.executors;
+package io.rulemaker.membership.leader;
 
 import io.rulemaker.controller.Controller;
 import io.rulemaker.membership.MemberMessage;
 import io.rulemaker.membership.core.LocalNode;
 import io.rulemaker.membership.core.Outbox;
+import io.rulemaker.membership.leader.context.LeaderContext;
+import io.rulemaker.membership.leader.executors.RegisteredExecutors;
 import io.rulemaker.membership.status.StatusPublisher;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.transition.TransitionRun.Outcome;
@@ -20,7 +22,7 @@ import java.util.Map;
  * since it included all missing probes. A new instance needs another decision, because its first
  * report makes the leader discard the node's history.
  */
-public final class ProbedExecutors {
+final class ProbedExecutors {
   private static final String TIMER = "probed executors";
 
   private final LocalNode self;
@@ -35,31 +37,21 @@ public final class ProbedExecutors {
 
   private boolean complete;
 
-  public ProbedExecutors(
-      LocalNode self,
-      Outbox out,
-      long term,
-      Controller controller,
-      RegisteredExecutors registered,
-      StatusPublisher publisher) {
-    this.self = self;
-    this.out = out;
-    this.term = term;
-    this.controller = controller;
-    this.registered = registered;
-    this.publisher = publisher;
+  ProbedExecutors(LeaderContext leader) {
+    this.self = leader.member().self();
+    this.out = leader.member().out();
+    this.term = leader.term().number();
+    this.controller = leader.control().controller();
+    this.registered = leader.registered();
+    this.publisher = leader.publisher();
   }
 
-  /** Records that a transition has started. */
-  public void begun() {
+  void recordTransitionStart() {
     complete = false;
   }
 
-  /**
-   * Records that a transition has ended. Executors are notified later, because another transition
-   * may start in the same step.
-   */
-  public void ended(Outcome outcome) {
+  /** Executors are notified later, because another transition may start in the same step. */
+  void recordTransitionEnd(Outcome outcome) {
     complete = outcome == Outcome.COMPLETE;
     notified.keySet().retainAll(registered.names());
     if (complete && !unnotified().isEmpty()) {
@@ -74,7 +66,7 @@ public final class ProbedExecutors {
   }
 
   /** Handles a timer; ignores one that belongs to another class. */
-  public void handleTimer(String name) {
+  void handleTimer(String name) {
     if (name.equals(TIMER) && complete && controller.idle()) {
       unnotified().stream().filter(this::isProbed).forEach(this::notifyProbed);
     }
@@ -82,8 +74,8 @@ public final class ProbedExecutors {
 
   private boolean isProbed(String name) {
     Node node = controller.decision().cluster().nodes.named(name);
-    boolean forgotten = publisher.lastProcessedReport(name, registered.instance(name)) > 0;
-    return forgotten && node != null && node.online() && !node.unclean();
+    boolean historyDiscarded = publisher.lastProcessedReport(name, registered.instance(name)) > 0;
+    return historyDiscarded && node != null && node.online() && !node.unclean();
   }
 
   private void notifyProbed(String node) {

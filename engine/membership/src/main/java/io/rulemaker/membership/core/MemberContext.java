@@ -1,0 +1,59 @@
+package io.rulemaker.membership.core;
+
+import io.rulemaker.controller.port.MemberDocument;
+import io.rulemaker.membership.MemberSettings;
+import io.rulemaker.membership.status.StatusReplica;
+import io.rulemaker.rules.PolicySet;
+
+/**
+ * The components that a member has in every state. This is a parameter object for constructors: a
+ * class keeps only the components that it uses, so its fields show its dependencies.
+ *
+ * @param forwarded the commands that this member has executed for other nodes, in any term
+ */
+public record MemberContext(
+    LocalNode self,
+    Outbox out,
+    Disk disk,
+    MemberView view,
+    Quorum quorum,
+    WitnessVote witness,
+    Watchdogs watchdog,
+    StatusReplica replica,
+    Reports localReports,
+    LocalActions localActions,
+    LocalPolicies localPolicies,
+    AlertSource alerts,
+    ClientRequests requests,
+    DuplicateFilter forwarded,
+    PolicySet rules) {
+
+  /** Creates the components from a member's persisted state, which must contain a CIB. */
+  public static MemberContext create(
+      MemberSettings settings, PolicySet rules, MemberDocument document) {
+    Outbox out = new Outbox();
+    Disk disk = new Disk(out, document);
+    LocalNode self = new LocalNode(settings, out, document.cib());
+    MemberView view = new MemberView(self, out, disk);
+    Quorum quorum = new Quorum(self, view, rules);
+    quorum.adopt(document);
+    WitnessVote witness = new WitnessVote(self, out, disk, view, quorum);
+    StatusReplica replica = new StatusReplica();
+    return new MemberContext(
+        self,
+        out,
+        disk,
+        view,
+        quorum,
+        witness,
+        new Watchdogs(self, disk, quorum, witness),
+        replica,
+        new Reports(self.name(), self.instance()),
+        new LocalActions(out, view, replica),
+        new LocalPolicies(out),
+        new AlertSource(self, out, view, replica),
+        new ClientRequests(out, self.instance()),
+        new DuplicateFilter(),
+        rules);
+  }
+}

@@ -1,0 +1,72 @@
+package io.rulemaker.membership.leader.context;
+
+import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.core.MemberContext;
+import io.rulemaker.membership.election.Election;
+import io.rulemaker.membership.election.Takeover;
+import io.rulemaker.membership.fencing.FencingCoordinator;
+import io.rulemaker.membership.leader.control.LeaderController;
+import io.rulemaker.membership.leader.control.PolicySetSelector;
+import io.rulemaker.membership.leader.executors.RegisteredExecutors;
+import io.rulemaker.membership.leader.executors.UnprobedExecutors;
+import io.rulemaker.membership.leader.registry.NodeRegistry;
+import io.rulemaker.membership.leader.registry.WatchdogPromises;
+import io.rulemaker.membership.lease.CommittedCib;
+import io.rulemaker.membership.lease.Followers;
+import io.rulemaker.membership.lease.Term;
+import io.rulemaker.membership.status.StatusPublisher;
+
+/**
+ * A leader's term, its controller, and what it knows about the nodes. Like {@link MemberContext},
+ * this is a parameter object for constructors; only the leadership itself keeps it.
+ */
+public record LeaderContext(
+    MemberContext member,
+    Takeover start,
+    CommittedCib committed,
+    FencingCoordinator fencings,
+    Term term,
+    PolicySetSelector policies,
+    StatusPublisher publisher,
+    LeaderController control,
+    UnprobedExecutors unprobed,
+    RegisteredExecutors registered,
+    NodeRegistry registry,
+    WatchdogPromises promises) {
+
+  /** Creates the components for the term of an election that this member has won. */
+  public static LeaderContext create(MemberContext member, Election won) {
+    LocalNode self = member.self();
+    Takeover start = new Takeover(member, won);
+    CommittedCib committed = new CommittedCib(start.document());
+    FencingCoordinator fencings = new FencingCoordinator(member, start.before().fencings());
+    Followers followers = new Followers(self);
+    followers.add(self.name(), self.instance(), self.nowMs());
+    won.votes().forEach((node, vote) -> followers.add(node, vote.instance(), won.startedMs()));
+    Term term = new Term(member, won.term(), followers, committed, fencings);
+
+    PolicySetSelector policies =
+        new PolicySetSelector(member, committed.cib(), followers.instances().values());
+    StatusPublisher publisher = new StatusPublisher(member.replica(), won.term());
+    LeaderController control =
+        new LeaderController(member, term, fencings, publisher, policies, start.cib());
+    UnprobedExecutors unprobed = new UnprobedExecutors(self, control);
+    RegisteredExecutors registered = new RegisteredExecutors(member.view(), unprobed, start);
+    NodeRegistry registry =
+        new NodeRegistry(member, term, committed, control, registered, start.lost());
+    WatchdogPromises promises = new WatchdogPromises(member, term, committed, control);
+    return new LeaderContext(
+        member,
+        start,
+        committed,
+        fencings,
+        term,
+        policies,
+        publisher,
+        control,
+        unprobed,
+        registered,
+        registry,
+        promises);
+  }
+}

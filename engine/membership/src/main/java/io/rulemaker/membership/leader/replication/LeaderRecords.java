@@ -1,0 +1,82 @@
+package io.rulemaker.membership.leader.replication;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.controller.Event;
+import io.rulemaker.controller.PolicyRecord;
+import io.rulemaker.controller.PossiblyActiveNodes;
+import io.rulemaker.controller.TicketRecord;
+import io.rulemaker.controller.WatchdogPromise;
+import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.leader.context.LeaderContext;
+import io.rulemaker.membership.leader.control.PolicySetSelector;
+import io.rulemaker.membership.leader.registry.NodeRegistry;
+import io.rulemaker.membership.leader.registry.WatchdogPromises;
+import io.rulemaker.membership.lease.CommittedCib;
+import io.rulemaker.membership.lease.Term;
+
+/**
+ * What a leader stores in the root of the CIB for its successors: the nodes that may be running
+ * resources, their watchdog promises, the policy record and the tickets.
+ */
+final class LeaderRecords {
+  private final LocalNode self;
+  private final Term term;
+  private final CommittedCib committed;
+  private final NodeRegistry registry;
+  private final WatchdogPromises promises;
+  private final PolicySetSelector policies;
+
+  /** The tickets of the committed CIB, without the grants that expired before this term. */
+  private TicketRecord tickets;
+
+  LeaderRecords(LeaderContext leader) {
+    this.self = leader.member().self();
+    this.term = leader.term();
+    this.committed = leader.committed();
+    this.registry = leader.registry();
+    this.promises = leader.promises();
+    this.policies = leader.policies();
+    this.tickets = leader.start().tickets();
+  }
+
+  /** Writes all records except the tickets. */
+  void writeTo(Element cib) {
+    PossiblyActiveNodes.write(cib, registry.nodesToRegister());
+    WatchdogPromise.writeAll(cib, promises.promisesToPersist());
+    policies.known().writeTo(cib);
+  }
+
+  /** Returns the tickets and their current holders after a change, which may be null. */
+  TicketRecord ticketsAfter(Event.TicketChanged change) {
+    TicketRecord after = change == null ? tickets : tickets.with(change, self.wallMs() / 1000);
+    return after.withHolders(term.followers().instances(), registry.nodesToRegister());
+  }
+
+  void handleCommit() {
+    tickets = TicketRecord.of(committed.cib());
+  }
+
+  /** Returns whether the committed CIB contains the current version of every record. */
+  boolean areCommitted() {
+    return registry.nodesToRegister().equals(committed.activeNodes())
+        && promises.promisesToPersist().equals(WatchdogPromise.readAll(committed.cib()))
+        && ticketsAfter(null).equals(TicketRecord.of(committed.cib()))
+        && policies.known().equals(PolicyRecord.of(committed.cib()));
+  }
+
+  /** Returns whether an instance holds ticket grants that this leader has treated as expired. */
+  boolean holdsExpiredGrants(String instance) {
+    return tickets.holders().isEmpty()
+        && TicketRecord.of(committed.cib()).holders().containsValue(instance);
+  }
+
+  /**
+   * Returns false if a node has withdrawn or weakened its watchdog promise and that is not
+   * persisted yet. Until then, the node must not start resources.
+   */
+  boolean keepsStoredPromise(String node) {
+    WatchdogPromise stored = WatchdogPromise.readAll(committed.cib()).get(node);
+    WatchdogPromise current = promises.promisesToPersist().get(node);
+    return stored == null || (current != null && current.waitMs() <= stored.waitMs());
+  }
+}

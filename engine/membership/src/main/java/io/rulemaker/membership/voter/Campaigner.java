@@ -1,0 +1,108 @@
+package io.rulemaker.membership.voter;
+
+import io.rulemaker.membership.Timers;
+import io.rulemaker.membership.core.Disk;
+import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.core.MemberContext;
+import io.rulemaker.membership.core.MemberView;
+import io.rulemaker.membership.core.Outbox;
+import io.rulemaker.membership.election.Candidacy;
+import io.rulemaker.membership.election.Election;
+import io.rulemaker.membership.leader.Reelection;
+import io.rulemaker.membership.lease.Term;
+import io.rulemaker.membership.voter.MemberState.Unattached;
+import io.rulemaker.membership.voter.MemberState.Voted;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Starts and abandons elections. It never concludes one and calls none of a leader's handlers, so a
+ * leader can use it in the middle of a step.
+ */
+final class Campaigner implements Reelection {
+  /** How long an isolated member waits before it applies no-quorum-policy, in leases. */
+  private static final int ISOLATION_TIMEOUT_LEASES = 2;
+
+  private final LocalNode self;
+  private final Outbox out;
+  private final Disk disk;
+  private final MemberView view;
+  private final QuorumState state;
+  private final Candidacy candidacy;
+
+  /** The outcome of persisting this member's vote for itself; null once it has been polled. */
+  private Candidacy.Outcome outcome;
+
+  Campaigner(MemberContext member, QuorumState state, Candidacy candidacy) {
+    this.self = member.self();
+    this.out = member.out();
+    this.disk = member.disk();
+    this.view = member.view();
+    this.state = state;
+    this.candidacy = candidacy;
+  }
+
+  /** Starts an election when it is this member's turn, if it is unattached. */
+  void seekLeader() {
+    if (state.current() instanceof Unattached) {
+      long delayMs =
+          view.isIsolated()
+              ? ISOLATION_TIMEOUT_LEASES * self.leaseMs()
+              : candidacy.timer().delayMs();
+      if (delayMs == 0) {
+        campaign();
+      } else {
+        out.timer(Timers.ELECTION, delayMs);
+      }
+    }
+  }
+
+  void handleElectionTimer() {
+    if (state.current().votedFor() != null && disk.promised() > disk.durable().promised()) {
+      out.timer(Timers.ELECTION, self.leaseMs()); // its vote is still being persisted
+    } else if (state.follower() == null) {
+      if (state.current() instanceof Voted) {
+        state.transitionTo(new Unattached());
+      }
+      campaign();
+    }
+  }
+
+  /** Starts an election in a new term. A leader suspends its other work. */
+  @Override
+  public void campaign() {
+    candidacy.timer().restart();
+    if (state.election() != null || state.follower() != null || !candidacy.rules().mayCampaign()) {
+      return;
+    }
+    List<String> incumbents = List.of();
+    if (state.leadership() != null) {
+      Term term = state.leadership().term();
+      incumbents = term.hasConfirmedQuorum() ? term.followers().names() : List.of();
+      term.guard().freeze();
+    }
+    Election election = candidacy.begin(incumbents);
+    state.beginElection(election);
+    disk.vote(election.term(), problem -> handleVotePersisted(election, problem));
+  }
+
+  private void handleVotePersisted(Election election, String problem) {
+    candidacy.recordPersistTime(election);
+    if (state.election() == election) {
+      outcome = candidacy.handleVotePersisted(election, problem);
+    }
+  }
+
+  /** Returns the outcome that the last completed write has produced, at most once. */
+  Optional<Candidacy.Outcome> pollOutcome() {
+    Optional<Candidacy.Outcome> polled = Optional.ofNullable(outcome);
+    outcome = null;
+    return polled;
+  }
+
+  /** Abandons the election, if there is one; late responses are ignored. */
+  void abandonElection() {
+    state.endElection();
+    candidacy.cancelTimers();
+  }
+}

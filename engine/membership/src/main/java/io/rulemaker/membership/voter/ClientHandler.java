@@ -1,0 +1,142 @@
+package io.rulemaker.membership.voter;
+
+import io.rulemaker.cib.Element;
+import io.rulemaker.membership.Command;
+import io.rulemaker.membership.Reply;
+import io.rulemaker.membership.Timers;
+import io.rulemaker.membership.Voting;
+import io.rulemaker.membership.core.ClientRequests;
+import io.rulemaker.membership.core.Disk;
+import io.rulemaker.membership.core.LocalActions;
+import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.core.MemberContext;
+import io.rulemaker.membership.core.MemberView;
+import io.rulemaker.membership.core.Outbox;
+import io.rulemaker.membership.core.WitnessVote;
+import io.rulemaker.membership.leader.Leadership;
+import io.rulemaker.membership.status.StatusReplica;
+import io.rulemaker.membership.voter.MemberState.Follower;
+import io.rulemaker.scheduler.config.ClusterProperties;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Answers the commands of this member's clients, or passes them to the leader. */
+final class ClientHandler {
+  private static final long DEFAULT_ESCALATION_MS = 20 * 60_000L;
+  private static final String ISOLATED_MESSAGE =
+      "this node is isolated: it cannot reach the message brokers";
+
+  private final LocalNode self;
+  private final Outbox out;
+  private final Disk disk;
+  private final MemberView view;
+  private final WitnessVote witness;
+  private final StatusReplica replica;
+  private final LocalActions localActions;
+  private final ClientRequests requests;
+  private final QuorumState state;
+  private final Recovery recovery;
+  private final StepDown stepDown;
+  private final DisasterRecovery disasterRecovery;
+
+  ClientHandler(
+      MemberContext member,
+      QuorumState state,
+      Recovery recovery,
+      StepDown stepDown,
+      Campaigner campaigner) {
+    this.self = member.self();
+    this.out = member.out();
+    this.disk = member.disk();
+    this.view = member.view();
+    this.witness = member.witness();
+    this.replica = member.replica();
+    this.localActions = member.localActions();
+    this.requests = member.requests();
+    this.state = state;
+    this.recovery = recovery;
+    this.stepDown = stepDown;
+    this.disasterRecovery =
+        new DisasterRecovery(
+            self, out, disk, view, member.quorum(), witness, state, recovery, campaigner, stepDown);
+  }
+
+  void handle(long request, Command command) {
+    if (command instanceof Command.Query) {
+      requests.reply(request, clusterState(new Voting(recovery.members(), witness.verdict())));
+    } else if (command instanceof Command.Recover) {
+      disasterRecovery.run(reply -> requests.reply(request, reply));
+    } else if (command.requestsShutdownOf(self.name())) {
+      shutDown(request, command);
+    } else {
+      passToLeader(request, command);
+    }
+  }
+
+  private void shutDown(long request, Command command) {
+    if (disk.isRecovering() && state.current().votedFor() == null) {
+      // It cannot elect itself to stop its resources, and a leader may never appear.
+      requests.reply(request, new Reply.Done(self.name() + " exits"));
+      boolean neverConfigured = disk.durable().writtenIn() == 0;
+      stepDown.stop(
+          neverConfigured && localActions.runsNothing(), "it is recovering and has no leader");
+      return;
+    }
+    self.requestShutdown();
+    ClusterProperties options = self.options(disk.durable().cib());
+    out.timer(Timers.ESCALATION, options.durationMs("shutdown-escalation", DEFAULT_ESCALATION_MS));
+    passToLeader(request, command);
+  }
+
+  private void passToLeader(long request, Command command) {
+    if (state.leadership() != null) {
+      state.leadership().commands().handle(command, requests.register(request, command));
+    } else if (state.follower() != null) {
+      requests.forward(request, command, state.follower().leader());
+    } else {
+      String reason =
+          view.isIsolated()
+              ? ISOLATED_MESSAGE + "; try again when it has reconnected"
+              : "the connected members " + view.members() + " have no leader yet; try again";
+      requests.reply(request, new Reply.Refused(Reply.Kind.NO_LEADER, reason));
+    }
+  }
+
+  /** Returns the cluster state as seen by this member. */
+  Reply.State clusterState(Voting voting) {
+    Leadership leading = state.leadership();
+    Follower following = state.follower();
+    Element cib =
+        leading != null ? leading.cibForClients() : replica.withStatus(disk.durable().cib());
+    String leader = null;
+    long term = 0;
+    boolean settled = false;
+    if (leading != null) {
+      leader = self.name();
+      term = leading.term().number();
+      settled = leading.loop().isSettled();
+    } else if (following != null) {
+      leader = following.leader();
+      term = following.term();
+      settled = replica.settled();
+    }
+    List<String> notes = new ArrayList<>(replica.notes());
+    if (view.isIsolated()) {
+      notes.add(ISOLATED_MESSAGE);
+    }
+    return new Reply.State(
+        self.name(),
+        leader,
+        term,
+        state.isQuorate(),
+        view.members(),
+        settled,
+        cib,
+        notes,
+        replica.fencings(),
+        List.of(),
+        List.of(),
+        replica.findings(),
+        voting);
+  }
+}

@@ -1,0 +1,125 @@
+package io.rulemaker.membership.voter;
+
+import io.rulemaker.membership.MemberMessage.VoteRejection;
+import io.rulemaker.membership.MemberMessage.VoteResponse;
+import io.rulemaker.membership.Timers;
+import io.rulemaker.membership.core.MemberView;
+import io.rulemaker.membership.core.Outbox;
+import io.rulemaker.membership.core.Quorum;
+import io.rulemaker.membership.election.Candidacy;
+import io.rulemaker.membership.election.Election;
+import io.rulemaker.membership.leader.Leadership;
+import io.rulemaker.membership.leader.LeadershipFactory;
+import io.rulemaker.membership.voter.MemberState.Leader;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Handles the responses to this member's vote requests, and concludes its elections. */
+record ElectionHandler(
+    Outbox out,
+    MemberView view,
+    Quorum quorum,
+    QuorumState state,
+    Candidacy candidacy,
+    Campaigner campaigner,
+    StepDown stepDown,
+    LeadershipFactory leaderships) {
+  private static final String ELECTION_FAILED = "the re-election did not succeed";
+
+  void handleVote(String voter, VoteResponse vote) {
+    Leadership leader = state.leadership();
+    if (state.election() != null) {
+      update(election -> election.handle(voter, vote));
+    } else if (leader != null && view.members().contains(voter)) {
+      if (candidacy.rules().tryRegroup(leader.term(), voter, vote)) {
+        campaigner.campaign();
+      } else {
+        leader.admission().admit(voter, vote);
+      }
+    }
+  }
+
+  void handleRejection(String voter, VoteRejection rejection) {
+    Leadership leader = state.leadership();
+    if (state.election() != null) {
+      update(election -> election.handle(voter, rejection));
+    } else if (leader != null
+        && rejection.term() == leader.term().number()
+        && rejection.votedTerm() > rejection.term()
+        && rejection.leader() == null // it has voted in a higher term that has no leader
+        && candidacy
+            .rules()
+            .tryInterruptWaits(leader.term(), leader.fencings().watchdogTargets())) {
+      campaigner.campaign();
+    }
+  }
+
+  void handleWitnessResponse() {
+    if (state.election() != null) {
+      conclude(candidacy.evaluate(state.election()));
+    } else {
+      state.ifLeading(leader -> leader.partition().handleWitnessResponse());
+    }
+  }
+
+  void handleViewChange() {
+    candidacy.handleViewChange();
+    update(Election::handleViewChange);
+  }
+
+  void handleCompletedWrite() {
+    campaigner.pollOutcome().ifPresent(this::conclude);
+  }
+
+  void handleRoundTimeout() {
+    Election election = state.election();
+    if (election != null && election.requested()) {
+      conclude(candidacy.handleTimeout(election));
+    } else if (election != null) {
+      // The followers of a leader with a slow disk may then elect another one.
+      stepDown.resign(ELECTION_FAILED);
+    }
+  }
+
+  /** Applies an update to the election, if there is one, and concludes it if possible. */
+  private void update(Consumer<Election> update) {
+    if (state.election() != null) {
+      update.accept(state.election());
+      conclude(candidacy.evaluate(state.election()));
+    }
+  }
+
+  private void conclude(Candidacy.Outcome outcome) {
+    if (outcome instanceof Candidacy.Outcome.Retry retry) {
+      stepDown.resign(ELECTION_FAILED);
+      campaigner.abandonElection();
+      out.timer(Timers.ELECTION, retry.delayMs());
+    } else if (outcome instanceof Candidacy.Outcome.Lead) {
+      lead(state.election());
+    }
+  }
+
+  private void lead(Election won) {
+    candidacy.reset();
+    List<String> asked = view.members();
+    quorum.adopt(won.newestDocument());
+    // The newest member list may add members that were not asked, or remove voters.
+    boolean valid =
+        asked.containsAll(view.members()) && view.members().containsAll(won.votes().keySet());
+    if (!valid || quorum.wasSelfRemoved()) {
+      state.endElection();
+      if (!stepDown.stopIfRemoved()) {
+        campaigner.campaign();
+      }
+      return;
+    }
+    state.ifLeading(leader -> stepDown.endLeadership("the leader was re-elected in a new term"));
+    candidacy.timer().recordLeaderFound();
+    Leadership leader = leaderships.create(won);
+    state.transitionTo(new Leader(leader));
+    leader.begin();
+    if (leader.term().quorate()) {
+      candidacy.rules().allowRegrouping();
+    }
+  }
+}

@@ -1,0 +1,69 @@
+package io.rulemaker.membership.voter;
+
+import io.rulemaker.membership.MemberOutput;
+import io.rulemaker.membership.Timers;
+import io.rulemaker.membership.core.ClientRequests;
+import io.rulemaker.membership.core.LocalActions;
+import io.rulemaker.membership.core.LocalNode;
+import io.rulemaker.membership.core.MemberContext;
+import io.rulemaker.membership.core.Outbox;
+import io.rulemaker.membership.core.Quorum;
+
+/** Ends this member's leadership, or shuts the member down. */
+final class StepDown {
+  private final LocalNode self;
+  private final Outbox out;
+  private final Quorum quorum;
+  private final LocalActions localActions;
+  private final ClientRequests requests;
+  private final QuorumState state;
+  private boolean stopped;
+
+  StepDown(MemberContext member, QuorumState state) {
+    this.self = member.self();
+    this.out = member.out();
+    this.quorum = member.quorum();
+    this.localActions = member.localActions();
+    this.requests = member.requests();
+    this.state = state;
+  }
+
+  /** Steps down if this member is the leader, and notifies its followers. */
+  void resign(String reason) {
+    if (state.leadership() != null) {
+      state.leadership().announceResignation(reason);
+      out.note("Stepped down as leader: " + reason);
+      endLeadership(reason);
+      out.timer(Timers.ELECTION, 2 * self.leaseMs());
+    }
+  }
+
+  /** Ends the leadership without notifying the followers. */
+  void endLeadership(String reason) {
+    state.leadership().end(reason);
+    state.endLeadership();
+    requests.handleLeaderLoss();
+  }
+
+  /** Shuts down if this node was removed from the cluster; returns whether it was. */
+  boolean stopIfRemoved() {
+    if (quorum.wasSelfRemoved()) {
+      stop(localActions.runsNothing(), "it was removed from the cluster");
+    }
+    return quorum.wasSelfRemoved();
+  }
+
+  /** Shuts down this member; {@code clean} means that no resources are running on this node. */
+  void stop(boolean clean, String reason) {
+    if (state.leadership() != null) {
+      state.leadership().announceResignation(reason);
+      endLeadership(reason);
+    }
+    stopped = true;
+    out.add(new MemberOutput.Leave(clean, reason));
+  }
+
+  boolean isStopped() {
+    return stopped;
+  }
+}
