@@ -12,10 +12,7 @@ import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.scheduler.transition.GraphAction;
 import java.util.Objects;
 
-/**
- * Starts the actions of a transition (L-13), either by dispatching them to executors and fencers or
- * by updating the CIB.
- */
+/** Starts the actions of a transition (L-13) by dispatching them or by updating the CIB. */
 final class ActionStarter {
   private final Controller controller;
   private final WorkingCib cib;

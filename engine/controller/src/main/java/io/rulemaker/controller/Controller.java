@@ -157,9 +157,7 @@ public final class Controller {
     return watchdogPromise(node).map(settings::watchdogWaitMs).orElse(0L);
   }
 
-  /**
-   * Returns whether the last decision was made without watchdog fencing; false before the first.
-   */
+  /** Returns whether a decision was made, and the last one did not use watchdog fencing. */
   public boolean ignoresWatchdogs() {
     return decision != null && !settings.watchdog().isActive();
   }

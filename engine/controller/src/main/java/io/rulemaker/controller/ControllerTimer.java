@@ -20,9 +20,7 @@ public record ControllerTimer(Kind kind, long epoch, long number, int action) {
     ACTION,
     /** The delay for batching events before a decision has elapsed (L-2, transition-delay). */
     DECIDE,
-    /**
-     * Time-based rules or timeouts may now have a different result (L-2, cluster-recheck-interval).
-     */
+    /** Time-based rules or timeouts must be re-evaluated (L-2, cluster-recheck-interval). */
     RECHECK
   }
 }

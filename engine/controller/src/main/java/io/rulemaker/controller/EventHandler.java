@@ -83,10 +83,7 @@ final class EventHandler {
     }
   }
 
-  /**
-   * Records a node's shutdown request. It is rejected for a lost node, which would otherwise escape
-   * fencing.
-   */
+  /** Records a shutdown request, except for a lost node, which would then escape fencing. */
   private void shutDown(String node, Step step) {
     if (!cib.isMember(node)) {
       step.add(new Note(node + " cannot leave because it is not a member"));

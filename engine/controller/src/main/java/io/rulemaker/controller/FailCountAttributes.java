@@ -13,10 +13,7 @@ import io.rulemaker.rules.control.FailureCount;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Manages fail counts, which are transient attributes of the node on which an operation failed
- * (L-15, L-27).
- */
+/** Manages fail counts, which are transient attributes of the affected node (L-15, L-27). */
 public final class FailCountAttributes {
   private static final String COUNT = "fail-count-";
   private static final String TIME = "last-failure-";

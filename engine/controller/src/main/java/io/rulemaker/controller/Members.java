@@ -228,10 +228,7 @@ public record Members(Map<String, MemberEntry> all, int next, boolean twoNode) {
     return withEntry(name, null, next);
   }
 
-  /**
-   * Returns a copy in which new members are promoted to full members, if they are voters and no
-   * voter change is in progress.
-   */
+  /** Returns a copy in which new members become full members once their vote is committed. */
   public Members withVotersPromoted(Voters voters) {
     Map<String, MemberEntry> others = new TreeMap<>(all);
     for (String name : names(State.NEW)) {

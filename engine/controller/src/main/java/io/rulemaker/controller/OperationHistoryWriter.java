@@ -256,10 +256,7 @@ final class OperationHistoryWriter {
         result.traits());
   }
 
-  /**
-   * Returns whether an operation completed with the expected exit code. Degraded codes count as
-   * their healthy equivalents.
-   */
+  /** Returns whether an operation had the expected exit code, or its degraded equivalent. */
   static boolean isExpectedResult(int expected, OperationResult result) {
     int exitCode =
         switch (result.exitCode()) {

@@ -96,7 +96,6 @@ public record PolicyRecord(
         cib.get(GOOD), cib.get(TRIED), cib.get(TRIED_BY), setAside, cib.get(UNDECIDED), unusableBy);
   }
 
-  /** Writes the record to the CIB root. */
   public void writeTo(Element cib) {
     cib.set(GOOD, good).set(TRIED, tried).set(TRIED_BY, triedBy).set(UNDECIDED, undecided);
     of(cib).unusableBy.keySet().forEach(node -> cib.set(UNUSABLE_BY + node, null));

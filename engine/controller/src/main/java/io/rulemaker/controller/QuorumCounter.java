@@ -14,10 +14,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/**
- * Counts the votes of the connected members (L-33). Policies determine how many votes are needed
- * for quorum.
- */
+/** Counts the votes of the connected members (L-33); policies determine how many are needed. */
 public final class QuorumCounter {
   private final PolicySet policies;
   private final Settings settings;

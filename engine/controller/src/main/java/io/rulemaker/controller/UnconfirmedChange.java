@@ -17,9 +17,7 @@ public record UnconfirmedChange(String before, String after, long untilMs) {
   private static final String AFTER = "unconfirmed-change";
   private static final String UNTIL = "unconfirmed-until";
 
-  /**
-   * Reads the unconfirmed change from the CIB root. Malformed attributes are treated as missing.
-   */
+  /** Reads the change from the CIB root; empty if its attributes are missing or malformed. */
   public static Optional<UnconfirmedChange> of(Element cib) {
     if (cib == null || cib.get(BEFORE) == null || cib.get(AFTER) == null) {
       return Optional.empty();

@@ -165,9 +165,7 @@ public sealed interface Command extends Message {
     }
   }
 
-  /**
-   * Adds members or changes their addresses. A new member gets a vote once it follows the leader.
-   */
+  /** Adds members or changes their addresses. A new member can vote once it is a follower. */
   record AddMembers(List<MemberAddress> members) implements Command {
     public AddMembers {
       members = Require.all(members, "members");

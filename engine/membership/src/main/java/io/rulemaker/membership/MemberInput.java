@@ -52,11 +52,7 @@ public sealed interface MemberInput {
     }
   }
 
-  /**
-   * The response to {@link MemberOutput.CheckPolicies}.
-   *
-   * @param problem why this node cannot use the policies, in one line; null if it can
-   */
+  /** The response to {@link MemberOutput.CheckPolicies}; the problem is null if there is none. */
   record PoliciesChecked(long requestId, String problem) implements MemberInput {}
 
   /**
@@ -70,33 +66,19 @@ public sealed interface MemberInput {
   record ShadowDecided(String policies, long decision, List<String> difference)
       implements MemberInput {}
 
-  /**
-   * The predicted impact of each failure, computed from the input of a {@link
-   * MemberOutput.SaveInput}.
-   */
+  /** The predicted impact of each failure, computed from a {@link MemberOutput.SaveInput}. */
   record SurvivalFound(ResilienceSummary survival) implements MemberInput {}
 
   /** The executor or the fencer of this node reports an event. */
   record LocalEvent(Event event) implements MemberInput {}
 
-  /**
-   * A client command. The response is a {@link MemberOutput.ClientResponse} with the same request
-   * number.
-   */
+  /** A client command, answered by a {@link MemberOutput.ClientResponse} with the same number. */
   record ClientRequest(long request, Command command) implements MemberInput {}
 
-  /**
-   * The wall clock was stepped.
-   *
-   * @param offsetMs the new difference between wall-clock time and monotonic time
-   */
+  /** The wall clock was stepped, and now differs from monotonic time by this offset. */
   record ClockStepped(long offsetMs) implements MemberInput {}
 
-  /**
-   * This machine's watchdog is armed, so the member can promise to self-fence.
-   *
-   * @param timeoutMs the timeout confirmed by the device; 0 withdraws the promise
-   */
+  /** The watchdog device confirmed this timeout; 0 withdraws the promise to self-fence. */
   record WatchdogArmed(long timeoutMs) implements MemberInput {}
 
   record TimerFired(String timer) implements MemberInput {}

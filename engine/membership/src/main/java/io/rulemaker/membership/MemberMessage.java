@@ -15,9 +15,7 @@ import java.util.List;
  */
 public sealed interface MemberMessage extends Message {
 
-  /**
-   * Returns whether members accept this message from an executor, which does not hold a member key.
-   */
+  /** Returns whether members accept a message from an executor, which has no member key. */
   static boolean isAllowedFromExecutor(Message message) {
     return message instanceof Report
         || message instanceof RegisterExecutor
@@ -223,11 +221,7 @@ public sealed interface MemberMessage extends Message {
     }
   }
 
-  /**
-   * Reports whether the sender persisted a replicated configuration.
-   *
-   * @param problem why it failed; null on success
-   */
+  /** Reports whether the sender persisted a configuration; the problem is null on success. */
   record ReplicateResponse(long term, long number, String problem) implements MemberMessage {}
 
   /**
@@ -241,11 +235,7 @@ public sealed interface MemberMessage extends Message {
     }
   }
 
-  /**
-   * The response to {@link CheckPolicies}.
-   *
-   * @param problem why the sender cannot use the policies; null if it can
-   */
+  /** The response to {@link CheckPolicies}; the problem is null if the sender can use them. */
   record CheckPoliciesResponse(long term, long number, String problem) implements MemberMessage {}
 
   /** A full status snapshot, for a follower whose copy is missing or stale. */
@@ -323,8 +313,7 @@ public sealed interface MemberMessage extends Message {
     }
 
     /**
-     * Returns whether the report concerns only the given node, so that the executor on that node is
-     * allowed to send it.
+     * Returns whether the report concerns only the given node, so that its executor may send it.
      */
     public boolean isAbout(String node) {
       return event instanceof Event.OperationFinished end && end.request().node().equals(node)

@@ -27,10 +27,7 @@ public sealed interface MemberOutput {
   /** Sends a message to all nodes of the view, this one included. */
   record Broadcast(Message message) implements MemberOutput {}
 
-  /**
-   * Sends a vote request to the witness at an address; {@link MemberInput.WitnessResponded} may
-   * follow.
-   */
+  /** Sends a vote request to the witness; {@link MemberInput.WitnessResponded} may follow. */
   record SendToWitness(String address, WitnessMessage.WitnessVoteRequest request)
       implements MemberOutput {}
 
@@ -102,10 +99,7 @@ public sealed interface MemberOutput {
 
   record ClientResponse(long request, Reply reply) implements MemberOutput {}
 
-  /**
-   * Sets a timer, replacing any with the same name. {@link MemberInput.TimerFired} follows on
-   * expiry.
-   */
+  /** Sets a timer, replacing any with the same name; see {@link MemberInput.TimerFired}. */
   record SetTimer(String timer, long delayMs) implements MemberOutput {}
 
   record CancelTimer(String timer) implements MemberOutput {}

@@ -15,11 +15,7 @@ public interface Participant {
    */
   List<MemberOutput> step(MemberInput input, long nowMs);
 
-  /**
-   * Returns the behaviour that the cluster expects of this machine's watchdog.
-   *
-   * @param nowMs monotonic time, in ms
-   */
+  /** Returns what the cluster expects of this machine's watchdog at a monotonic time. */
   default SelfFencing selfFencing(long nowMs) {
     return SelfFencing.NEVER;
   }

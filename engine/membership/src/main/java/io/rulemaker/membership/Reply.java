@@ -37,11 +37,7 @@ public sealed interface Reply extends Message {
     }
   }
 
-  /**
-   * The command was rejected.
-   *
-   * @param text a one-line message with the problem and its remedy
-   */
+  /** The command was rejected; the text is one line with the problem and its remedy. */
   record Refused(Kind kind, String text) implements Reply {}
 
   /** The reason a command was rejected. */
@@ -50,10 +46,7 @@ public sealed interface Reply extends Message {
     CONFLICT,
     /** The connected members do not have quorum. */
     NO_QUORUM,
-    /**
-     * There is no leader yet, or the leader was lost; the command may or may not have been
-     * executed.
-     */
+    /** There is no leader, or it was lost; the command may or may not have been executed. */
     NO_LEADER,
     /** The request is invalid, or failed with an internal error. */
     INVALID,
@@ -299,10 +292,7 @@ public sealed interface Reply extends Message {
       return new Fencing(target, action, origin, atMs, outcome, "", tookMs, deviceDigest, instance);
     }
 
-    /**
-     * Returns the average duration of successful fencings, excluding unfencing, in ms; 0 if
-     * unknown.
-     */
+    /** Returns the average duration of successful fencings, without unfencings; 0 if unknown. */
     public static long averageMs(List<Fencing> fencings) {
       return (long)
           fencings.stream()

@@ -31,9 +31,7 @@ public record SelfFencing(Mode mode, Standing standing, FailureTimeout timeout) 
   public enum Standing {
     /** A leader with quorum considers the node active. */
     COUNTED_ON,
-    /**
-     * No leader with quorum considers the node active, so its resources may be started elsewhere.
-     */
+    /** No quorate leader considers the node active, so its resources may start elsewhere. */
     ALONE,
     /** The node is being fenced. */
     FENCED

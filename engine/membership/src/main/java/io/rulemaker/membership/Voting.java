@@ -21,13 +21,9 @@ public record Voting(List<String> recovering, WitnessVerdict witness) {
   public enum WitnessVerdict {
     /** The witness would grant its vote. */
     WOULD_GRANT,
-    /**
-     * The witness would refuse, because it has recorded a newer configuration than this member's.
-     */
+    /** The witness would refuse, because this member's configuration is outdated. */
     OUTDATED,
-    /**
-     * The vote would not count, because the members have not registered the witness as a voter yet.
-     */
+    /** The vote would not count, because the witness is not registered as a voter yet. */
     NOT_A_VOTER,
     /** This member would not request the vote, because it is recovering. */
     RECOVERING,

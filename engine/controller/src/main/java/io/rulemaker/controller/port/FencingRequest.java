@@ -33,7 +33,6 @@ public record FencingRequest(
     this(target, action, timeoutMs, delayMs, watchdogMs, List.of());
   }
 
-  /** Returns a copy of this request that is limited to the given devices. */
   public FencingRequest limitedTo(List<String> remaining) {
     return new FencingRequest(target, action, timeoutMs, delayMs, watchdogMs, remaining);
   }

@@ -39,10 +39,7 @@ public record FencingResult(Outcome outcome, String reason, String device, List<
     HELD
   }
 
-  /**
-   * Returns whether this result relies on the target's watchdog, which is safe only if no leader
-   * still relies on the target.
-   */
+  /** Returns whether this result assumes that the target was reset by its own watchdog. */
   public boolean byWatchdog() {
     return WATCHDOG.equals(device);
   }

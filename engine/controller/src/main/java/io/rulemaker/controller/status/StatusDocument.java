@@ -168,7 +168,6 @@ public final class StatusDocument {
     return index;
   }
 
-  /** Appends a history to a node's state. */
   Element addHistory(Element nodeState, Element history) {
     Map<String, List<Element>> index =
         histories.computeIfAbsent(nodeState, StatusDocument::indexHistories);
@@ -177,16 +176,12 @@ public final class StatusDocument {
     return history;
   }
 
-  /** Removes the histories of a resource from a node. */
   public void removeResourceHistory(Element nodeState, String resource) {
     histories(nodeState, resource).forEach(Element::detach);
     histories.get(nodeState).remove(resource);
   }
 
-  /**
-   * Removes a resource's operations on a node but keeps its empty history, so that a probe
-   * determines whether it is running.
-   */
+  /** Removes a resource's operations on a node but keeps its history, so that it is probed. */
   public void clearOperationHistory(Element nodeState, String resource) {
     for (Element history : histories(nodeState, resource)) {
       List.copyOf(history.children()).forEach(Element::detach);

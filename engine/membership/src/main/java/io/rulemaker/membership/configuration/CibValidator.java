@@ -89,9 +89,7 @@ public final class CibValidator {
         });
   }
 
-  /**
-   * Checks that node names and ids are unique; a duplicate would be treated as unseen and fenced.
-   */
+  /** Checks that node names and ids are unique; a duplicate would never join and be fenced. */
   private static void checkNodes(Element configuration) {
     Set<String> seen = new HashSet<>();
     for (Element node : configuration.getOrCreateChild("nodes").children("node")) {

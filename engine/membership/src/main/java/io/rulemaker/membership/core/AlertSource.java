@@ -139,8 +139,7 @@ public final class AlertSource {
     StatusReplica.NodeEntry known = replica.node(node);
     Map<String, String> variables = new HashMap<>(details);
     variables.put("node", node);
-    variables.put(
-        "nodeid", known == null || known.head() == null ? "" : known.head().get("id", ""));
+    variables.put("nodeid", known == null ? "" : known.head().get("id", ""));
     out.add(new MemberOutput.Alert(new AlertEvent(kind, self.wallMs(), variables)));
   }
 }

@@ -65,7 +65,6 @@ public final class LocalActions {
     return null;
   }
 
-  /** Returns the keys of the actions pending on the executor. */
   public List<String> pendingKeys() {
     return List.copyOf(pendingKeys);
   }

@@ -84,11 +84,7 @@ public final class Candidacy {
     persistMs = self.nowMs() - election.startedMs();
   }
 
-  /**
-   * Requests the votes, now that this member's own vote is written.
-   *
-   * @param problem why the write failed; null on success
-   */
+  /** Requests the votes once this member's own vote is written; the problem is null on success. */
   public Outcome handleVotePersisted(Election election, String problem) {
     if (problem != null) {
       out.note("Cannot persist the vote, so this node cannot lead: " + problem);

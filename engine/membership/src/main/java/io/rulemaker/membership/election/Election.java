@@ -177,9 +177,7 @@ public final class Election {
     return hasLateVoteRequest;
   }
 
-  /**
-   * Returns whether some, but not all, followers of a lost leader have just noticed its failure.
-   */
+  /** Returns whether some, but not all, followers of a lost leader have just switched over. */
   boolean areFollowersDefecting() {
     return memberDefected && !loyalMembers.isEmpty();
   }

@@ -165,9 +165,6 @@ final class LocalResources {
     return reversed.stream().map(each -> each.withTask(task)).toList();
   }
 
-  /**
-   * Returns whether a locally initiated operation for this resource and task is already pending.
-   */
   private boolean hasPendingLocalAction(String resource, String task) {
     return pending.values().stream()
         .filter(action -> action.key().action() == LOCAL_ACTION_ID)

@@ -163,11 +163,7 @@ public final class FencingCoordinator {
         new FencingResult(Outcome.FAILED, reason, FencingResult.WATCHDOG));
   }
 
-  /**
-   * Handles a fencer's result.
-   *
-   * @return the completed fencing; null if it is being retried on another fencer or is unknown
-   */
+  /** Handles a fencer's result; returns null if the fencing is unknown or is being retried. */
   public PendingFencing finished(String fencer, FencingFinished event, Collection<String> fencers) {
     PendingFencing fencing = find(fencer, event);
     if (fencing == null) {

@@ -44,7 +44,6 @@ public final class FencingHistory {
     return new ArrayList<>(fencings);
   }
 
-  /** Records that a fencing started or changed. */
   void changed() {
     changed = true;
   }

@@ -122,9 +122,7 @@ final class ActionDispatcher {
         .forEach(executor -> resume(router.drainConnectionAttempts(executor), this::dispatch));
   }
 
-  /**
-   * Continues with deferred actions once the lease is valid, if the controller still needs them.
-   */
+  /** Resumes deferred actions once the lease is valid, if the controller still needs them. */
   private void resume(List<PerformOperation> actions, Consumer<PerformOperation> next) {
     for (PerformOperation action : actions) {
       term.whenLeaseValid(

@@ -82,9 +82,7 @@ public final class ControlLoop {
     publishAndExecute(step(events));
   }
 
-  /**
-   * Passes events to the controller; the caller must publish the status and execute the effects.
-   */
+  /** Runs a controller step; the caller must publish the status and execute the effects. */
   Effects step(List<Event> events) {
     return control.step(derived.addTo(events));
   }

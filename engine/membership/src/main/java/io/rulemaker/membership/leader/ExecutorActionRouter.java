@@ -66,15 +66,11 @@ final class ExecutorActionRouter {
     return true;
   }
 
-  /** Removes and returns the actions queued for an executor. */
   List<PerformOperation> drainQueuedFor(String node) {
     return Objects.requireNonNullElse(queued.remove(node), List.of());
   }
 
-  /**
-   * Drops the actions for an executor that is no longer awaited; returns failure events for its
-   * connection attempts.
-   */
+  /** Drops an executor's queued actions; returns failure events for its connection attempts. */
   List<Event> abandon(String node) {
     registered.recordLost(node);
     queued.remove(node);

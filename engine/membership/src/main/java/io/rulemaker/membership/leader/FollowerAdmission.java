@@ -137,7 +137,6 @@ public final class FollowerAdmission {
     sendStatus(node);
   }
 
-  /** Sends the full status to a follower. */
   void sendStatus(String node) {
     if (term.followers().isIntroduced(node)) {
       out.send(node, new MemberMessage.FullStatus(replica.copy()));

@@ -39,10 +39,7 @@ public final class StatusPublisher {
     this.term = term;
   }
 
-  /**
-   * Records that a report was processed. Its sender may discard it once this has been replicated to
-   * the other members.
-   */
+  /** Records that a report was processed; its sender discards it once this is replicated. */
   public void acknowledge(ReportAck report) {
     if (report.number() > lastProcessedReport(report.node(), report.instance())) {
       acknowledgements.put(report.node(), report);
@@ -159,26 +156,26 @@ public final class StatusPublisher {
     Element attributes = state.child("transient_attributes");
     Map<String, Element> now = new LinkedHashMap<>();
     StatusDocument.historiesOf(state).forEach(history -> now.put(history.id(), history));
-    Map<String, Element> before = known == null ? Map.of() : known.histories;
+    Map<String, Element> before = known == null ? Map.of() : known.histories();
     List<Element> changed =
         now.values().stream()
             .filter(history -> !same(before.get(history.id()), history))
             .map(Element::copy)
             .toList();
     List<String> removed = before.keySet().stream().filter(id -> !now.containsKey(id)).toList();
-    boolean sameHead = known != null && same(known.head, head);
-    boolean sameAttributes = known != null && same(known.attributes, attributes);
+    boolean sameHead = known != null && same(known.head(), head);
+    boolean sameAttributes = known != null && same(known.attributes(), attributes);
     if (sameHead && sameAttributes && changed.isEmpty() && removed.isEmpty()) {
       return null;
     }
-    boolean confirmed = known == null || known.head == null || becameConfirmed(known.head, head);
+    boolean confirmed = known == null || becameConfirmed(known.head(), head);
     return new NodeChange(
         head,
         attributes == null ? null : attributes.copy(),
         changed,
         removed,
-        confirmed ? term : known.confirmedTerm,
-        confirmed ? replica.number() + 1 : known.confirmedNumber);
+        confirmed ? term : known.confirmedTerm(),
+        confirmed ? replica.number() + 1 : known.confirmedNumber());
   }
 
   /**

@@ -33,23 +33,13 @@ public final class StatusReplica {
   private boolean settled;
   private Reply.Findings findings = Reply.Findings.NONE;
 
-  /** The status of one node. */
-  public static final class NodeEntry {
-    final Map<String, Element> histories = new LinkedHashMap<>();
-    Element head;
-    Element attributes;
-    long confirmedTerm;
-    long confirmedNumber;
-
-    /** Returns the node's {@code node_state} without children, or null if there is none. */
-    public Element head() {
-      return head;
-    }
-
-    /** Returns the node's transient attributes, or null if there are none. */
-    public Element attributes() {
-      return attributes;
-    }
+  /** The status of one node: a {@link NodeSnapshot} whose histories are indexed by id. */
+  public record NodeEntry(
+      Element head,
+      Element attributes,
+      Map<String, Element> histories,
+      long confirmedTerm,
+      long confirmedNumber) {
 
     public NodeSnapshot copy() {
       return new NodeSnapshot(
@@ -94,10 +84,6 @@ public final class StatusReplica {
     return nodes.get(name);
   }
 
-  private NodeEntry getOrCreateNode(String name) {
-    return nodes.computeIfAbsent(name, n -> new NodeEntry());
-  }
-
   public Collection<String> nodeNames() {
     return nodes.keySet();
   }
@@ -115,12 +101,16 @@ public final class StatusReplica {
     findings = copy.findings();
     notes.addAll(copy.notes());
     for (NodeSnapshot node : copy.nodes()) {
-      NodeEntry entry = getOrCreateNode(node.name());
-      entry.head = node.head();
-      entry.attributes = node.attributes();
-      entry.confirmedTerm = node.confirmedTerm();
-      entry.confirmedNumber = node.confirmedNumber();
-      node.histories().forEach(history -> entry.histories.put(history.id(), history));
+      Map<String, Element> histories = new LinkedHashMap<>();
+      node.histories().forEach(history -> histories.put(history.id(), history));
+      nodes.put(
+          node.name(),
+          new NodeEntry(
+              node.head(),
+              node.attributes(),
+              histories,
+              node.confirmedTerm(),
+              node.confirmedNumber()));
     }
   }
 
@@ -165,13 +155,19 @@ public final class StatusReplica {
   }
 
   private void apply(NodeChange change) {
-    NodeEntry entry = getOrCreateNode(change.head().get("uname"));
-    entry.head = change.head();
-    entry.attributes = change.attributes();
-    entry.confirmedTerm = change.confirmedTerm();
-    entry.confirmedNumber = change.confirmedNumber();
-    change.removedHistories().forEach(entry.histories::remove);
-    change.histories().forEach(history -> entry.histories.put(history.id(), history));
+    String name = change.head().get("uname");
+    Map<String, Element> histories =
+        nodes.containsKey(name) ? nodes.get(name).histories() : new LinkedHashMap<>();
+    change.removedHistories().forEach(histories::remove);
+    change.histories().forEach(history -> histories.put(history.id(), history));
+    nodes.put(
+        name,
+        new NodeEntry(
+            change.head(),
+            change.attributes(),
+            histories,
+            change.confirmedTerm(),
+            change.confirmedNumber()));
   }
 
   public StatusSnapshot copy() {

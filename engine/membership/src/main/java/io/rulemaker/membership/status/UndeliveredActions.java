@@ -45,10 +45,7 @@ public final class UndeliveredActions {
     return known::contains;
   }
 
-  /**
-   * Returns a node's state, with the history cleared for resources that have an undelivered
-   * operation.
-   */
+  /** Returns a node's state without the history of resources that have undelivered operations. */
   public static Element without(NodeSnapshot copy, Predicate<String> known) {
     Element state = StatusReplica.stateOf(copy);
     for (Element history : StatusDocument.historiesOf(state)) {

@@ -33,9 +33,7 @@ record DisasterRecovery(
   /** The number of terms to skip: enough for a million elections since the backup. */
   private static final long SKIPPED_TERMS = 1L << 26;
 
-  /**
-   * Recovers the cluster unless that is unnecessary or cannot succeed, and replies to the client.
-   */
+  /** Recovers the cluster if that is necessary and possible, and replies to the client. */
   void run(Consumer<Reply> client) {
     Reply refusal = refusal();
     if (refusal != null) {

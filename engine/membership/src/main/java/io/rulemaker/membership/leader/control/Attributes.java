@@ -17,7 +17,6 @@ public final class Attributes {
 
   private Attributes() {}
 
-  /** Returns the event with its value evaluated. */
   public static Event evaluated(Event event, Element cib) {
     return event instanceof AttributeChanged change ? evaluated(change, cib) : event;
   }

@@ -180,7 +180,7 @@ public final class LeaderController {
   }
 
   public void recordDecisionSuccess() {
-    policies.decided(request.policies());
+    policies.recordDecisionSuccess(request.policies());
   }
 
   /**

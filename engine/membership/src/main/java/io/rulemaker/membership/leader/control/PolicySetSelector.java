@@ -75,7 +75,6 @@ public final class PolicySetSelector {
     }
   }
 
-  /** Records that a decision is starting. */
   void recordDecisionStart(String policies) {
     if (policies != null && !policies.equals(known.good())) {
       known = known.trying(policies, self.instance());
@@ -89,8 +88,7 @@ public final class PolicySetSelector {
     }
   }
 
-  /** Records that a decision succeeded. */
-  void decided(String policies) {
+  void recordDecisionSuccess(String policies) {
     known = known.decided(policies);
     if (Objects.equals(newestSet(), policies == null ? "" : policies)) {
       known = known.withFailuresCleared(policies);

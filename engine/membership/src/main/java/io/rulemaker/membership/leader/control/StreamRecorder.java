@@ -173,9 +173,7 @@ public final class StreamRecorder {
     return number > last - lines.size() && number > 0;
   }
 
-  /**
-   * Starts a new segment: immediately if the controller is idle, otherwise at the next decision.
-   */
+  /** Starts a new segment now if the controller is idle, otherwise at the next decision. */
   private void requestNewSegment() {
     if (controller.idle()) {
       addSegmentStart(checkpoint());

@@ -32,7 +32,6 @@ public final class AwaitedExecutors {
     return !names.isEmpty();
   }
 
-  /** Returns whether any of these executors is awaited. */
   boolean anyOf(Collection<String> candidates) {
     return candidates.stream().anyMatch(names::contains);
   }

@@ -70,9 +70,7 @@ public final class StartBarrier {
     return early;
   }
 
-  /**
-   * Returns whether an action could make a resource active twice. Connection resources cannot be.
-   */
+  /** Returns whether an action could make a resource multiple active; a connection cannot be. */
   private static boolean isActivating(PerformOperation action) {
     return action.request().type().isActivating()
         && !ConnectionAgent.isFor(action.request().agent());

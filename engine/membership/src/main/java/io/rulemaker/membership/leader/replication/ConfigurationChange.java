@@ -21,10 +21,7 @@ final class ConfigurationChange {
   /** See {@link Command.ChangeConfiguration#expected}. */
   String expected;
 
-  /**
-   * Receives the reply; null if the leader initiated the change or the client has already been
-   * answered.
-   */
+  /** Receives the reply; null if there is no client, or it has already been answered. */
   Consumer<Reply> client;
 
   /** The requesting user, if ACLs may apply; otherwise null. */
@@ -48,10 +45,7 @@ final class ConfigurationChange {
   /** The ticket change committed together with this change; null if none. */
   Event.TicketChanged ticket;
 
-  /**
-   * The uncommitted version that this change supersedes, which some members may have persisted;
-   * null if none.
-   */
+  /** The partially replicated version that this change supersedes; null if there is none. */
   CibVersion insteadOf;
 
   /** The CIB with this change applied; set by {@link DocumentBuilder}. */

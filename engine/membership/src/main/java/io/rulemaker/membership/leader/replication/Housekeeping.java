@@ -58,11 +58,7 @@ public final class Housekeeping {
     registered.names().forEach(executor -> addExecutor(configuration, executor));
   }
 
-  /**
-   * Adds missing members and properties.
-   *
-   * @param watchdogs whether members are reset by their watchdogs
-   */
+  /** Adds missing members and properties; {@code watchdogs} is the value of have-watchdog. */
   public static void complete(
       Element configuration, Collection<String> members, boolean watchdogs, String cluster) {
     Element nodes = configuration.getOrCreateChild("nodes");

@@ -210,9 +210,7 @@ public final class Replication {
     return writeQuorum.isSoleWriter();
   }
 
-  /**
-   * Returns the oldest valid client change that is blocked because the peer may also be writing.
-   */
+  /** Returns the oldest valid client change that waits because the peer may also be writing. */
   public Optional<BlockedChange> blocked() {
     for (ConfigurationChange change : List.copyOf(waiting)) {
       if (!writeQuorum.mayWrite() && change.client != null && change.configuration != null) {
@@ -353,10 +351,7 @@ public final class Replication {
     maybeRunHousekeeping();
   }
 
-  /**
-   * Rejects all queued changes. The client of the change in progress is informed that its outcome
-   * is unknown.
-   */
+  /** Rejects all queued changes, and reports the outcome of the one in progress as unknown. */
   public void rejectAllQueued(Kind kind, String reason) {
     if (inProgress != null) {
       String unknown = reason + "; the change may have been committed, so check the configuration";

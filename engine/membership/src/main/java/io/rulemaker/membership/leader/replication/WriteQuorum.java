@@ -12,10 +12,7 @@ import io.rulemaker.membership.lease.Term;
 import java.util.Collection;
 import java.util.Set;
 
-/**
- * Determines which members must persist a leader's CIB before it is committed, and whether the
- * leader may write now.
- */
+/** Determines whether the leader may write, and which members must persist a CIB to commit it. */
 record WriteQuorum(
     Quorum quorum,
     WitnessVote witness,
