@@ -4,7 +4,6 @@ import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibReader;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
-import io.rulemaker.harness.generate.Elements;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Locale;
@@ -89,7 +88,7 @@ record ExecutorCluster(int executors, int places) {
     Set<String> found = new HashSet<>();
     for (Element state : cib.child("status").children("node_state")) {
       if (!excludedNodes.contains(state.get("uname"))) {
-        Elements.find(state, "lrm_resource").stream()
+        state.descendants("lrm_resource").stream()
             .filter(ExecutorCluster::isMonitored)
             .forEach(history -> found.add(history.id()));
       }

@@ -2,7 +2,6 @@ package io.rulemaker.harness.differential;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Score;
-import io.rulemaker.harness.generate.Elements;
 import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
@@ -23,7 +22,7 @@ record Colocation(Element element) {
   private List<String> resources(String attribute) {
     return Stream.concat(
             Stream.ofNullable(element.get(attribute)),
-            Elements.find(element, "resource_ref").stream().map(Element::id))
+            element.descendants("resource_ref").stream().map(Element::id))
         .flatMap(this::expandTag)
         .toList();
   }

@@ -2,7 +2,6 @@ package io.rulemaker.harness.differential;
 
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.Element;
-import io.rulemaker.harness.generate.Elements;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Resource;
@@ -103,7 +102,7 @@ final class LocalDecisionFacts {
       pinned = new HashSet<>();
       Map<String, List<Boolean>> usable = new HashMap<>();
       Element independent = cib.copy();
-      Elements.find(independent, "rsc_colocation").forEach(Element::detach);
+      independent.descendants("rsc_colocation").forEach(Element::detach);
       for (String line : decide(independent).scores()) {
         Matcher score = SCORE.matcher(line);
         if (score.matches()) {

@@ -7,7 +7,6 @@ import static io.rulemaker.harness.differential.KnownDifference.inLines;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Score;
-import io.rulemaker.harness.generate.Elements;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -94,7 +93,7 @@ final class OrderDifferences {
 
   private static Set<String> resources(Element order) {
     Set<String> ids = new HashSet<>();
-    Elements.find(order, "resource_ref").forEach(reference -> ids.add(reference.id()));
+    order.descendants("resource_ref").forEach(reference -> ids.add(reference.id()));
     Stream.of("first", "then").filter(order::has).forEach(side -> ids.add(order.get(side)));
     return ids;
   }

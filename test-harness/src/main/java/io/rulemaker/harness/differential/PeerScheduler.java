@@ -3,7 +3,6 @@ package io.rulemaker.harness.differential;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
-import io.rulemaker.harness.generate.Elements;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +41,7 @@ record PeerScheduler(Path directory) {
    */
   private static Element withAlignedDefaults(Element cib) {
     Element copy = cib.copy();
-    List<Element> pairs = Elements.find(copy, "nvpair");
+    List<Element> pairs = copy.descendants("nvpair");
     boolean setsConcurrentFencing =
         pairs.stream()
             .anyMatch(
@@ -52,7 +51,7 @@ record PeerScheduler(Path directory) {
     pairs.stream()
         .filter(pair -> "probe_complete".equals(pair.get("name")))
         .forEach(Element::detach);
-    for (Element state : Elements.find(copy, "node_state")) {
+    for (Element state : copy.descendants("node_state")) {
       replaceTimestamp(state, "in_ccm", "true", "false");
       replaceTimestamp(state, "crmd", "online", "offline");
     }

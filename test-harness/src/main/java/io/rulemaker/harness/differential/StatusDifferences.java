@@ -6,7 +6,6 @@ import static io.rulemaker.harness.differential.KnownDifference.curedBy;
 import static io.rulemaker.harness.differential.KnownDifference.inLines;
 
 import io.rulemaker.cib.Element;
-import io.rulemaker.harness.generate.Elements;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -36,7 +35,7 @@ final class StatusDifferences {
               "defined and not_defined are accepted even with a value (CF-21, no corpus case)",
               "rsc_location",
               (cluster, location) ->
-                  Elements.find(location, "expression").stream()
+                  location.descendants("expression").stream()
                       .anyMatch(
                           test ->
                               test.get("operation", "").endsWith("defined") && test.has("value"))),

@@ -20,9 +20,4 @@ public final class Elements {
         });
     return found;
   }
-
-  /** Returns the elements of a tree that have the given tag, in document order. */
-  public static List<Element> find(Element root, String tag) {
-    return find(root, element -> element.is(tag));
-  }
 }

@@ -233,7 +233,7 @@ final class ConvergenceChecker {
    */
   private String findFailedStop() {
     List<String> failed =
-        Elements.find(states.get(0).cib(), "lrm_rsc_op").stream()
+        states.get(0).cib().descendants("lrm_rsc_op").stream()
             .filter(op -> "stop".equals(op.get("operation")) && !"0".equals(op.get("rc-code")))
             .map(
                 op ->
@@ -327,7 +327,7 @@ final class ConvergenceChecker {
     Set<String> nodes = new TreeSet<>();
     ActualState actual = cluster.actualState();
     for (Element resource : Elements.find(resources, element -> id.equals(element.id()))) {
-      for (Element primitive : Elements.find(resource, "primitive")) {
+      for (Element primitive : resource.descendants("primitive")) {
         nodes.addAll(
             promoted ? actual.promotedNodesOf(primitive.id()) : actual.nodesOf(primitive.id()));
       }

@@ -3,8 +3,8 @@ package io.rulemaker.harness.lab.application;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
+import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.recipe.Recipe;
-import io.rulemaker.admin.recipe.RecipeException;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.text.ClusterReader;
 import io.rulemaker.cib.text.ClusterReader.Status;
@@ -105,7 +105,7 @@ public record Application(String name, String configuration, Descriptor descript
     } catch (JsonProcessingException e) {
       int line = e.getLocation() == null ? 1 : e.getLocation().getLineNr();
       throw new LabException(description + ":" + line + ": " + e.getOriginalMessage(), e);
-    } catch (IOException | RecipeException e) {
+    } catch (IOException | AdminException e) {
       throw new LabException("cannot read an application in '" + directory + "': " + e, e);
     }
   }

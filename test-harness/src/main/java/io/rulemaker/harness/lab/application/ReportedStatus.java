@@ -3,7 +3,6 @@ package io.rulemaker.harness.lab.application;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibReader;
 import io.rulemaker.cib.Element;
-import io.rulemaker.harness.generate.Elements;
 import io.rulemaker.harness.lab.LabException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -37,7 +36,7 @@ record ReportedStatus(
       for (Element section : root.children("node_attributes")) {
         section.children("node").forEach(status::addAttributes);
       }
-      Elements.find(root, "failure").forEach(status::addFailure);
+      root.descendants("failure").forEach(status::addFailure);
       return status;
     } catch (CibException e) {
       throw new LabException("cannot parse the status: " + e.getMessage(), e);
