@@ -40,7 +40,7 @@ class CibValidatorTest {
   void rejectsMissingConfigurationAndUnknownSchema() {
     assertRejected("no configuration", new Element("cib"));
     assertRejected("no configuration", new Element("x"));
-    assertRejected("Unknown schema [pacemaker-9.9]", cib().set("validate-with", "pacemaker-9.9"));
+    assertRejected("Unknown schema 'pacemaker-9.9'", cib().set("validate-with", "pacemaker-9.9"));
   }
 
   @Test

@@ -85,26 +85,26 @@ class ScenarioReaderTest {
       delimiter = '|',
       textBlock =
           """
-          node-lots: a | 3: unknown key [node-lots] (did you mean [node-lost]?); expected one of: a
-          wait: soon | 3: [wait] must be a duration such as 30s or 5min, but is [soon]
-          wait: | 3: [wait] must be a duration
-          wait: 1s@wait: 2s | 4: duplicate key [wait]; remove one
+          node-lots: a | 3: unknown key 'node-lots' (did you mean 'node-lost'?); expected one of: a
+          wait: soon | 3: 'wait' must be a duration such as 30s or 5min, but is 'soon'
+          wait: | 3: 'wait' must be a duration
+          wait: 1s@wait: 2s | 4: duplicate key 'wait'; remove one
           step: nothing | 3: the step has no action and no expectation
           standby | 3: a step must be a mapping
           standby: | 3: 'standby': 'node' is required
-          standby: {a: b} | 3: [standby] must be a single value
+          standby: {a: b} | 3: 'standby' must be a single value
           standby: [a, ~] | 3: 'standby': a name in the list is empty
-          slow: a | 3: [slow] must be a mapping
+          slow: a | 3: 'slow' must be a mapping
           ban: {node: a} | 3: 'ban': 'resource' is required
-          ban:@  resuorce: a@  node: b | 4: unknown key [resuorce] (did you mean [resource]?)
-          service-fails:@  resource: a@  rc: 1.5 | 5: [rc] must be an integer, but is [1.5]
+          ban:@  resuorce: a@  node: b | 4: unknown key 'resuorce' (did you mean 'resource'?)
+          service-fails:@  resource: a@  rc: 1.5 | 5: 'rc' must be an integer, but is '1.5'
           service-fails: {resource: a, rc: 9999999999} | 3: Numeric value (9999999999) out of range
           operation-fails: {resource: a, operation: dance} | 3: 'operation-fails': unknown operation
-          operation-hangs: {resource: a, operation: stop, rc: 1} | 3: unknown key [rc]
+          operation-hangs: {resource: a, operation: stop, rc: 1} | 3: unknown key 'rc'
           expect:@  nodes: {a: down} | 4: unknown node state [down]; expected one of: maintenance,
-          expect:@  runing: {a: b}@  stopped: c | 4: unknown key [runing] (did you mean [running]?)
-          expect:@  running: a | 4: [running] must be a mapping
-          expect:@  nothing-moved: | 4: [nothing-moved] must be true or false
+          expect:@  runing: {a: b}@  stopped: c | 4: unknown key 'runing' (did you mean 'running'?)
+          expect:@  running: a | 4: 'running' must be a mapping
+          expect:@  nothing-moved: | 4: 'nothing-moved' must be true or false
           """)
   void reportsInvalidStepWithItsLine(String step, String expected) {
     String message = refused(HEAD + "steps:\n  - " + step.replace("@", "\n    ") + "\n");
@@ -116,10 +116,10 @@ class ScenarioReaderTest {
       delimiter = '|',
       textBlock =
           """
-          steps: [] | 1: [cluster] is required
-          cluster: <cib/> | 1: [steps] is required
-          cluster: <cib/>@stpes: [] | 2: unknown key [stpes] (did you mean [steps]?)
-          cluster: <cib/>@steps:@  - | 3: [steps] has an empty value
+          steps: [] | 1: 'cluster' is required
+          cluster: <cib/> | 1: 'steps' is required
+          cluster: <cib/>@stpes: [] | 2: unknown key 'stpes' (did you mean 'steps'?)
+          cluster: <cib/>@steps:@  - | 3: 'steps' has an empty value
           title: x@cluster: no.xml | 2: cannot read 'no.xml'; specify a path relative to
           @ | 1: the file is empty
           - a@- b | 1: the document must be a mapping

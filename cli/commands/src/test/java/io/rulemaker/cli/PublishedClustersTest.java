@@ -37,9 +37,9 @@ class PublishedClustersTest {
   @Test
   void reportsCrmshErrorsWithLineNumber() throws IOException {
     assertEquals(65, run("primitive a Dummy\nprimitive a lsb:a\n", "verify"));
-    assertMentions("cluster.txt: line 2: [a] is already defined on line 1");
+    assertMentions("cluster.txt: line 2: 'a' is already defined on line 1");
     assertEquals(65, run("Dear reader,\nit's only a letter\n", "verify"));
-    assertMentions("unrecognized format: expected a CIB in XML, or a crmsh");
+    assertMentions("unrecognized format; expected a CIB in XML, or a crmsh");
   }
 
   @Test

@@ -20,11 +20,11 @@ class PolicyTestFileTest {
       delimiter = '|',
       textBlock =
           """
-          gvien: []                          | unknown key [gvien] (did you mean [given]?)
-          never: []                          | duplicate key [never]
+          gvien: []                          | unknown key 'gvien' (did you mean 'given'?)
+          never: []                          | duplicate key 'never'
           given: [Sunshine: {}]              | unknown record 'Sunshine'
           given: [ClusterNode]               | expected one 'Record: {component: value}'
-          given: [ClusterNode: {onlin: yes}] | unknown component [onlin] (did you mean [online]?)
+          given: [ClusterNode: {onlin: yes}] | unknown component 'onlin' (did you mean 'online'?)
           given: [ClusterNode: {online: x}]  | invalid value 'x' for 'online' of ClusterNode
           """)
   void reportsInvalidCaseWithItsLine(String line, String expected) throws IOException {

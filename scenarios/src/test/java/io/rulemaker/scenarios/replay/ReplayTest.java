@@ -132,7 +132,7 @@ class ReplayTest {
     assertRefused("  - node-joined: n1\n", "node 'n1' is already up");
     assertRefused("  - node-lost: n7\n", "node 'n7' is down; the nodes that are up are [n1, n2]");
     assertRefused(
-        "  - stop: web\n", "resource [web] is not configured; configured resources: [db]");
+        "  - stop: web\n", "resource 'web' is not configured; configured resources: [db]");
     assertRefused(
         "  - service-fails: {resource: db, node: n2}\n",
         "cannot fail resource 'db': it is not running on n2");

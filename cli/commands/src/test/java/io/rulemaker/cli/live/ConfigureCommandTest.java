@@ -185,7 +185,7 @@ class ConfigureCommandTest extends LiveConnectionTest {
     ok("configure", "clone", "C", "ip2");
     assertTrue(section("constraints").contains("rsc=\"C\" score=\"-INFINITY\" node=\"n1\""));
     assertTrue(
-        refused(108, "configure", "primitive", "ip2", "lsb:x").contains("[ip2] already exists"));
+        refused(108, "configure", "primitive", "ip2", "lsb:x").contains("'ip2' already exists"));
     assertTrue(
         refused(64, "configure", "location", "l2", "db", "much", "n1")
             .contains("invalid score 'much'"));

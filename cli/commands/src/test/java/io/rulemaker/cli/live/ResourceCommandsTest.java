@@ -109,11 +109,11 @@ class ResourceCommandsTest extends LiveConnectionTest {
   @Test
   void rejectsUnknownNamesBeforeSending() {
     assertEquals(
-        "rulemaker: resource [wbe] is not configured; configured resources: [web, vip,"
+        "rulemaker: resource 'wbe' is not configured; configured resources: [web, vip,"
             + " apache, ms, st, db]\n",
         refused(105, "resource", "move", "wbe", "n2"));
     assertEquals(
-        "rulemaker: node [n9] is not configured; configured nodes: [n1, n2, n3]\n",
+        "rulemaker: node 'n9' is not configured; configured nodes: [n1, n2, n3]\n",
         refused(105, "resource", "ban", "web", "n9"));
     assertTrue(cluster.receivedCommands.isEmpty());
   }

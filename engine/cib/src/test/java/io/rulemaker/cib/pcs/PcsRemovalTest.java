@@ -41,14 +41,16 @@ class PcsRemovalTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "stonith level ad 1 n1 pdu, unknown subcommand 'ad'",
-    "resource op ad a monitor, unknown subcommand 'ad'",
-    "resource group remove g a c, 'c' is not in group 'g'",
-    "acl permission ad ops-0, unknown subcommand 'ad'",
-    "resource ungroup c, not a group",
-    "resource ungroup g a c, 'c' is not in group 'g'"
-  })
+  @CsvSource(
+      quoteCharacter = '"',
+      value = {
+        "stonith level ad 1 n1 pdu, unknown subcommand 'ad'",
+        "resource op ad a monitor, unknown subcommand 'ad'",
+        "resource group remove g a c, 'c' is not in group 'g'",
+        "acl permission ad ops-0, unknown subcommand 'ad'",
+        "resource ungroup c, not a group",
+        "resource ungroup g a c, 'c' is not in group 'g'"
+      })
   void rejectsInvalidRemovalCommand(String command, String expected) {
     String message = assertThrows(EditException.class, () -> after(command)).getMessage();
     assertTrue(message.contains(expected), message);

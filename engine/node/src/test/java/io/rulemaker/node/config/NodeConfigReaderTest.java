@@ -154,10 +154,10 @@ class NodeConfigReaderTest {
       quoteCharacter = '"',
       value = {
         "bootstrap: k1:9092,k2:9092|bootstrap: k1|6|must be host:port",
-        "bootstrap: k1:9092,k2:9092|bootstraps: k1:1|6|unknown key [bootstraps] (did you mean [bootstrap]?)",
+        "bootstrap: k1:9092,k2:9092|bootstraps: k1:1|6|unknown key 'bootstraps' (did you mean 'bootstrap'?)",
         "security.protocol: SSL|security.protocol:|9|has an empty value",
         "replication: 2|replication: 0|7|must be from 1 to 9",
-        "replication: 2|replication: many|7|[replication] must be an integer, but is [many]",
+        "replication: 2|replication: many|7|'replication' must be an integer, but is 'many'",
         "security.protocol: SSL|secruity.protocol: SSL|9|is not a Kafka client property",
         "security.protocol: SSL|acks: 0|9|is managed by Rulemaker",
         "members: [s1, s2, s3]|members: [s2, s3]|1|is not one of the members",
@@ -191,26 +191,26 @@ class NodeConfigReaderTest {
       value = {
         "node: s1|node: s3|1|is not one of the members",
         "node: s1|node: a b|1|must be a name",
-        "cluster: demo|clutser: demo|2|unknown key [clutser] (did you mean [cluster]?)",
+        "cluster: demo|clutser: demo|2|unknown key 'clutser' (did you mean 'cluster'?)",
         "  s2: 10.0.0.2:7800|  s2: 10.0.0.2|5|invalid address",
         "  s2: 10.0.0.2:7800|  s2: 10.0.0.1:7800|5|is already used by 's1'",
         "  s2: 10.0.0.2:7800|  s2: [10.0.0.2:7800, 10.1.0.2:7800]|5|all need the same number",
         "  s2: 10.0.0.2:7800|  s2: [10.0.0.2:7800, 10.0.0.2:7800]|5|is already used by 's2'",
         "  s2: 10.0.0.2:7800|  s2: []|5|requires an address",
-        "  s2: 10.0.0.2:7800|  s1: 10.0.0.2:7800|5|duplicate key [s1]",
-        "  two_node: true|  two_node: perhaps|7|[two_node] must be true or false",
-        "  two_node: true|  auto_tie_breaker_node: s9|7|unknown member [s9]",
-        "  two_node: true|  quorum_votes: {s9: 1}|7|unknown member [s9]",
+        "  s2: 10.0.0.2:7800|  s1: 10.0.0.2:7800|5|duplicate key 's1'",
+        "  two_node: true|  two_node: perhaps|7|'two_node' must be true or false",
+        "  two_node: true|  auto_tie_breaker_node: s9|7|unknown member 's9'",
+        "  two_node: true|  quorum_votes: {s9: 1}|7|unknown member 's9'",
         "  two_node: true|  quorum_votes: {s1: }|7|has an empty value",
-        "cluster: demo|cluster: [a]|2|[cluster] must be a single value",
+        "cluster: demo|cluster: [a]|2|'cluster' must be a single value",
         "  two_node: true|  quorum_votes: {s1: -1}|7|must be from 0",
         "  two_node: true|  quorum_votes: {s1: 0, s2: 0}|7|at least one member",
         "loss-detection: 1500ms|loss-detection: 10ms|8|must be a duration from",
         "loss-detection: 1500ms|bus: carrier-pigeon|8|must be jgroups or kafka",
-        "policies: [policies]|http: {}|9|[listen] is required",
+        "policies: [policies]|http: {}|9|'listen' is required",
         "policies: [policies]|http: {listen: nowhere}|9|invalid address",
         "policies: [policies]|http: {listen: 'h:70000'}|9|invalid address",
-        "policies: [policies]|http: {port: 1}|9|unknown key [port]",
+        "policies: [policies]|http: {port: 1}|9|unknown key 'port'",
         "loss-detection: 1500ms|log-level: chatty|8|unknown log level",
         "loss-detection: 1500ms|log-level: @x|8|invalid YAML"
       })
@@ -228,7 +228,7 @@ class NodeConfigReaderTest {
     assertTrue(
         assertThrows(ConfigException.class, () -> read("node: s1\ncluster: c\n"))
             .getMessage()
-            .contains("[members] is required"));
+            .contains("'members' is required"));
     assertTrue(
         assertThrows(ConfigException.class, () -> NodeConfigReader.read(directory.resolve("none")))
             .getMessage()
