@@ -70,11 +70,11 @@ class CutOffTest {
   @Test
   void stepsDownWhenBusRejectsLeader() {
     ScriptedCluster cluster = two("ignore");
-    long epoch = cluster.machine("a").state().epoch();
+    long term = cluster.machine("a").state().term();
     cluster.machine("a").step(new MemberInput.Outranked("the brokers refuse it"));
     assertFalse("a".equals(cluster.machine("a").state().leader()));
     cluster.settle();
-    assertTrue(cluster.machine("a").state().epoch() > epoch, cluster.describe());
+    assertTrue(cluster.machine("a").state().term() > term, cluster.describe());
     assertEquals(1, cluster.nodesOf("db").size());
   }
 

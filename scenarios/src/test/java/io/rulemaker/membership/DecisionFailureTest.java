@@ -163,12 +163,12 @@ class DecisionFailureTest {
   @Test
   void keepsLeadershipAndDefersStatusChangesDuringLongDecision() {
     ScriptedCluster cluster = three();
-    long epoch = cluster.machine("b").state().epoch();
+    long term = cluster.machine("b").state().term();
     cluster.virtual.setDecisionDuration(20 * ScriptedCluster.LEASE_MS);
     triggerDecision(cluster, "a");
     cluster.run(10 * ScriptedCluster.LEASE_MS);
     for (String node : List.of("a", "b")) {
-      assertEquals(epoch, cluster.machine(node).state().epoch(), cluster.describe());
+      assertEquals(term, cluster.machine(node).state().term(), cluster.describe());
       assertFalse(cluster.machine(node).state().settled());
     }
     long asked =

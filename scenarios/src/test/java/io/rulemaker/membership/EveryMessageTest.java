@@ -25,7 +25,7 @@ class EveryMessageTest {
 
   private static Message sample(Class<?> kind, ScriptedCluster cluster, String about) {
     Reply.State state = cluster.machine("b").state();
-    return new SampleMessages(about, state.epoch(), state.cib()).of(kind);
+    return new SampleMessages(about, state.term(), state.cib()).of(kind);
   }
 
   private static void send(ScriptedCluster cluster, String sender, Message message) {
@@ -48,7 +48,7 @@ class EveryMessageTest {
   @MethodSource("kinds")
   void ignoresMessagesFromNonVoters(Class<?> kind) {
     ScriptedCluster cluster = ExecutorNodeTest.cluster(true);
-    long epoch = cluster.machine("b").state().epoch();
+    long term = cluster.machine("b").state().term();
     // Commands from executors are authorized by ACLs instead.
     if (kind != MemberMessage.ForwardRequest.class) {
       send(cluster, "y", sample(kind, cluster, "c"));
@@ -57,7 +57,7 @@ class EveryMessageTest {
     cluster.run(5 * ScriptedCluster.LEASE_MS);
     assertTrue(cluster.machines.values().stream().allMatch(ScriptedCluster.Machine::up));
     assertEquals(List.of(), cluster.fenced);
-    assertEquals(epoch, cluster.machine("b").state().epoch());
+    assertEquals(term, cluster.machine("b").state().term());
     assertConverges(cluster);
   }
 

@@ -56,7 +56,7 @@ class ExecutorNodeTest {
     executor.disk(new MemberDocument(1_000_000, stored.writtenIn(), stored.cib()));
     executor.start();
     cluster.run(ScriptedCluster.ISOLATION_TIMEOUT_MS + 5 * ScriptedCluster.LEASE_MS);
-    assertTrue(cluster.machine("b").state().epoch() > 1_000_000, cluster.describe());
+    assertTrue(cluster.machine("b").state().term() > 1_000_000, cluster.describe());
     cluster.settle();
     assertEquals(1, cluster.nodesOf("db").size(), cluster.describe());
   }
@@ -325,9 +325,9 @@ class ExecutorNodeTest {
     cluster.run(5_000);
     assertEquals("b", leader(host));
     assertEquals(1, cluster.nodesOf("db").size());
-    long epoch = cluster.machine("b").state().epoch();
+    long term = cluster.machine("b").state().term();
     PerformOperation last = cluster.performed.get(cluster.performed.size() - 1);
-    assertEquals(epoch, last.term());
+    assertEquals(term, last.term());
   }
 
   private static String leader(Machine executor) {

@@ -36,7 +36,7 @@ class FailedStepTest {
 
   private void assertRejectedWithLoggedErrorId(ScriptedCluster.Machine asked) {
     cluster.toleratesFailures = true;
-    long epoch = leader.state().epoch();
+    long term = leader.state().term();
     String before = configuration();
 
     Reply reply = asked.answer(tooDeeplyNestedCommand());
@@ -47,7 +47,7 @@ class FailedStepTest {
         "internal error, nothing was changed; search this node's log for '" + id + "'", text);
     cluster.settle();
     assertTrue(cluster.machines.values().stream().allMatch(ScriptedCluster.Machine::up));
-    assertTrue(leader.state().epoch() > epoch, "the leader's previous state is no longer trusted");
+    assertTrue(leader.state().term() > term, "the leader's previous state is no longer trusted");
     assertEquals(before, configuration());
     assertEquals(1, cluster.nodesOf("db").size());
     assertEquals(1, cluster.failures.size());

@@ -219,9 +219,9 @@ class HealthyQuorumTest {
   void idleMemberThatLearnsOfItsFencingIsReset() throws Exception {
     start(3, WATCHDOGS + DB_ON_N2);
     SimulatedService idle = cluster.machine("n3").service();
-    long epoch = cluster.leader().state().epoch();
+    long term = cluster.leader().state().term();
 
-    idle.received("n1", new MemberMessage.FencedInstance(epoch, "n3", idle.instance()));
+    idle.received("n1", new MemberMessage.FencedInstance(term, "n3", idle.instance()));
     cluster.pass(10_000);
 
     assertFalse(cluster.machine("n3").isOn(), "the watchdog was disarmed");

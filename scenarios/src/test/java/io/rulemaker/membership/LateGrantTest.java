@@ -43,7 +43,7 @@ class LateGrantTest implements Watcher {
     cluster.until(() -> delayed != null);
     cluster.machine("b").powerOff();
     cluster.run(5 * ScriptedCluster.LEASE_MS);
-    assertEquals(leader.state().epoch(), delayed.term());
+    assertEquals(leader.state().term(), delayed.term());
 
     leader.step(new MemberInput.MessageReceived("b", delayed));
     cluster.run(ScriptedCluster.LEASE_MS / 4);

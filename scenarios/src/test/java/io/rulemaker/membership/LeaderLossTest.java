@@ -27,13 +27,13 @@ class LeaderLossTest {
     String place = cluster.nodesOf("db").iterator().next();
     assertEquals("a", place);
     cluster.machine("c").answer(new Command.Happen(attribute("b", "colour", "red")));
-    long epoch = cluster.machine("b").state().epoch();
+    long term = cluster.machine("b").state().term();
     cluster.performed.clear();
     cluster.machine("a").powerOff();
     cluster.settle();
     Reply.State state = cluster.machine("c").state();
     assertEquals("b", state.leader());
-    assertTrue(state.epoch() > epoch);
+    assertTrue(state.term() > term);
     assertEquals(1, cluster.nodesOf("db").size());
     assertTrue(ScriptedCluster.text(state.cib()).contains("colour"), "attributes are kept");
     assertTrue(
@@ -186,8 +186,7 @@ class LeaderLossTest {
     String leader = cluster.machine("a").state().leader();
     for (ScriptedCluster.Machine machine : cluster.machines.values()) {
       assertEquals(leader, machine.state().leader(), cluster.describe());
-      assertEquals(
-          cluster.machine("a").state().epoch(), machine.state().epoch(), cluster.describe());
+      assertEquals(cluster.machine("a").state().term(), machine.state().term(), cluster.describe());
     }
     assertEquals(1, cluster.nodesOf("db").size(), cluster.describe());
   }
@@ -197,13 +196,13 @@ class LeaderLossTest {
     ScriptedCluster cluster = ScriptedCluster.three(false);
     cluster.machine("a").pause(true);
     cluster.until(() -> "b".equals(cluster.machine("c").state().leader()));
-    long epoch = cluster.machine("c").state().epoch();
+    long term = cluster.machine("c").state().term();
     cluster.run(3_000);
     cluster.performed.clear();
     cluster.machine("a").pause(false);
     cluster.run(50);
     assertTrue(
-        cluster.performed.stream().allMatch(action -> action.term() >= epoch),
+        cluster.performed.stream().allMatch(action -> action.term() >= term),
         "no action of the former leader is executed");
     cluster.settle();
     for (ScriptedCluster.Machine machine : cluster.machines.values()) {

@@ -26,7 +26,7 @@ class MissedMessagesTest {
     cluster.until(() -> cluster.nodesOf("db").equals(Set.of("b")));
     cluster.settle();
     ScriptedCluster.Machine leader = cluster.machine("a");
-    long epoch = leader.state().epoch();
+    long term = leader.state().term();
     cluster.machine("b").freezeView(true);
     cluster.partition(List.of("a"), List.of("b"));
     leader.ask(new Command.Happen(new Event.AttributeChanged("b", "standby", "on")));
@@ -36,7 +36,7 @@ class MissedMessagesTest {
     cluster.machine("b").freezeView(false);
     cluster.settle();
     cluster.run(5_000);
-    assertEquals(epoch, leader.state().epoch());
+    assertEquals(term, leader.state().term());
     assertEquals(Set.of("b"), cluster.nodesOf("db"), cluster.describe());
     String known = ScriptedCluster.text(leader.state().cib());
     assertFalse(known.contains("op-status=\"-1\""), known);
@@ -51,7 +51,7 @@ class MissedMessagesTest {
     ScriptedCluster cluster = ScriptedCluster.three(false);
     ScriptedCluster.Machine leader = cluster.machine("a");
     ScriptedCluster.Machine other = cluster.machine("c");
-    long epoch = leader.state().epoch();
+    long term = leader.state().term();
     drop(cluster, leader, other);
     leader.step(new MemberInput.LocalEvent(new Event.AttributeChanged("a", "rack", "5")));
     cluster.run(20);
@@ -59,7 +59,7 @@ class MissedMessagesTest {
     assertFalse(knowsRack(other));
     cluster.run(3 * ScriptedCluster.LEASE_MS);
     assertEquals("a", other.state().leader());
-    assertEquals(epoch, other.state().epoch());
+    assertEquals(term, other.state().term());
     assertTrue(knowsRack(other), cluster.describe());
   }
 
@@ -70,13 +70,13 @@ class MissedMessagesTest {
   private static void drop(
       ScriptedCluster cluster, ScriptedCluster.Machine leader, ScriptedCluster.Machine other) {
     ConfigurationVersion version = ConfigurationVersion.of(leader.disk());
-    long epoch = leader.state().epoch();
+    long term = leader.state().term();
     List<String> rest = List.of("a", "b");
     other.step(
         new MemberInput.MessageReceived(
             "a",
             new MemberMessage.Heartbeat(
-                epoch, cluster.nowMs(), rest, true, true, version, 0, List.of(), 1_000, false)));
+                term, cluster.nowMs(), rest, true, true, version, 0, List.of(), 1_000, false)));
   }
 
   /** The leader would otherwise wait for the result until the operation times out. */

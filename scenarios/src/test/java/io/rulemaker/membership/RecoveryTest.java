@@ -28,12 +28,12 @@ class RecoveryTest {
 
   @Test
   void rejectsDisasterRecoveryInQuorateCluster() {
-    long epoch = cluster.machine("a").state().epoch();
+    long term = cluster.machine("a").state().term();
     for (String node : List.of("a", "b")) {
       assertTrue(refusalOfRecovery(node).contains("has quorum"));
     }
     cluster.settle();
-    assertEquals(epoch, cluster.machine("a").state().epoch());
+    assertEquals(term, cluster.machine("a").state().term());
   }
 
   @Test

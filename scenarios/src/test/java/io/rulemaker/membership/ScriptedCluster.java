@@ -370,7 +370,7 @@ final class ScriptedCluster implements Watcher {
                 .formatted(
                     machine.name,
                     state.leader(),
-                    state.epoch(),
+                    state.term(),
                     state.quorate(),
                     state.settled(),
                     state.members(),

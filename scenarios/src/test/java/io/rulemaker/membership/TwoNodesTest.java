@@ -105,14 +105,14 @@ class TwoNodesTest {
       cluster.setDiskLatency(1 + random.nextInt(100));
       cluster.partition(List.of("a"), List.of("b"));
       cluster.run(1_500 + random.nextInt(3_000));
-      long before = epoch(cluster, "b");
+      long before = term(cluster, "b");
       cluster.machine("a").freezeView(true); // it sees the other member later
       cluster.heal();
       cluster.run(random.nextInt(1_500));
       cluster.machine("a").freezeView(false);
       cluster.run(10_000);
       // Each election raises the term by 64 (see Quorum.nextTerm).
-      long elections = (epoch(cluster, "a") - before) / 64;
+      long elections = (term(cluster, "a") - before) / 64;
       assertTrue(elections <= 10, () -> elections + " elections\n" + cluster.describe());
       assertEquals(cluster.machine("a").state().leader(), cluster.machine("b").state().leader());
     }
@@ -144,8 +144,8 @@ class TwoNodesTest {
     }
   }
 
-  private static long epoch(ScriptedCluster cluster, String name) {
-    return cluster.machine(name).state().epoch();
+  private static long term(ScriptedCluster cluster, String name) {
+    return cluster.machine(name).state().term();
   }
 
   @Test

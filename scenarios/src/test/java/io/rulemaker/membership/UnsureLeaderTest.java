@@ -65,11 +65,11 @@ class UnsureLeaderTest {
   void dispatchesNoActionsWhileLeaderIsCandidateForNewTerm() {
     ScriptedCluster cluster = ScriptedCluster.three(false);
     ScriptedCluster.Machine leader = cluster.machine("a");
-    long epoch = leader.state().epoch();
+    long term = leader.state().term();
     cluster.partition(List.of("c"), List.of("a", "b"));
     cluster.run(3_000); // c becomes leader in a higher term
     cluster.heal();
-    for (int i = 0; i < 10_000 && leader.disk().promised() == epoch; i++) {
+    for (int i = 0; i < 10_000 && leader.disk().promised() == term; i++) {
       cluster.run(1);
     }
     cluster.machine("c").stall(true); // prolongs the election
@@ -77,16 +77,16 @@ class UnsureLeaderTest {
     leader.step(
         new MemberInput.MessageReceived(
             "b",
-            new MemberMessage.HeartbeatResponse(epoch, cluster.nowMs(), "b#2", 0, null, false)));
+            new MemberMessage.HeartbeatResponse(term, cluster.nowMs(), "b#2", 0, null, false)));
     leader.step(
         new MemberInput.LocalEvent(
             new Event.AttributeChanged("a", "standby", "on"))); // would move db
     cluster.run(100);
-    assertEquals(epoch, leader.state().epoch());
+    assertEquals(term, leader.state().term());
     assertEquals(List.of(), cluster.performed);
     cluster.machine("c").stall(false);
     cluster.settle();
-    assertTrue(leader.state().epoch() > epoch);
+    assertTrue(leader.state().term() > term);
     assertEquals(1, cluster.nodesOf("db").size());
     assertFalse(cluster.nodesOf("db").contains("a"), "the deferred work is complete");
   }

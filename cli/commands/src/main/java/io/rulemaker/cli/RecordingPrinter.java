@@ -93,7 +93,7 @@ final class RecordingPrinter implements RecordingReplay.Listener {
           .addObject()
           .put("at", time(beginning.atMs()))
           .put("leader", leader)
-          .put("epoch", beginning.controller().epoch())
+          .put("epoch", beginning.controller().term())
           .put("ownPolicies", beginning.ownPolicies());
     } else if (!quiet) {
       line(time(beginning.atMs()) + "  " + leader + " is the leader in term " + epoch(beginning));
@@ -102,7 +102,7 @@ final class RecordingPrinter implements RecordingReplay.Listener {
 
   private static String epoch(SegmentBegun beginning) {
     int own = beginning.ownPolicies();
-    return beginning.controller().epoch() + (own == 0 ? "" : ", with " + own + " custom rules");
+    return beginning.controller().term() + (own == 0 ? "" : ", with " + own + " custom rules");
   }
 
   @Override

@@ -88,7 +88,7 @@ class AdminTest {
           return new Reply.State(
               idle.node(),
               idle.leader(),
-              idle.epoch(),
+              idle.term(),
               true,
               idle.members(),
               false,

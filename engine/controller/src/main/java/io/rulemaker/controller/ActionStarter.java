@@ -21,7 +21,7 @@ final class ActionStarter {
   ActionStarter(Controller controller) {
     this.controller = controller;
     this.cib = controller.working();
-    this.term = controller.identity().epoch();
+    this.term = controller.identity().term();
   }
 
   /** Starts an action, and confirms it immediately if it needs no response. */

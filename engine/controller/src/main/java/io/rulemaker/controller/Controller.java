@@ -1,5 +1,6 @@
 package io.rulemaker.controller;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Require;
 import io.rulemaker.cib.value.Score;
@@ -63,9 +64,9 @@ public final class Controller {
    *
    * @param id the ID used in transition keys; a UUID in a live cluster
    * @param node its node, the designated controller
-   * @param epoch the term of its leadership, higher than that of any earlier leader
+   * @param term its term, higher than that of any earlier leader
    */
-  public record Identity(String id, String node, long epoch) {
+  public record Identity(String id, String node, @JsonProperty("epoch") long term) {
     public Identity {
       Require.name(id, "id");
       Require.name(node, "node");
@@ -101,7 +102,7 @@ public final class Controller {
     this.starter = new ActionStarter(this);
     this.results = new ResultProcessor(this, policies);
     this.events = new EventHandler(this, results);
-    this.timer = new DecisionTimer(identity.epoch());
+    this.timer = new DecisionTimer(identity.term());
   }
 
   /**
@@ -247,7 +248,7 @@ public final class Controller {
   }
 
   private void handleTimer(ControllerTimer fired, Step step) {
-    if (fired.epoch() != identity.epoch()) {
+    if (fired.term() != identity.term()) {
       return; // set by an earlier leader
     }
     switch (fired.kind()) {
@@ -402,7 +403,7 @@ public final class Controller {
         leaving.remove(node);
         cib.nodeState(node).set("expected", "down");
         cib.statusChanged();
-        step.add(new LetLeave(key(0, 0), identity.epoch(), node));
+        step.add(new LetLeave(key(0, 0), identity.term(), node));
       }
     }
   }

@@ -1,15 +1,17 @@
 package io.rulemaker.controller;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.rulemaker.cib.value.Require;
 
 /**
  * A timer of the controller.
  *
- * @param epoch the term of the leader that set it
+ * @param term the term of the leader that set it
  * @param number distinguishes it from earlier timers; a timer with an outdated number is ignored
  * @param action the action whose result is awaited; 0 for other kinds
  */
-public record ControllerTimer(Kind kind, long epoch, long number, int action) {
+public record ControllerTimer(
+    Kind kind, @JsonProperty("epoch") long term, long number, int action) {
   public ControllerTimer {
     Require.present(kind, "kind");
   }

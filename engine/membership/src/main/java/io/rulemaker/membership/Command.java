@@ -1,5 +1,6 @@
 package io.rulemaker.membership;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Require;
@@ -264,12 +265,12 @@ public sealed interface Command extends Message {
    * Requests the steps of the leader's controller; the response is {@link Reply.Recorded}. To
    * record, a client polls repeatedly, passing the position from the previous response.
    *
-   * @param epoch the epoch from the previous response; initially 0
+   * @param term the term from the previous response; initially 0
    * @param after the number of the last line in the previous response; initially 0
    */
-  record Record(long epoch, long after) implements Command {
+  record Record(@JsonProperty("epoch") long term, long after) implements Command {
     public Record {
-      Require.nonNegative(epoch, "epoch");
+      Require.nonNegative(term, "epoch");
       Require.nonNegative(after, "after");
     }
   }

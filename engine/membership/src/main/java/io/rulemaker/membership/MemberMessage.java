@@ -36,7 +36,7 @@ public sealed interface MemberMessage extends Message {
   record Hello(String instance, long votedTerm, ConfigurationVersion version, String members)
       implements MemberMessage {
     public Hello {
-      Require.epoch(votedTerm, "votedTerm");
+      Require.term(votedTerm, "votedTerm");
       Require.name(instance, "instance");
     }
   }
@@ -52,7 +52,7 @@ public sealed interface MemberMessage extends Message {
   record VoteRequest(long term, ConfigurationVersion version, long statusTerm, long statusNumber)
       implements MemberMessage {
     public VoteRequest {
-      Require.epoch(term, "term");
+      Require.term(term, "term");
       Require.present(version, "version");
     }
   }
@@ -102,7 +102,7 @@ public sealed interface MemberMessage extends Message {
   /** Asks a candidate to wait: the sender grants its vote as soon as it has persisted it. */
   record VotePending(long term) implements MemberMessage {
     public VotePending {
-      Require.epoch(term, "term");
+      Require.term(term, "term");
     }
   }
 
@@ -115,7 +115,7 @@ public sealed interface MemberMessage extends Message {
   record VoteRejection(long term, long votedTerm, String leader, String reason)
       implements MemberMessage {
     public VoteRejection {
-      Require.epoch(votedTerm, "votedTerm");
+      Require.term(votedTerm, "votedTerm");
     }
   }
 
@@ -149,7 +149,7 @@ public sealed interface MemberMessage extends Message {
       if (!FailureTimeout.isValid(leaseMs)) {
         throw new Require.InvalidFieldException("invalid failure timeout '" + leaseMs + "'");
       }
-      Require.epoch(term, "term");
+      Require.term(term, "term");
       followers = Require.all(followers, "followers");
       fencingTargets = Require.copyOrEmpty(fencingTargets, "fencingTargets");
       Require.present(version, "version");
@@ -199,7 +199,7 @@ public sealed interface MemberMessage extends Message {
   record Readmit(long term, String instance, ConfigurationVersion version)
       implements MemberMessage {
     public Readmit {
-      Require.epoch(term, "term");
+      Require.term(term, "term");
       Require.name(instance, "instance");
       Require.present(version, "version");
     }
@@ -364,7 +364,7 @@ public sealed interface MemberMessage extends Message {
       long term, String instance, long acknowledged, long lastReport, List<String> busyResources)
       implements MemberMessage {
     public RegisterExecutor {
-      Require.epoch(term, "term");
+      Require.term(term, "term");
       Require.name(instance, "instance");
       busyResources = Require.copyOrEmpty(busyResources, "busyResources");
     }

@@ -1,5 +1,6 @@
 package io.rulemaker.membership;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Require;
 import io.rulemaker.controller.Recording;
@@ -59,7 +60,7 @@ public sealed interface Reply extends Message {
    *
    * @param node this member
    * @param leader the leader; null if unknown
-   * @param epoch the leader's epoch
+   * @param term the leader's term
    * @param quorate whether the connected members have quorum
    * @param members the connected members, in order of seniority
    * @param settled whether the leader has no pending actions or decisions
@@ -74,7 +75,7 @@ public sealed interface Reply extends Message {
   record State(
       String node,
       String leader,
-      long epoch,
+      @JsonProperty("epoch") long term,
       boolean quorate,
       List<String> members,
       boolean settled,
@@ -100,7 +101,7 @@ public sealed interface Reply extends Message {
     public State(
         String node,
         String leader,
-        long epoch,
+        long term,
         boolean quorate,
         List<String> members,
         boolean settled,
@@ -110,7 +111,7 @@ public sealed interface Reply extends Message {
       this(
           node,
           leader,
-          epoch,
+          term,
           quorate,
           members,
           settled,
@@ -133,13 +134,13 @@ public sealed interface Reply extends Message {
     /** Returns a copy attributed to another node. */
     public State on(String other) {
       return new State(
-          other, leader, epoch, quorate, members, settled, cib, notes, fencings, links, policies,
+          other, leader, term, quorate, members, settled, cib, notes, fencings, links, policies,
           findings, voting);
     }
 
     public State with(Element other, List<String> others) {
       return new State(
-          node, leader, epoch, quorate, members, settled, other, others, fencings, links, policies,
+          node, leader, term, quorate, members, settled, other, others, fencings, links, policies,
           findings, voting);
     }
 
@@ -149,7 +150,7 @@ public sealed interface Reply extends Message {
       return new State(
           node,
           leader,
-          epoch,
+          term,
           quorate,
           members,
           settled,
@@ -165,7 +166,7 @@ public sealed interface Reply extends Message {
     /** Returns a copy with the given links and user policies. */
     public State with(List<PeerLink> known, List<PolicySource> active) {
       return new State(
-          node, leader, epoch, quorate, members, settled, cib, notes, fencings, known, active,
+          node, leader, term, quorate, members, settled, cib, notes, fencings, known, active,
           findings, voting);
     }
   }
@@ -183,13 +184,17 @@ public sealed interface Reply extends Message {
   /**
    * The steps of the leader's controller since the client's previous request.
    *
-   * @param epoch the leader's epoch; 0 if recording cannot start yet because actions are in
-   *     progress
+   * @param term the leader's term; 0 if recording cannot start yet because actions are in progress
    * @param last the number of the last line
-   * @param lines the lines in order; the first of an epoch is {@code SegmentBegun}
+   * @param lines the lines in order; the first of a term is {@code SegmentBegun}
    * @param settled whether no lines remain and the leader has no actions in progress
    */
-  record Recorded(String leader, long epoch, long last, List<Recording> lines, boolean settled)
+  record Recorded(
+      String leader,
+      @JsonProperty("epoch") long term,
+      long last,
+      List<Recording> lines,
+      boolean settled)
       implements Reply {
     public Recorded {
       lines = Require.all(lines, "lines");

@@ -30,7 +30,7 @@ public sealed interface WitnessMessage extends Message {
 
     public WitnessVoteRequest {
       Require.name(node, "node");
-      Require.epoch(term, "term");
+      Require.term(term, "term");
       Require.nonNegative(leaseMs, "leaseMs");
       Require.present(version, "version");
     }
@@ -60,7 +60,7 @@ public sealed interface WitnessMessage extends Message {
       implements WitnessMessage {
     public WitnessVoteResponse {
       Require.name(witness, "witness");
-      Require.epoch(votedTerm, "votedTerm");
+      Require.term(votedTerm, "votedTerm");
       Require.present(minVersion, "minVersion");
     }
   }

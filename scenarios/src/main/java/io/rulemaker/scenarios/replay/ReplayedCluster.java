@@ -131,7 +131,7 @@ final class ReplayedCluster {
         .max(
             Comparator.comparing(Reply.State::quorate)
                 .thenComparing(state -> state.members().size())
-                .thenComparing(Reply.State::epoch))
+                .thenComparing(Reply.State::term))
         .orElse(null);
   }
 

@@ -128,15 +128,15 @@ final class ConvergenceChecker {
       }
       if (state.leader() == null
           || !state.leader().equals(first.leader())
-          || state.epoch() != first.epoch()) {
+          || state.term() != first.term()) {
         return "%s follows %s in term %s, %s follows %s in term %s"
             .formatted(
                 state.node(),
                 state.leader(),
-                state.epoch(),
+                state.term(),
                 first.node(),
                 first.leader(),
-                first.epoch());
+                first.term());
       }
       if (!state.settled()) {
         return state.node() + " reports that " + state.leader() + " is busy";
@@ -153,7 +153,7 @@ final class ConvergenceChecker {
       }
       Reply.State last = answers.remove(executor.name());
       executor.service().ask(new Command.Query(), reply -> answered(executor.name(), reply));
-      if (last == null || last.epoch() != leading().epoch()) {
+      if (last == null || last.term() != leading().term()) {
         return executor.name() + " receives no state from the leader";
       }
       if (!CibQueries.hasNode(leading().cib(), executor.name())) {

@@ -39,7 +39,7 @@ record RecordingFuzzer(
     List<Recording> lines = new ArrayList<>(firstPage.lines());
     operator.cleanUp(false);
     cluster.pass(10_000);
-    lines.addAll(page(firstPage.epoch(), firstPage.last()).lines());
+    lines.addAll(page(firstPage.term(), firstPage.last()).lines());
     if (lines.size() < 2) {
       throw new InvariantViolation("nothing was recorded");
     }

@@ -93,7 +93,7 @@ class RecordedSimulationTest {
     private final VirtualCluster cluster;
     private final RandomFaults randomFaults;
     private final RecordingWriter writer;
-    private long epoch;
+    private long term;
     private long last;
     private int asked;
 
@@ -131,14 +131,14 @@ class RecordedSimulationTest {
         random
             .pick(serving)
             .service()
-            .ask(new Command.Record(epoch, last), reply -> answered(question, reply));
+            .ask(new Command.Record(term, last), reply -> answered(question, reply));
       }
       cluster.time().after(PAUSE_MS, this::ask);
     }
 
     private void answered(int question, Reply reply) {
       if (question == asked && reply instanceof Reply.Recorded page) {
-        epoch = page.epoch();
+        term = page.term();
         last = page.last();
         try {
           writer.write(page.leader(), page.lines());

@@ -80,7 +80,7 @@ final class RecordCommand implements Callable<Integer> {
 
   private final CountDownLatch closed = new CountDownLatch(1);
   private volatile boolean interrupted;
-  private long epoch;
+  private long term;
   private long last;
   private int segments;
   private int steps;
@@ -170,7 +170,7 @@ final class RecordCommand implements Callable<Integer> {
       if (page != null) {
         writer.write(page.leader(), page.lines());
         page.lines().forEach(this::count);
-        if (page.epoch() == 0 && !announced) {
+        if (page.term() == 0 && !announced) {
           announced = true;
           session.output.progress(
               "A transition is in progress; recording starts with the next decision.");
@@ -188,9 +188,9 @@ final class RecordCommand implements Callable<Integer> {
   /** Returns the new events, or null if no member can respond at the moment. */
   private Reply.Recorded next() {
     try {
-      Reply.Recorded page = session.admin().history().recording(epoch, last);
+      Reply.Recorded page = session.admin().history().recording(term, last);
       silent = false;
-      epoch = page.epoch();
+      term = page.term();
       last = page.last();
       return page;
     } catch (AdminException e) {

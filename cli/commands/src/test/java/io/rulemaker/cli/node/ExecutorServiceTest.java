@@ -199,11 +199,11 @@ class ExecutorServiceTest {
     await("the other member is the leader", () -> leads(next) && settled(next));
     TestNode spare = killHost(host);
     await("the cluster is idle", () -> settled(next) && connected(next, spare.name));
-    long epoch = next.state().epoch();
+    long term = next.state().term();
     String started = starts(spare);
 
     frozen.signal("CONT");
-    await("the resumed member is a follower", () -> follows(frozen, next, epoch));
+    await("the resumed member is a follower", () -> follows(frozen, next, term));
     await("the cluster is idle", () -> settled(next) && connected(next, spare.name));
     assertTrue(frozen.logged().contains("Stepped down as leader"), frozen::logged);
     assertEquals(List.of(spare.name), dummy.activeNodes());
@@ -227,9 +227,9 @@ class ExecutorServiceTest {
     await("its resource moved", () -> dummy.activeNodes().equals(List.of(successor.name)));
   }
 
-  private static boolean follows(TestNode node, TestNode leader, long epoch) {
+  private static boolean follows(TestNode node, TestNode leader, long term) {
     Reply.State state = node.state();
-    return state != null && leader.name.equals(state.leader()) && state.epoch() >= epoch;
+    return state != null && leader.name.equals(state.leader()) && state.term() >= term;
   }
 
   /** Verifies that during a broker outage resources keep running and no node is considered lost. */

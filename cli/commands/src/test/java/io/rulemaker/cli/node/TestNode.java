@@ -159,7 +159,7 @@ final class TestNode {
             : "leader "
                 + state.leader()
                 + ", term "
-                + state.epoch()
+                + state.term()
                 + ", quorate "
                 + state.quorate()
                 + ", settled "

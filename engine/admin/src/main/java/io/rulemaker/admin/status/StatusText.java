@@ -176,7 +176,7 @@ public record StatusText(
         "Current DC",
         leader
             + " (term "
-            + state.epoch()
+            + state.term()
             + ") - partition "
             + (state.quorate() ? "with quorum" : "WITHOUT quorum"));
     out.item("Members connected to " + state.node(), String.join(" ", state.members()));

@@ -18,7 +18,7 @@ public final class Require {
   public static final int MAX_PROCESS_STRING_BYTES = (128 << 10) - 1024;
 
   /** No cluster reaches this bound: at one election per second it would take millions of years. */
-  private static final long MAX_VALID_EPOCH = 1L << 50;
+  private static final long MAX_VALID_TERM = 1L << 50;
 
   /** The maximum length of a name, in characters. */
   private static final int MAX_NAME_LENGTH = 1024;
@@ -84,11 +84,11 @@ public final class Require {
   }
 
   /**
-   * Requires an epoch that a cluster can reach. An excessive value would leave no higher epoch for
+   * Requires a term that a cluster can reach. An excessive value would leave no higher term for
    * future elections.
    */
-  public static long epoch(long value, String field) {
-    if (value > MAX_VALID_EPOCH) {
+  public static long term(long value, String field) {
+    if (value > MAX_VALID_TERM) {
       throw new InvalidFieldException(field + " '" + value + "' is outside the valid range");
     }
     return nonNegative(value, field);

@@ -101,7 +101,7 @@ public final class CommandHandler {
     } else if (command instanceof Command.RemoveMember request) {
       memberChanges.remove(request.node(), client);
     } else if (command instanceof Command.Record record) {
-      client.accept(control.recorder().page(record.epoch(), record.after(), loop.isSettled()));
+      client.accept(control.recorder().page(record.term(), record.after(), loop.isSettled()));
     } else {
       client.accept(invalid("the leader does not support the command '" + command + "'"));
     }

@@ -1,5 +1,6 @@
 package io.rulemaker.membership.voter;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.rulemaker.cib.value.Require;
 import io.rulemaker.membership.ConfigurationVersion;
 import io.rulemaker.membership.WitnessMessage.Refusal;
@@ -23,16 +24,20 @@ public final class Witness {
    * The persistent state of a witness.
    *
    * @param witness the identity of the witness; a witness that lost its disk generates a new one
-   * @param epoch the highest term in which the vote was granted
+   * @param term the highest term in which the vote was granted
    * @param holder the member that last held the vote; null if none has
    * @param leaseMs the maximum time for which the holder may still rely on the vote, in ms
    * @param kept the version of the last configuration committed with this vote
    */
   public record WitnessState(
-      String witness, long epoch, String holder, long leaseMs, ConfigurationVersion kept) {
+      String witness,
+      @JsonProperty("epoch") long term,
+      String holder,
+      long leaseMs,
+      ConfigurationVersion kept) {
     public WitnessState {
       Require.name(witness, "witness");
-      Require.epoch(epoch, "epoch");
+      Require.term(term, "epoch");
       Require.nonNegative(leaseMs, "leaseMs");
       Require.present(kept, "kept");
     }
@@ -79,7 +84,7 @@ public final class Witness {
         request.term(),
         request.sentMs(),
         refusal,
-        ballot.epoch(),
+        ballot.term(),
         ballot.holder(),
         Math.max(0, heldUntilMs - nowMs),
         ballot.kept());
@@ -101,7 +106,7 @@ public final class Witness {
   }
 
   private Refusal refusal(WitnessVoteRequest request, long nowMs) {
-    if (TermFilter.highestTermIn(request) > TermFilter.voterLimit(ballot.epoch())) {
+    if (TermFilter.highestTermIn(request) > TermFilter.voterLimit(ballot.term())) {
       return Refusal.IMPLAUSIBLE;
     }
     if (!request.node().equals(ballot.holder()) && nowMs < heldUntilMs) {
@@ -110,7 +115,7 @@ public final class Witness {
     if (request.version().compareTo(ballot.kept()) < 0) {
       return Refusal.OUTDATED;
     }
-    return request.term() == WitnessVoteRequest.POLL || request.term() < ballot.epoch()
+    return request.term() == WitnessVoteRequest.POLL || request.term() < ballot.term()
         ? Refusal.STALE_TERM
         : null;
   }

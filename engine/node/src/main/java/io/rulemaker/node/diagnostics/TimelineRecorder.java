@@ -58,7 +58,7 @@ public final class TimelineRecorder implements AutoCloseable {
   private final TimelineBuilder timeline;
   private final ObjectMapper json = new ObjectMapper();
   private final Thread thread = ThreadPriority.computeThread(this::run, "timeline");
-  private long epoch;
+  private long term;
   private long lastStep;
   private volatile String newestIncidentId = "";
   private volatile long sinceMs;
@@ -75,7 +75,7 @@ public final class TimelineRecorder implements AutoCloseable {
   /** Receives recorded steps and incidents. Implementations must not block. */
   public interface Listener {
     /** Receives a step of the leader's controller, with its events that concern operators. */
-    void onStep(long epoch, long step, Recording line, List<TimelineEvent> newEvents);
+    void onStep(long term, long step, Recording line, List<TimelineEvent> newEvents);
 
     /** Receives an incident when it ends, and before that if it persists in an idle cluster. */
     void onIncident(Incident incident);
@@ -139,13 +139,13 @@ public final class TimelineRecorder implements AutoCloseable {
 
   private void poll() throws InterruptedException {
     try {
-      if (!(member.await(new Command.Record(epoch, lastStep), RESPONSE_TIMEOUT_MS)
+      if (!(member.await(new Command.Record(term, lastStep), RESPONSE_TIMEOUT_MS)
           instanceof Reply.Recorded page)) {
         Thread.sleep(POLL_INTERVAL_MS);
         return;
       }
-      idleReported &= epoch == page.epoch() && page.lines().isEmpty();
-      epoch = page.epoch();
+      idleReported &= term == page.term() && page.lines().isEmpty();
+      term = page.term();
       lastStep = page.last();
       long number = lastStep - page.lines().size();
       if (sinceMs == 0 && !page.lines().isEmpty()) {
@@ -153,7 +153,7 @@ public final class TimelineRecorder implements AutoCloseable {
       }
       synchronized (timeline) {
         for (Recording line : page.lines()) {
-          listener.onStep(epoch, ++number, line, timeline.take(line));
+          listener.onStep(term, ++number, line, timeline.take(line));
         }
         timeline.forget(retentionCutoffMs());
       }
