@@ -43,7 +43,7 @@ final class SimulationJson implements SimulationListener {
   @Override
   public void current(Cluster cluster, EffectiveTime time) {
     putTime(time);
-    root.set("current", new StatusJson(mapper).of(cluster));
+    root.set("current", StatusJson.of(cluster));
   }
 
   @Override
@@ -54,7 +54,7 @@ final class SimulationJson implements SimulationListener {
   @Override
   public void modificationsDone(Cluster cluster, EffectiveTime time) {
     putTime(time);
-    root.set("modified", new StatusJson(mapper).of(cluster));
+    root.set("modified", StatusJson.of(cluster));
   }
 
   private void putTime(EffectiveTime time) {
@@ -159,7 +159,7 @@ final class SimulationJson implements SimulationListener {
 
   @Override
   public void revised(Cluster cluster, EffectiveTime time) {
-    root.set("revised", new StatusJson(mapper).of(cluster));
+    root.set("revised", StatusJson.of(cluster));
   }
 
   @Override

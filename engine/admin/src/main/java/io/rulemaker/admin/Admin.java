@@ -6,6 +6,7 @@ import io.rulemaker.admin.change.ChangeContext;
 import io.rulemaker.admin.change.ChangeListener;
 import io.rulemaker.admin.change.ChangeOptions;
 import io.rulemaker.admin.change.ChangeResult;
+import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.admin.status.StatusView;
 import io.rulemaker.membership.Reply;
@@ -47,9 +48,7 @@ public final class Admin {
     return StatusView.of(connection.state(), PolicySet.builtIn());
   }
 
-  /**
-   * Returns the queries for the current state of resources, nodes and votes. Available to viewers.
-   */
+  /** Returns the queries for resources, nodes and votes. Available to viewers. */
   public ClusterQueries cluster() {
     return new ClusterQueries(connection);
   }
@@ -65,7 +64,7 @@ public final class Admin {
     return new ConfigurationQueries(connection);
   }
 
-  /** Returns the queries for user policies. */
+  /** Returns the queries for custom policies. */
   public PolicyQueries policies() {
     return new PolicyQueries(connection, caller);
   }

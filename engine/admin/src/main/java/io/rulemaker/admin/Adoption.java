@@ -6,7 +6,6 @@ import io.rulemaker.admin.change.Change;
 import io.rulemaker.admin.change.ChangeContext;
 import io.rulemaker.admin.change.ConvergenceWaiter;
 import io.rulemaker.admin.common.ActiveNodes;
-import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.common.TransientAttributes;
 import io.rulemaker.cib.Element;
@@ -33,28 +32,24 @@ import java.util.function.Supplier;
  */
 public final class Adoption {
   /** The cluster properties that freeze the cluster during the handover. */
-  private static final Map<String, String> HELD =
+  private static final Map<String, String> FREEZE_PROPERTIES =
       Map.of("maintenance-mode", "true", "stonith-enabled", "false");
 
   /** The prefix of the properties that store the values from before the handover. */
   private static final String FORMER = "before-adoption-";
 
-  private static final String SET = "cluster_property_set";
-
-  private static final long POLL_INTERVAL_MS = 500;
-
   private Adoption() {}
 
   /** Returns the CIB's configuration with the properties that freeze the cluster. */
-  public static Element held(Element cib) {
+  public static Element frozen(Element cib) {
     ConfigurationEdit edit = new ConfigurationEdit(Cibs.upgraded(cib));
-    hold(edit);
+    freeze(edit);
     return edit.result();
   }
 
-  private static void hold(ConfigurationEdit edit) {
+  private static void freeze(ConfigurationEdit edit) {
     Map<String, String> options = options(edit.result());
-    HELD.forEach(
+    FREEZE_PROPERTIES.forEach(
         (name, value) -> {
           if (!options.containsKey(FORMER + name)) {
             edit.property(FORMER + name, options.getOrDefault(name, ""));
@@ -63,9 +58,9 @@ public final class Adoption {
         });
   }
 
-  private static void release(ConfigurationEdit edit) {
+  private static void unfreeze(ConfigurationEdit edit) {
     Map<String, String> options = options(edit.result());
-    for (String name : HELD.keySet()) {
+    for (String name : FREEZE_PROPERTIES.keySet()) {
       String former = options.get(FORMER + name);
       if (former != null) {
         edit.property(name, former.isEmpty() ? null : former);
@@ -75,7 +70,8 @@ public final class Adoption {
   }
 
   private static Map<String, String> options(Element configuration) {
-    return NameValueBlocks.all(configuration.getOrCreateChild("crm_config"), SET);
+    return NameValueBlocks.all(
+        configuration.getOrCreateChild("crm_config"), "cluster_property_set");
   }
 
   /** Freezes the cluster and waits until the change has taken effect. */
@@ -83,7 +79,7 @@ public final class Adoption {
     return context ->
         context.editAndAwait(
             (edit, state) -> {
-              hold(edit);
+              freeze(edit);
               return "Froze the cluster for the handover";
             });
   }
@@ -96,15 +92,12 @@ public final class Adoption {
    * @param cib the CIB, including the status
    */
   public static List<String> actions(Element cib) {
-    Element free = Cibs.upgraded(cib);
-    ConfigurationEdit edit = new ConfigurationEdit(free);
-    release(edit);
-    free.child("configuration").detach();
-    free.insert(0, edit.result().copy());
-    TransitionSummary summary =
-        new Scheduler(PolicySet.builtIn())
-            .schedule(new ClusterSnapshot(free, Cibs.nowSeconds()))
-            .summary();
+    Element upgraded = Cibs.upgraded(cib);
+    ConfigurationEdit edit = new ConfigurationEdit(upgraded);
+    unfreeze(edit);
+    ClusterSnapshot unfrozen =
+        new ClusterSnapshot(Cibs.with(upgraded, edit.result()), Cibs.nowSeconds());
+    TransitionSummary summary = new Scheduler(PolicySet.builtIn()).schedule(unfrozen).summary();
     List<String> lines = new ArrayList<>();
     summary.fencings().forEach(fencing -> lines.add(fencing.toString()));
     for (TransitionSummary.Row row : summary.rows()) {
@@ -120,9 +113,9 @@ public final class Adoption {
    *
    * @param former the previous cluster manager's CIB, including the status
    */
-  public static List<String> moved(Element former, Element now) {
-    Map<String, Map<String, Role>> before = places(Cibs.observe(former));
-    Map<String, Map<String, Role>> after = places(Cibs.observe(now));
+  private static List<String> moved(Element former, Element now) {
+    Map<String, Map<String, Role>> before = locations(Cibs.observe(former));
+    Map<String, Map<String, Role>> after = locations(Cibs.observe(now));
     List<String> lines = new ArrayList<>();
     before.forEach(
         (resource, place) -> {
@@ -137,14 +130,11 @@ public final class Adoption {
   /**
    * Polls until no resource differs from its former location or the timeout expires, and returns
    * the remaining differences. A cluster manager that has just started is still probing.
-   *
-   * @param seconds the timeout
    */
-  public static List<String> moved(Element former, Supplier<Element> current, int seconds) {
+  public static List<String> moved(Element former, Supplier<Element> current, int timeoutSeconds) {
     List<String> lines = new ArrayList<>();
     ConvergenceWaiter.poll(
-        seconds,
-        POLL_INTERVAL_MS,
+        timeoutSeconds,
         () -> {
           lines.clear();
           lines.addAll(moved(former, current.get()));
@@ -157,7 +147,7 @@ public final class Adoption {
    * Returns the roles by node for each primitive ID. Clone instances are merged, because it does
    * not matter which instance runs where.
    */
-  private static Map<String, Map<String, Role>> places(Cluster cluster) {
+  private static Map<String, Map<String, Role>> locations(Cluster cluster) {
     Map<String, Map<String, Role>> places = new TreeMap<>();
     for (Resource resource : cluster.resources) {
       for (Primitive primitive : resource.primitives()) {
@@ -194,43 +184,35 @@ public final class Adoption {
    */
   public static Change finish(Element former, boolean force, int seconds) {
     return context -> {
-      Element cib = context.state().cib();
-      attributes(former)
-          .forEach(
-              (node, values) ->
-                  values.forEach(
-                      (name, value) -> {
-                        if (!value.equals(TransientAttributes.of(cib, node).get(name))) {
-                          NodeChanges.setTransient(
-                              context,
-                              node,
-                              name,
-                              value,
-                              "Restored " + name + "=" + value + " on " + node);
-                        }
-                      }));
-      require(
-          context,
-          "Resources have moved",
-          moved(former, () -> context.state().cib(), seconds),
-          force);
-      require(context, "The cluster would take actions", actions(context.state().cib()), force);
+      attributes(former).forEach((node, values) -> restoreAttributes(context, node, values));
+      List<String> moved = moved(former, () -> context.state().cib(), seconds);
+      requireNone(context, "Resources have moved", moved, force);
+      requireNone(context, "The cluster would take actions", actions(context.state().cib()), force);
       context.edit(
           (edit, state) -> {
-            release(edit);
+            unfreeze(edit);
             return "Resumed managing resources after the handover";
           });
     };
   }
 
-  private static void require(
+  private static void restoreAttributes(
+      ChangeContext context, String node, Map<String, String> values) {
+    Map<String, String> missing = new LinkedHashMap<>(values);
+    missing.entrySet().removeAll(TransientAttributes.of(context.state().cib(), node).entrySet());
+    missing.forEach(
+        (name, value) ->
+            NodeChanges.setTransient(
+                context, node, name, value, "Restored " + name + "=" + value + " on " + node));
+  }
+
+  private static void requireNone(
       ChangeContext context, String problem, List<String> details, boolean force) {
-    details.forEach(line -> context.note("  * " + line.strip()));
     if (!details.isEmpty() && !force) {
-      throw new AdminException(
-          CONDITION_NOT_MET,
-          "%s (see above), so the cluster remains frozen. Fix the cause, or use --force.",
-          problem);
+      throw CONDITION_NOT_MET.exception(
+          "%s, so the cluster remains frozen: %s. Fix the cause, or use --force.",
+          problem, String.join("; ", details));
     }
+    details.forEach(line -> context.note("  * " + line.strip()));
   }
 }

@@ -2,7 +2,6 @@ package io.rulemaker.admin;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rulemaker.admin.change.ConvergenceWaiter;
 import io.rulemaker.admin.common.ActiveNodes;
@@ -40,19 +39,16 @@ public final class ClusterQueries {
     /** Returns only the fence devices, or only the other resources. */
     public ResourceList only(boolean fenceDevices) {
       return new ResourceList(
-          cluster,
-          resources.stream()
-              .filter(
-                  candidate ->
-                      candidate.primitives().stream()
-                              .allMatch(p -> p.config.agent().isFenceDevice())
-                          == fenceDevices)
-              .toList());
+          cluster, resources.stream().filter(each -> isDevice(each) == fenceDevices).toList());
+    }
+
+    private static boolean isDevice(Resource resource) {
+      return resource.primitives().stream().allMatch(each -> each.config.agent().isFenceDevice());
     }
 
     @JsonValue
     List<ObjectNode> document() {
-      return resources.stream().map(new StatusJson(new ObjectMapper())::resource).toList();
+      return resources.stream().map(StatusJson::resource).toList();
     }
   }
 
@@ -60,7 +56,7 @@ public final class ClusterQueries {
   public record NodeList(Cluster cluster) {
     @JsonValue
     JsonNode document() {
-      return new StatusJson(new ObjectMapper()).of(cluster).get("nodes");
+      return StatusJson.of(cluster).get("nodes");
     }
   }
 
@@ -107,7 +103,7 @@ public final class ClusterQueries {
     return new ResourceLocation(id, nodes);
   }
 
-  /** Tests whether a resource runs on a node; null stands for the node of the member. */
+  /** Tests whether a resource runs on a node; a null node means the contacted member. */
   public ResourcePresence runsOn(String id, String node, boolean promoted) {
     Reply.State state = connection.state();
     String name = Objects.requireNonNullElse(node, state.node());
@@ -115,7 +111,7 @@ public final class ClusterQueries {
     return new ResourcePresence(id, name, ActiveNodes.runsOn(resource, name, promoted));
   }
 
-  /** Returns the fail counts of a resource on a node; null stands for all of them. */
+  /** Returns the fail counts of a resource on a node; a null argument means all. */
   public List<ResourceFailures> failCounts(String id, String node) {
     Cluster cluster = observe();
     List<ResourceFailures> failures = new ArrayList<>();

@@ -148,7 +148,7 @@ public final class ConfigurationChanges {
     };
   }
 
-  /** Keeps a change that was applied with an undo delay. */
+  /** Confirms a change that would otherwise be reverted after its undo delay. */
   public static Change confirm() {
     return context -> context.submit(new Command.ConfirmChange(), "Confirmed the change");
   }

@@ -13,6 +13,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.scheduler.model.Problem;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,9 +37,7 @@ public final class ConfigurationQueries {
   public record IntegrationState(
       String id, String kind, boolean receives, Map<String, String> parameters, String problem) {}
 
-  /**
-   * Returns the configuration, or the parts that match the selectors of {@link ConfigurationView}.
-   */
+  /** Returns the parts of the configuration that match {@link ConfigurationView} selectors. */
   public ConfigurationView select(List<String> selectors) {
     return ConfigurationView.of(cib(), selectors);
   }
@@ -51,7 +50,7 @@ public final class ConfigurationQueries {
   /**
    * Returns the values of a resource or node.
    *
-   * @param owner the resource or node; null for the node of the member
+   * @param owner the resource or node; null for the contacted member
    * @param names the names to return, all of which must be set; empty for all
    */
   public Map<String, String> values(ValueSet set, String owner, List<String> names) {
@@ -95,16 +94,14 @@ public final class ConfigurationQueries {
   public List<IntegrationState> integrations() {
     Element cib = cib();
     Map<String, String> problems = IntegrationStates.problems(cib);
-    return Integration.of(cib).stream()
-        .map(
-            each ->
-                new IntegrationState(
-                    each.id(),
-                    each.kind().text(),
-                    each.receives(),
-                    redacted(each),
-                    problems.getOrDefault(each.id(), "")))
-        .toList();
+    List<IntegrationState> states = new ArrayList<>();
+    for (Integration each : Integration.of(cib)) {
+      String problem = problems.getOrDefault(each.id(), "");
+      states.add(
+          new IntegrationState(
+              each.id(), each.kind().text(), each.receives(), redacted(each), problem));
+    }
+    return states;
   }
 
   /** Returns an integration, including its secrets. */

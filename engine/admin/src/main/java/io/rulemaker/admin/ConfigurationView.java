@@ -75,9 +75,7 @@ public record ConfigurationView(Element cib, List<String> selectors) {
     return selected;
   }
 
-  /**
-   * Returns the selected elements. Fails for selectors that match statements instead of objects.
-   */
+  /** Returns the selected elements; fails if a selector matches statements instead of objects. */
   public List<Element> elements() {
     if (selectsStatements()) {
       throw new AdminException(
@@ -119,10 +117,7 @@ public record ConfigurationView(Element cib, List<String> selectors) {
     try {
       return element != null ? element : tree.node(id);
     } catch (EditException e) {
-      throw new AdminException(
-          NOT_FOUND,
-          "Object '" + id + "' not found. Run 'rulemaker configure show' to list all objects.",
-          e);
+      throw NOT_FOUND.exception(e, "Object '%s' not found. See 'rulemaker configure show'.", id);
     }
   }
 }

@@ -173,7 +173,7 @@ public final class DocumentChanges {
         });
   }
 
-  /** Removing all resources must be forced, because an empty file would stop every service. */
+  /** Replaces the configuration. Removing all resources requires force: it stops every service. */
   static Change replaceWith(String description, Replacement replacement) {
     return context ->
         context.edit(
@@ -198,7 +198,7 @@ public final class DocumentChanges {
     configuration.children().forEach(section -> edit.result().add(section.copy()));
   }
 
-  /** An isolated member can reuse a version number, so the time of writing is compared as well. */
+  /** Compares the write time as well as the version, which an isolated member can reuse. */
   static void requireUnchanged(Element original, Element current) {
     if (!CibVersion.of(original).configuration().equals(CibVersion.of(current).configuration())
         || !Objects.equals(original.get(CibVersion.WRITTEN), current.get(CibVersion.WRITTEN))) {

@@ -13,12 +13,12 @@ import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /** Manual fencing. */
 public final class FencingChanges {
   private static final Set<String> ACTIONS = Set.of("off", "reboot", "on");
   private static final int NEW_LEADER_TIMEOUT_SECONDS = 60;
-  private static final long POLL_INTERVAL_MS = 200;
 
   private FencingChanges() {}
 
@@ -51,10 +51,8 @@ public final class FencingChanges {
   /** A fenced leader cannot reply, so the result appears in the history of the next leader. */
   private static void awaitNewLeader(
       ChangeContext context, String node, List<Reply.Fencing> before) {
-    if (!ConvergenceWaiter.poll(
-        NEW_LEADER_TIMEOUT_SECONDS,
-        POLL_INTERVAL_MS,
-        () -> isFenced(context.state(), node, before))) {
+    BooleanSupplier fenced = () -> isFenced(context.state(), node, before);
+    if (!ConvergenceWaiter.poll(NEW_LEADER_TIMEOUT_SECONDS, fenced)) {
       throw new AdminException(
           TRY_AGAIN,
           "The new leader has not reported the result of fencing %1$s within %2$s s. See 'rulemaker fence history %1$s'.",
@@ -75,7 +73,7 @@ public final class FencingChanges {
     return false;
   }
 
-  /** Treats a node as fenced on the operator's responsibility. Requires the force option. */
+  /** Treats a node as fenced because the operator confirms it is down. Requires force. */
   public static Change confirmDown(String node) {
     return context -> {
       Cibs.requireNode(context.state().cib(), node);

@@ -20,7 +20,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 
-/** Queries for the past, as recorded by the contacted member. Viewers may only read incidents. */
+/** Queries for the history that the contacted member stores. Viewers may only read incidents. */
 public final class HistoryQueries {
   private final LiveConnection connection;
   private final Caller caller;
@@ -64,10 +64,7 @@ public final class HistoryQueries {
       text.append("policy ").append(policy.file()).append('\n').append(policy.text());
     }
     for (Integration integration : Integration.of(Cibs.with(new Element("cib"), configuration))) {
-      text.append("integration ")
-          .append(integration.id())
-          .append(' ')
-          .append(integration.kind().text());
+      text.append("integration " + integration.id() + " " + integration.kind().text());
       ConfigurationQueries.redacted(integration)
           .forEach((name, value) -> text.append(' ').append(name).append('=').append(value));
       text.append('\n');
@@ -75,13 +72,11 @@ public final class HistoryQueries {
     return text.toString();
   }
 
-  /**
-   * Returns an incident with its timeline or, if the ID is null, all incidents and the last day.
-   */
+  /** Returns one incident and its timeline or, for a null ID, all and the last day's timeline. */
   public Reply.Incidents incidents(String id) {
     Reply reply = connection.ask(new Command.GetIncidents(id));
-    if (reply instanceof Reply.Incidents account) {
-      return account;
+    if (reply instanceof Reply.Incidents incidents) {
+      return incidents;
     }
     AdminException failure = AdminException.of(reply);
     throw id != null && failure.kind() == INVALID_INPUT
@@ -89,7 +84,7 @@ public final class HistoryQueries {
         : failure;
   }
 
-  /** Returns the controller's steps after the position in the previous reply; initially 0 and 0. */
+  /** Returns the controller steps after a position from the previous reply; pass zeros to start. */
   public Reply.Recorded recording(long epoch, long after) {
     caller.requireOperator();
     return connection.ask(new Command.Record(epoch, after), Reply.Recorded.class);

@@ -27,7 +27,6 @@ public final class MemberChanges {
   private static final String WITNESS_PROPERTY = "witness";
   private static final int WITNESS_TIMEOUT_SECONDS = 20;
   private static final int QUORUM_TIMEOUT_SECONDS = 60;
-  private static final long POLL_INTERVAL_MS = 250;
 
   private MemberChanges() {}
 
@@ -79,10 +78,8 @@ public final class MemberChanges {
       }
       requestRemoval(context, node, true);
       context.note("Removing " + node + ": waiting for its resources to move away");
-      if (!ConvergenceWaiter.poll(
-          context.options().timeoutSeconds(),
-          POLL_INTERVAL_MS,
-          () -> requestRemoval(context, node, false))) {
+      int timeoutSeconds = context.options().timeoutSeconds();
+      if (!ConvergenceWaiter.poll(timeoutSeconds, () -> requestRemoval(context, node, false))) {
         throw new AdminException(
             TIMEOUT,
             "Timed out: %s has not left the cluster yet. See 'rulemaker status' for the reason.",
@@ -90,10 +87,11 @@ public final class MemberChanges {
       }
       context.completed("Removed member " + node);
       Reply.State state = context.state();
-      if (Members.of(state.cib())
+      boolean needsBoth =
+          Members.of(state.cib())
               .filter(all -> all.names().size() == 2 && !all.twoNode())
-              .isPresent()
-          && witness(state).isEmpty()) {
+              .isPresent();
+      if (needsBoth && witness(state).isEmpty()) {
         context.note(
             "Quorum now requires both remaining members. To tolerate the failure of one, run 'rulemaker cluster witness add HOST'.");
       }
@@ -145,7 +143,6 @@ public final class MemberChanges {
       }
       if (!ConvergenceWaiter.poll(
           WITNESS_TIMEOUT_SECONDS,
-          POLL_INTERVAL_MS,
           () -> witness(context.state()).filter(PeerLink::up).isPresent())) {
         throw new AdminException(
             TIMEOUT,
@@ -170,7 +167,9 @@ public final class MemberChanges {
     };
   }
 
-  /** Returns the number of members. A disconnected member would still rely on the old witness. */
+  /**
+   * Returns the member count; fails if one is disconnected, since it would keep the old witness.
+   */
   private static int requireAllConnected(Reply.State state) {
     List<String> members =
         Cibs.nodes(state.cib()).stream()
@@ -209,8 +208,7 @@ public final class MemberChanges {
             state.members());
       }
       context.completed(context.connection().ask(new Command.Recover(), Reply.Done.class).text());
-      if (!ConvergenceWaiter.poll(
-          QUORUM_TIMEOUT_SECONDS, POLL_INTERVAL_MS, () -> context.state().quorate())) {
+      if (!ConvergenceWaiter.poll(QUORUM_TIMEOUT_SECONDS, () -> context.state().quorate())) {
         throw new AdminException(
             TIMEOUT,
             "The cluster has no quorum yet. Run 'rulemaker status' to see which members it waits for.");

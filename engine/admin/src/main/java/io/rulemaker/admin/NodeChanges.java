@@ -73,7 +73,7 @@ public final class NodeChanges {
   /**
    * Sets attributes that last until a node leaves the cluster, and removes those that are null.
    *
-   * @param node the node; null for the node of the member
+   * @param node the node; null for the contacted member
    */
   public static Change setTransientAttributes(String node, Map<String, String> values) {
     return context -> {
@@ -81,15 +81,10 @@ public final class NodeChanges {
       String target = Objects.requireNonNullElse(node, state.node());
       Cibs.requireNode(state.cib(), target);
       values.forEach(
-          (name, value) ->
-              setTransient(
-                  context,
-                  target,
-                  name,
-                  value,
-                  (value == null ? "Unset " + name : "Set " + name + "=" + value)
-                      + " on "
-                      + target));
+          (name, value) -> {
+            String step = value == null ? "Unset " + name : "Set " + name + "=" + value;
+            setTransient(context, target, name, value, step + " on " + target);
+          });
     };
   }
 

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Changes to the user policies, which take effect on all nodes at once. */
+/** Changes to the custom policies, which take effect on all nodes at once. */
 public final class PolicyChanges {
   private PolicyChanges() {}
 
@@ -47,8 +47,7 @@ public final class PolicyChanges {
                 return "Loaded " + names(policies) + " in shadow mode";
               }
               policies.forEach(policy -> ConfiguredPolicies.put(edit.result(), policy));
-              Cluster cluster =
-                  Cibs.observe(state.cib(), EffectivePolicies.of(policies, List.of()));
+              Cluster cluster = Cibs.observe(state.cib(), EffectivePolicies.of(policies));
               EffectivePolicies.warnings(cluster).forEach(context::warn);
               return "Loaded " + names(policies);
             });

@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Queries for the user policies of the cluster. Viewers may not read their source. */
+/** Queries for the custom policies of the cluster. Viewers may not read their source. */
 public final class PolicyQueries {
   private final LiveConnection connection;
   private final Caller caller;
@@ -90,24 +90,20 @@ public final class PolicyQueries {
   /**
    * Compares the decisions of the active policies with those after loading other policies.
    *
-   * @param savedInputs a directory of scheduler inputs to evaluate before the current state; may be
-   *     null
+   * @param savedInputs a directory of scheduler inputs to evaluate as well; may be null
    */
   public PolicyComparison compare(List<PolicySource> candidates, Path savedInputs) {
     caller.requireOperator();
     Reply.State state = connection.state();
-    List<PolicySource> all = new ArrayList<>(candidates);
-    state.policies().stream()
-        .filter(old -> candidates.stream().noneMatch(each -> each.file().equals(old.file())))
-        .forEach(all::add);
+    List<PolicySource> all = ConfiguredPolicies.promoted(state.policies(), candidates);
     try {
       return PolicyComparison.of(
-          EffectivePolicies.of(state.policies(), List.of()),
-          EffectivePolicies.of(all, List.of()),
+          EffectivePolicies.of(state.policies()),
+          EffectivePolicies.of(all),
           savedInputs,
           state.cib());
     } catch (PolicyFailure e) {
-      throw new AdminException(AdminException.Kind.INVALID_CONFIGURATION, e.getMessage(), e);
+      throw new AdminException(INVALID_CONFIGURATION, e.getMessage(), e);
     }
   }
 }

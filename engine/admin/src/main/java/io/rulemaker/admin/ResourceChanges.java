@@ -146,8 +146,7 @@ public final class ResourceChanges {
               return "Requested stop of " + owner;
             });
       } finally {
-        // Restore the target roles even if the stop timed out, so that the resource is not left
-        // stopped.
+        // Restore the target roles even after a timeout, or the resource would stay stopped.
         if (!replaced.isEmpty()) {
           context.editAndAwait(
               (edit, state) -> {
@@ -170,7 +169,7 @@ public final class ResourceChanges {
     return roles;
   }
 
-  /** Clears the failures of a resource on a node; null stands for all of them. */
+  /** Clears the failures of a resource on a node; a null argument means all. */
   public static Change cleanup(String id, String node) {
     return clearHistory(id, node, true);
   }
@@ -245,11 +244,8 @@ public final class ResourceChanges {
         (edit, state) -> {
           String banned = node == null ? currentNode(state.cib(), id, promoted) : node;
           edit.ban(id, target(banned, promoted, expiry));
-          return "Banned "
-              + id
-              + (promoted ? " from promotion on " : " from ")
-              + banned
-              + until(id, expiry);
+          String from = promoted ? " from promotion on " : " from ";
+          return "Banned " + id + from + banned + until(id, expiry);
         });
   }
 
@@ -272,12 +268,9 @@ public final class ResourceChanges {
             ? ActiveNodes.promotedOn(resource)
             : List.copyOf(ActiveNodes.of(resource).keySet());
     if (nodes.size() != 1) {
-      throw new AdminException(
-          INVALID_ARGUMENT,
-          "Resource '%s' is %s on %s. Specify a node.",
-          id,
-          promoted ? "promoted" : "running",
-          nodes);
+      String role = promoted ? "promoted" : "running";
+      throw INVALID_ARGUMENT.exception(
+          "Resource '%s' is %s on %s. Specify a node.", id, role, nodes);
     }
     return nodes.get(0);
   }
@@ -306,10 +299,8 @@ public final class ResourceChanges {
       }
       return TIME.format(end);
     } catch (DateTimeException e) {
-      throw new AdminException(
-          INVALID_ARGUMENT,
-          "Invalid lifetime '" + lifetime + "': expected a duration such as PT30M, PT8H or P2D.",
-          e);
+      throw INVALID_ARGUMENT.exception(
+          e, "Invalid lifetime '%s': expected a duration such as PT30M, PT8H or P2D.", lifetime);
     }
   }
 }

@@ -20,10 +20,8 @@ public final class TicketChanges {
   /** Changes a ticket. A ticket that has no state and no constraint requires the force option. */
   public static Change of(String ticket, TicketAction action) {
     return context -> {
-      List<String> known =
-          TicketState.of(Cibs.observe(context.state().cib())).stream()
-              .map(TicketState::id)
-              .toList();
+      List<TicketState> tickets = TicketState.of(Cibs.observe(context.state().cib()));
+      List<String> known = tickets.stream().map(TicketState::id).toList();
       if (!context.options().force() && !known.contains(ticket)) {
         throw new AdminException(
             NOT_FOUND,

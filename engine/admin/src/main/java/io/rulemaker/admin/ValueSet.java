@@ -37,7 +37,7 @@ public enum ValueSet {
   /**
    * Sets values, and removes those that are null.
    *
-   * @param owner the resource or node; null for the node of the member
+   * @param owner the resource or node; null for the contacted member
    */
   public Change set(String owner, Map<String, String> values) {
     return Change.edit(

@@ -54,11 +54,10 @@ public final class XmlObjectChanges {
       }
       return;
     }
+    Element sameName = new Element("node").set("uname", given.get("uname"));
     boolean exists =
         given.is("node")
-            ? !MatchingObjects.like(
-                    edit.result(), new Element("node").set("uname", given.get("uname")))
-                .isEmpty()
+            ? !MatchingObjects.like(edit.result(), sameName).isEmpty()
             : edit.tree().find(given.id()) != null;
     if (exists && mode == Mode.CREATE) {
       throw new AdminException(

@@ -265,7 +265,7 @@ public final class AdoptCommand implements Callable<Integer> {
   private static Element document(Element cib, FailureTimeout timeout) throws CommandFailure {
     Element document = cib.copy();
     document.removeChildren(child -> true);
-    document.add(Adoption.held(cib).copy());
+    document.add(Adoption.frozen(cib).copy());
     Element configuration =
         new ConfigurationEdit(document)
             .property(FailureTimeout.PROPERTY, timeout.toString())

@@ -8,7 +8,6 @@ import io.rulemaker.admin.change.ChangeOptions;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.recipe.Recipe;
-import io.rulemaker.admin.recipe.RecipeException;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.Output;
 import io.rulemaker.common.command.CommandFailure;
@@ -125,7 +124,7 @@ public final class RecipeCommand {
     Change change;
     try {
       change = ConfigurationChanges.applyRecipe(recipe, values);
-    } catch (RecipeException e) {
+    } catch (AdminException e) {
       throw new AdminException(
           INVALID_ARGUMENT, e.getMessage() + " (see 'rulemaker recipe show " + name + "')", e);
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.admin.Adoption;
+import io.rulemaker.admin.change.Change;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
@@ -30,7 +31,7 @@ class AdoptionTest extends LiveConnectionTest {
     ok("resource", "stop", "db"); // db has failed; this lets all other resources start
     cluster.carriesOut = false;
     former = cluster.cib.copy();
-    Element held = Adoption.held(cluster.cib);
+    Element held = Adoption.frozen(cluster.cib);
     cluster.cib.child("configuration").detach();
     cluster.cib.insert(0, held.copy());
     session =
@@ -61,8 +62,9 @@ class AdoptionTest extends LiveConnectionTest {
     cluster.cib.walk(
         element ->
             element.removeChildren(child -> "vip".equals(child.id()) && child.is("lrm_resource")));
-    assertThrows(AdminException.class, () -> session.apply(Adoption.finish(former, false, 0)));
-    assertTrue(output.toString().contains("vip was {n1=STARTED} and is now {}"), output.toString());
+    Change finish = Adoption.finish(former, false, 0);
+    String error = assertThrows(AdminException.class, () -> session.apply(finish)).getMessage();
+    assertTrue(error.contains("vip was {n1=STARTED} and is now {}"), error);
     assertTrue(options().contains("name=\"maintenance-mode\" value=\"true\""), options());
   }
 

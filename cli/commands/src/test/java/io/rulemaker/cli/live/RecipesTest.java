@@ -124,12 +124,17 @@ class RecipesTest extends LiveConnectionTest {
   void rejectsUnknownMissingOrInvalidValuesInOneLine() {
     for (String[] each :
         new String[][] {
-          {"web", "give ip=… (address of the site)"},
-          {"web ip=10.0.0.1 netmask=24", "there is no parameter [netmask]; there are [ip, prefix"},
-          {"web ip=10.0.0.300", "ip [10.0.0.300] has to be an IP address such as 10.0.0.100"},
-          {"web ip=10.0.0.1 name=a\nb", "has to be a name"},
+          {"web", "Missing parameters: ip=… (address of the site)"},
+          {
+            "web ip=10.0.0.1 netmask=24", "Unknown parameter 'netmask': expected one of [ip, prefix"
+          },
+          {
+            "web ip=10.0.0.300",
+            "Invalid ip '10.0.0.300': expected an IP address such as 10.0.0.100"
+          },
+          {"web ip=10.0.0.1 name=a\nb", "expected a name"},
           {"web 10.0.0.1", "'10.0.0.1': expected NAME=VALUE"},
-          {"wbe ip=10.0.0.1", "there is no recipe [wbe]; there are web, nginx"},
+          {"wbe ip=10.0.0.1", "Unknown recipe 'wbe': expected one of web, nginx"},
         }) {
       List<String> words = new ArrayList<>(List.of("recipe", "apply"));
       words.addAll(List.of(each[0].split(" ")));
@@ -156,6 +161,6 @@ class RecipesTest extends LiveConnectionTest {
     ok("recipe", "apply", own.toString(), "text=a b", "--yes");
     assertTrue(section("resources").contains("value=\"a b\""), section("resources"));
     Files.writeString(own, "title: Ours\nconfiguration: primitive {name} ocf:heartbeat:Dummy\n");
-    assertTrue(refused(64, "recipe", "show", own.toString()).contains("a parameter [name]"));
+    assertTrue(refused(64, "recipe", "show", own.toString()).contains("a parameter 'name'"));
   }
 }

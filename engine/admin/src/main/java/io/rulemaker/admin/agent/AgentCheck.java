@@ -67,15 +67,15 @@ public final class AgentCheck {
           "install it on every node that may run the resource");
     } else if (agents.hasParameterMetadata(use.agent())) {
       known
-          .computeIfAbsent(use.agent(), this::ask)
+          .computeIfAbsent(use.agent(), this::readMetadata)
           .ifPresent(metadata -> checkAgentParameters(use, metadata));
     }
   }
 
-  private Optional<AgentMetadata> ask(AgentId agent) {
+  private Optional<AgentMetadata> readMetadata(AgentId agent) {
     try {
       if (System.nanoTime() > deadlineNanos) {
-        throw new MetadataException("other agents took too long");
+        throw new MetadataException("querying the other agents used up the time limit");
       }
       return Optional.of(agents.metadata(agent));
     } catch (MetadataException e) {

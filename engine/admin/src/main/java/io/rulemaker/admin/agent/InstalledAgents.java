@@ -21,12 +21,12 @@ import java.util.stream.Stream;
 
 /** The OCF, LSB and fence agents installed on this machine, for use by configuration commands. */
 public final class InstalledAgents implements AutoCloseable {
-  /** The timeout in milliseconds for fetching one agent's metadata. */
+
   private static final long METADATA_TIMEOUT_MS = 5_000;
 
   private static final long KILL_GRACE_MS = 1_000;
 
-  /** The agent classes. */
+  /** The supported agent classes. */
   public static final List<String> STANDARDS =
       List.of("lsb", "ocf", "service", "systemd", "stonith");
 
@@ -39,16 +39,11 @@ public final class InstalledAgents implements AutoCloseable {
   private final AgentMetadataSource scripts;
   private final FenceAgents fenceAgents;
 
-  /**
-   * Creates an instance for the agents in the given locations.
-   *
-   * @param fenceAgents the directory of the fence agents
-   */
-  InstalledAgents(AgentSettings settings, Path fenceAgents) {
+  InstalledAgents(AgentSettings settings, Path fenceAgentDirectory) {
     this.settings = settings;
-    this.fenceAgentDirectory = fenceAgents;
+    this.fenceAgentDirectory = fenceAgentDirectory;
     this.scripts = AgentMetadataSource.forOcfAgents(settings, processes, METADATA_TIMEOUT_MS);
-    this.fenceAgents = new FenceAgents(fenceAgents, processes);
+    this.fenceAgents = new FenceAgents(fenceAgentDirectory, processes);
   }
 
   /** Returns an instance for the default agent directories. */
@@ -61,11 +56,7 @@ public final class InstalledAgents implements AutoCloseable {
     return names(settings.ocfRoot().resolve("resource.d"), Files::isDirectory);
   }
 
-  /**
-   * Returns the names of the agents of a class.
-   *
-   * @param provider the provider; used only for OCF agents
-   */
+  /** Returns the names of the agents of a class. The provider applies only to OCF agents. */
   public List<String> list(String standard, String provider) {
     return switch (standard) {
       case "ocf" ->
@@ -92,10 +83,7 @@ public final class InstalledAgents implements AutoCloseable {
     };
   }
 
-  /**
-   * Returns the sorted names of the matching entries in a directory; empty if the directory does
-   * not exist.
-   */
+  /** Returns the sorted names of the matching files; empty if the directory does not exist. */
   private static List<String> names(Path directory, Predicate<Path> wanted) {
     try (Stream<Path> files = Files.list(directory)) {
       return files

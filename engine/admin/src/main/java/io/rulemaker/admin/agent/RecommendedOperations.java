@@ -6,6 +6,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.AgentId;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -31,34 +32,37 @@ public final class RecommendedOperations {
   /**
    * Adds the recommended operations that a resource lacks.
    *
-   * @param typed the arguments of the command that created the resource; a monitor not specified
-   *     there is only a default and is replaced by the agent's monitors
+   * @param arguments the arguments of the command that created the resource; a monitor not
+   *     specified there is only a default and is replaced by the agent's monitors
    */
-  public static void complete(InstalledAgents agents, Element resource, List<String> typed) {
+  public static void complete(InstalledAgents agents, Element resource, List<String> arguments) {
     AgentId agent =
         new AgentId(resource.get("class"), resource.get("provider"), resource.get("type"));
     if (!"ocf".equals(agent.standard()) || agents.lacks(agent)) {
       return;
     }
     try {
-      complete(resource, typed, agents.metadata(agent).actions());
+      complete(resource, arguments, agents.metadata(agent).actions());
     } catch (MetadataException e) {
       return; // the subsequent agent check reports the error
     }
   }
 
   /** Adds the operations that a resource lacks, given the actions from the agent's metadata. */
-  static void complete(Element resource, List<String> typed, List<Operation> advised) {
+  static void complete(Element resource, List<String> arguments, List<Operation> recommended) {
     Element operations = resource.getOrCreateChild("operations");
-    boolean monitors = advised.stream().anyMatch(operation -> isMonitor(operation.name()));
-    if (monitors && !typed.contains("monitor")) {
+    boolean monitors = recommended.stream().anyMatch(operation -> isMonitor(operation.name()));
+    if (monitors && !arguments.contains("monitor")) {
       operations.removeChildren(known -> isMonitor(known.get("name")));
     }
     Set<String> named = new HashSet<>();
     operations.children("op").forEach(known -> named.add(known.get("name")));
     Set<String> ids = new HashSet<>();
-    for (Operation operation : advised) {
-      String interval = isMonitor(operation.name()) ? orElse(operation.interval(), "10s") : "0s";
+    for (Operation operation : recommended) {
+      String interval =
+          isMonitor(operation.name())
+              ? Objects.requireNonNullElse(operation.interval(), "10s")
+              : "0s";
       String id = resource.id() + "-" + operation.name() + "-interval-" + interval;
       boolean deeper = operation.depth() != null && !operation.depth().equals("0");
       if (USED.contains(operation.name())
@@ -78,10 +82,6 @@ public final class RecommendedOperations {
 
   private static boolean isMonitor(String name) {
     return "monitor".equals(name);
-  }
-
-  private static String orElse(String text, String absent) {
-    return text == null ? absent : text;
   }
 
   private static String role(String written) {

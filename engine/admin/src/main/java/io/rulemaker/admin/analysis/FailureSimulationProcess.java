@@ -15,7 +15,6 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.List;
 
 /**
  * Simulates every single failure in a separate process. The arguments are the scheduler input file
@@ -34,7 +33,7 @@ public final class FailureSimulationProcess {
         new FailureReport(
             cib,
             Long.parseLong(cib.get("execution-date", "0")),
-            EffectivePolicies.of(ShadowDecision.readActivePolicies(), List.of()),
+            EffectivePolicies.of(ShadowDecision.readActivePolicies()),
             new ObjectMapper().readValue(args[1], RuntimeFacts.class));
     PrintStream out = new PrintStream(System.out, false, StandardCharsets.UTF_8);
     out.print(new ObjectMapper().writeValueAsString(report.summary(version)));

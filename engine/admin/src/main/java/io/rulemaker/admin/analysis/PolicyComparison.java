@@ -27,7 +27,15 @@ import java.util.stream.Stream;
 public record PolicyComparison(int decisions, List<Difference> differences) {
 
   /** The actions for one input that only the active policies, or only the other ones, schedule. */
-  public record Difference(String input, List<String> removed, List<String> added) {}
+  public record Difference(String input, List<String> removed, List<String> added) {
+    /** Returns the name of the input, followed by the actions in diff notation. */
+    public List<String> lines() {
+      List<String> lines = new ArrayList<>(List.of(input + ":"));
+      removed.forEach(line -> lines.add("  - " + line));
+      added.forEach(line -> lines.add("  + " + line));
+      return lines;
+    }
+  }
 
   /**
    * Compares the decisions for saved scheduler inputs, oldest first, and then for the current CIB.
@@ -70,16 +78,9 @@ public record PolicyComparison(int decisions, List<Difference> differences) {
   /** Returns the differences and their count as text. */
   public List<String> lines() {
     List<String> lines = new ArrayList<>();
-    for (Difference difference : differences) {
-      lines.add(difference.input + ":");
-      difference.removed.forEach(line -> lines.add("  - " + line));
-      difference.added.forEach(line -> lines.add("  + " + line));
-    }
-    lines.add(
-        differences.size()
-            + " of "
-            + decisions
-            + (decisions == 1 ? " decision differs" : " decisions differ"));
+    differences.forEach(difference -> lines.addAll(difference.lines()));
+    String differ = decisions == 1 ? " decision differs" : " decisions differ";
+    lines.add(differences.size() + " of " + decisions + differ);
     return lines;
   }
 
@@ -93,9 +94,7 @@ public record PolicyComparison(int decisions, List<Difference> differences) {
     }
   }
 
-  /**
-   * Returns the recorded scheduling time in epoch seconds, or else the file's modification time.
-   */
+  /** Returns the recorded scheduling time in epoch seconds, or the file's modification time. */
   public static long decidedAt(Element cib, Path file) {
     String recorded = cib.get("execution-date", "");
     return recorded.matches("\\d{1,12}")

@@ -37,30 +37,22 @@ public final class SurvivalWarnings {
     return between(state, Cibs.upgraded(Cibs.with(state.cib(), configuration)));
   }
 
-  /**
-   * Simulates failures before and after a change, and returns warnings about those with a worse
-   * impact.
-   *
-   * @param changed the CIB after the change, in the latest schema
-   */
+  /** Like {@link #after}, for a complete changed CIB in the latest schema. */
   public static List<String> between(Reply.State state, Element changed) {
     long begin = System.nanoTime();
     long now = Cibs.nowSeconds();
     FailureReport after = report(state, changed, now, EffectivePolicies.after(state, changed));
-    FailureReport before =
-        report(
-            state, Cibs.upgraded(state.cib()),
-            now, EffectivePolicies.of(state.policies(), List.of()));
+    PolicySet active = EffectivePolicies.of(state.policies());
+    FailureReport before = report(state, Cibs.upgraded(state.cib()), now, active);
     List<FailureForecast> worse =
         after.findRegressions(
             before, MAX_SIMULATED_FAILURES, () -> System.nanoTime() - begin < MAX_SIMULATION_NANOS);
     List<String> lines =
         new ArrayList<>(worse.stream().limit(MAX_LINES).map(SurvivalWarnings::line).toList());
     if (worse.size() > MAX_LINES) {
-      int omittedCount = worse.size() - MAX_LINES;
+      int omitted = worse.size() - MAX_LINES;
       lines.add(
-          omittedCount
-              + " more failures would have a worse impact; see 'rulemaker survive --live'");
+          omitted + " more failures would have a worse impact; see 'rulemaker survive --live'");
     }
     return lines;
   }

@@ -24,9 +24,7 @@ import java.util.Set;
  * connection is a {@link Preview}, so no step can reach the member.
  */
 public final class ChangeContext {
-  /**
-   * Enough for a burst of scripts; more conflicts mean that a client never stops making changes.
-   */
+  /** The limit on attempts after version conflicts; high enough for a burst of scripted changes. */
   private static final int MAX_ATTEMPTS = 10;
 
   private final LiveConnection connection;
@@ -106,9 +104,7 @@ public final class ChangeContext {
     update(edit, true, true);
   }
 
-  /**
-   * Like {@link #edit}, but skips the client-side validation, for callers that cannot afford it.
-   */
+  /** Like {@link #edit}, but skips the slow client-side validation. */
   public void editUnvalidated(Change.Edit edit) throws EditException {
     update(edit, false, options.await());
   }
@@ -161,9 +157,7 @@ public final class ChangeContext {
     accept(connection.ask(command), description);
   }
 
-  /**
-   * Records the reply to a command that was sent over {@link #connection}; fails on a rejection.
-   */
+  /** Records the reply to a command sent over {@link #connection}; fails on a rejection. */
   public void accept(Reply reply, String description) {
     if (!(reply instanceof Reply.Done done)) {
       throw AdminException.of(reply);

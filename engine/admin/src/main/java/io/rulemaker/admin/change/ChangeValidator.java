@@ -109,11 +109,9 @@ record ChangeValidator(Reply.State state, boolean force, Consumer<String> warnin
   }
 
   private static AdminException rejected(String problem, Throwable cause) {
-    return new AdminException(
-        INVALID_CONFIGURATION,
-        "Validation failed, nothing was changed: "
-            + problem
-            + "; use --force to apply the change anyway",
-        cause);
+    return INVALID_CONFIGURATION.exception(
+        cause,
+        "Validation failed, nothing was changed: %s; use --force to apply the change anyway",
+        problem);
   }
 }

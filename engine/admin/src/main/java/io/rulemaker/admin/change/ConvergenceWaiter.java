@@ -11,7 +11,8 @@ import java.util.function.BooleanSupplier;
 
 /** Polls the cluster until it reaches a state. */
 public final class ConvergenceWaiter {
-  private static final long POLL_INTERVAL_MS = 100;
+  private static final long IDLE_POLL_INTERVAL_MS = 100;
+  private static final long POLL_INTERVAL_MS = 250;
 
   private ConvergenceWaiter() {}
 
@@ -37,18 +38,18 @@ public final class ConvergenceWaiter {
             "Timed out after %s s: the cluster still has pending actions. See 'rulemaker status'.",
             timeoutSeconds);
       }
-      pause(POLL_INTERVAL_MS);
+      pause(IDLE_POLL_INTERVAL_MS);
     }
   }
 
-  /** Polls a condition at the given interval, and returns whether it became true in time. */
-  public static boolean poll(int timeoutSeconds, long intervalMs, BooleanSupplier condition) {
+  /** Polls a condition, and returns whether it became true in time. */
+  public static boolean poll(int timeoutSeconds, BooleanSupplier condition) {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(timeoutSeconds);
     while (!condition.getAsBoolean()) {
       if (System.nanoTime() > deadline) {
         return false;
       }
-      pause(intervalMs);
+      pause(POLL_INTERVAL_MS);
     }
     return true;
   }

@@ -26,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -33,7 +34,7 @@ import java.util.Set;
  * resources are running, or stopped if so requested; moved resources are on their new node; standby
  * nodes have no active resources.
  */
-public record ExpectedState(Set<String> resources, List<Element> places, Set<String> nodes) {
+public record ExpectedState(Set<String> resources, List<Element> locations, Set<String> nodes) {
   /** Returns the expectation that the given resources are in their configured state. */
   public static ExpectedState of(Set<String> resources) {
     return new ExpectedState(resources, List.of(), Set.of());
@@ -51,60 +52,48 @@ public record ExpectedState(Set<String> resources, List<Element> places, Set<Str
       changed(before, after, "resources").forEach(resource -> resources.add(resource.id()));
       changed(after, before, "resources").forEach(resource -> resources.add(resource.id()));
     }
-    List<Element> places =
+    List<Element> locations =
         changed(before, after, "constraints").stream().filter(c -> c.is("rsc_location")).toList();
     Set<String> nodes = new HashSet<>();
     changed(before, after, "nodes").forEach(node -> nodes.add(node.get("uname")));
-    return new ExpectedState(resources, places, nodes);
+    return new ExpectedState(resources, locations, nodes);
   }
 
   /** Returns the elements of a section that are in {@code after} but not in {@code before}. */
   private static List<Element> changed(Element before, Element after, String section) {
     Set<String> known = new HashSet<>();
-    Element old = before == null ? null : before.child(section);
-    if (old != null) {
-      old.children().forEach(element -> known.add(CibWriter.write(element)));
-    }
-    Element now = after == null ? null : after.child(section);
-    return now == null
-        ? List.of()
-        : now.children().stream()
-            .filter(element -> !known.contains(CibWriter.write(element)))
-            .toList();
+    elements(before, section).forEach(element -> known.add(CibWriter.write(element)));
+    return elements(after, section).stream()
+        .filter(element -> !known.contains(CibWriter.write(element)))
+        .toList();
   }
 
-  /**
-   * Fails with the reasons if any expectation is not met.
-   *
-   * @param state the state of the cluster after it has converged
-   */
+  private static List<Element> elements(Element configuration, String section) {
+    Element parent = configuration == null ? null : configuration.child(section);
+    return parent == null ? List.of() : parent.children();
+  }
+
+  /** Fails with the reasons if the state of the converged cluster violates an expectation. */
   void require(Reply.State state) {
     ExplainedDecision explained =
         ExplainedDecision.of(
-            Cibs.upgraded(state.cib()),
-            EffectivePolicies.of(state.policies(), List.of()),
-            Cibs.nowSeconds());
+            Cibs.upgraded(state.cib()), EffectivePolicies.of(state.policies()), Cibs.nowSeconds());
     List<String> unmet = new ArrayList<>();
     for (String id : resources) {
       Resource resource = explained.find(id);
       if (resource != null) {
-        add(unmet, describeDeviation(explained, resource));
+        unmet.add(describeDeviation(explained, resource));
       }
     }
-    if (unmet.isEmpty()) {
-      places.forEach(constraint -> add(unmet, describeMisplacement(explained, constraint)));
-      nodes.forEach(
-          node -> add(unmet, describeRemainingResources(explained.decision().cluster(), node)));
+    if (unmet.stream().allMatch(Objects::isNull)) {
+      locations.forEach(constraint -> unmet.add(describeMisplacement(explained, constraint)));
+      Cluster cluster = explained.decision().cluster();
+      nodes.forEach(node -> unmet.add(describeRemainingResources(cluster, node)));
     }
+    unmet.removeIf(Objects::isNull);
     if (!unmet.isEmpty()) {
       throw new AdminException(
           CONDITION_NOT_MET, "The cluster has no pending actions, but " + String.join("; ", unmet));
-    }
-  }
-
-  private static void add(List<String> list, String text) {
-    if (text != null) {
-      list.add(text);
     }
   }
 
@@ -144,10 +133,7 @@ public record ExpectedState(Set<String> resources, List<Element> places, Set<Str
     return false;
   }
 
-  /**
-   * Returns whether every part of a resource that should run is running; for a clone, one instance
-   * is enough.
-   */
+  /** Returns whether all enabled parts of a resource run; for a clone, one instance is enough. */
   private static boolean runs(Resource resource) {
     if (resource instanceof Primitive primitive) {
       return !primitive.hasFailed() && !primitive.seen.activeOn.isEmpty();
@@ -199,7 +185,7 @@ public record ExpectedState(Set<String> resources, List<Element> places, Set<Str
 
   /** Returns the reason as a clause: the failed operations, or else the scheduler's explanation. */
   private static String why(ExplainedDecision explained, Resource resource, Node place) {
-    List<String> reasons = texts(failures(explained.decision().cluster(), resource));
+    List<String> reasons = describe(failures(explained.decision().cluster(), resource));
     if (reasons.isEmpty() && place != null) {
       reasons.addAll(explained.explainer().obstacles(resource, place));
     }
@@ -226,28 +212,25 @@ public record ExpectedState(Set<String> resources, List<Element> places, Set<Str
   }
 
   /** Describes failed operations, merging identical failures on several nodes into one entry. */
-  private static List<String> texts(List<FailedOperationEntry> failures) {
-    record Ending(String operation, String how) {}
-    Map<Ending, Set<String>> nodes = new LinkedHashMap<>();
+  private static List<String> describe(List<FailedOperationEntry> failures) {
+    record Outcome(String operation, String result) {}
+    Map<Outcome, Set<String>> nodes = new LinkedHashMap<>();
     for (FailedOperationEntry failed : failures) {
       Element entry = failed.xml();
       String reason = entry.get("exit-reason", "");
-      String how =
-          "'"
-              + ExitText.of(Integers.parse(entry.get("rc-code"), -1))
-              + "'"
-              + (reason.isEmpty() ? "" : " (" + reason + ")");
-      nodes
-          .computeIfAbsent(
-              new Ending(entry.get("operation", "an operation"), how), any -> new LinkedHashSet<>())
-          .add(failed.node());
+      String result = "'" + ExitText.of(Integers.parse(entry.get("rc-code"), -1)) + "'";
+      Outcome outcome =
+          new Outcome(
+              entry.get("operation", "an operation"),
+              reason.isEmpty() ? result : result + " (" + reason + ")");
+      nodes.computeIfAbsent(outcome, any -> new LinkedHashSet<>()).add(failed.node());
     }
     List<String> texts = new ArrayList<>();
     nodes.forEach(
-        (ending, where) ->
+        (outcome, where) ->
             texts.add(
                 "%s on %s failed with %s"
-                    .formatted(ending.operation(), String.join(", ", where), ending.how())));
+                    .formatted(outcome.operation(), String.join(", ", where), outcome.result())));
     return texts;
   }
 }

@@ -25,11 +25,7 @@ public final class Preview implements LiveConnection {
   private Reply.State state;
   private ChangeSimulation simulation;
 
-  /**
-   * Creates a preview that starts from the cluster state at the time of the first request.
-   *
-   * @param live the member whose state is read
-   */
+  /** Creates a preview that starts from the member's state at the time of the first request. */
   public Preview(LiveConnection live) {
     this.live = live;
   }
@@ -92,7 +88,7 @@ public final class Preview implements LiveConnection {
           new ChangeSimulation(
               Cibs.upgraded(state.cib()),
               Cibs.nowSeconds(),
-              EffectivePolicies.of(state.policies(), List.of()),
+              EffectivePolicies.of(state.policies()),
               state.surroundings());
     }
     Event event = event(command);

@@ -9,7 +9,6 @@ import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,11 +17,7 @@ import java.util.Map;
 public final class ActiveNodes {
   private ActiveNodes() {}
 
-  /**
-   * Returns the nodes where a resource is active.
-   *
-   * @return the highest role of any of its primitives on each node, by node name, in status order
-   */
+  /** Returns the highest role of a resource on each node where it is active, in status order. */
   public static Map<String, Role> of(Resource resource) {
     Map<String, Role> places = new LinkedHashMap<>();
     for (Primitive primitive : resource.primitives()) {
@@ -36,9 +31,7 @@ public final class ActiveNodes {
     return places;
   }
 
-  /**
-   * Returns the role to display; a started instance of a promotable clone is shown as unpromoted.
-   */
+  /** Returns the role to display: a started instance of a promotable clone is unpromoted. */
   private static Role shown(Primitive primitive) {
     boolean unpromoted = primitive.role() == Role.STARTED && primitive.top().config.promotable();
     return unpromoted ? Role.UNPROMOTED : primitive.role();
@@ -46,15 +39,8 @@ public final class ActiveNodes {
 
   /** Like {@link #of}, but returns only the nodes where the resource is promoted. */
   public static List<String> promotedOn(Resource resource) {
-    List<String> nodes = new ArrayList<>();
-    of(resource)
-        .forEach(
-            (node, role) -> {
-              if (role == Role.PROMOTED) {
-                nodes.add(node);
-              }
-            });
-    return nodes;
+    Map<String, Role> roles = of(resource);
+    return roles.keySet().stream().filter(node -> roles.get(node) == Role.PROMOTED).toList();
   }
 
   /**
@@ -85,10 +71,7 @@ public final class ActiveNodes {
     return resource;
   }
 
-  /**
-   * Returns the resource with the given ID, or null if there is none. For the child of a clone,
-   * returns the clone.
-   */
+  /** Returns the resource with the given ID, or null. The child of a clone yields the clone. */
   public static Resource find(Cluster cluster, String id) {
     Resource exact = cluster.resource(id);
     if (exact != null) {

@@ -2,9 +2,13 @@ package io.rulemaker.admin.common;
 
 import io.rulemaker.cib.edit.EditException;
 import io.rulemaker.membership.Reply;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.NoSuchFileException;
 
 /** Thrown when an admin operation fails. The message states the problem and how to fix it. */
-public class AdminException extends RuntimeException {
+public final class AdminException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   /** The reason for a failure, with its exit code and HTTP status. */
@@ -47,6 +51,24 @@ public class AdminException extends RuntimeException {
 
     public int httpStatus() {
       return httpStatus;
+    }
+
+    /**
+     * Creates an exception of this kind; if there are arguments, the message is a format string.
+     */
+    public AdminException exception(String message, Object... arguments) {
+      return new AdminException(this, message, arguments);
+    }
+
+    /** Like {@link #exception(String, Object...)}, with a cause. */
+    public AdminException exception(Throwable cause, String message, Object... arguments) {
+      return new AdminException(
+          this, arguments.length == 0 ? message : message.formatted(arguments), cause);
+    }
+
+    /** Creates an exception of this kind with the message of its cause. */
+    public AdminException exception(Throwable cause) {
+      return new AdminException(this, cause.getMessage(), cause);
     }
   }
 
@@ -91,5 +113,25 @@ public class AdminException extends RuntimeException {
           case EXISTS -> Kind.ALREADY_EXISTS;
         };
     return new AdminException(kind, failure.getMessage(), failure);
+  }
+
+  /** Converts a failure to read a file. */
+  public static AdminException cannotRead(Object file, IOException cause) {
+    return Kind.INVALID_INPUT.exception(cause, "Cannot read '%s': %s", file, reason(cause));
+  }
+
+  /** Converts a failure to create or write a file. */
+  public static AdminException cannotWrite(Object file, IOException cause) {
+    return cause instanceof FileAlreadyExistsException
+        ? Kind.ALREADY_EXISTS.exception(cause, "File '%s' already exists.", file)
+        : Kind.CANNOT_WRITE.exception(cause, "Cannot write '%s': %s", file, reason(cause));
+  }
+
+  /** The JDK reports the two most common failures with only the path as their message. */
+  private static String reason(IOException cause) {
+    if (cause instanceof NoSuchFileException) {
+      return "no such file or directory";
+    }
+    return cause instanceof AccessDeniedException ? "permission denied" : cause.getMessage();
   }
 }

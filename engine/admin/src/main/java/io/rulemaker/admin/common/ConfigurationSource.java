@@ -12,7 +12,6 @@ import io.rulemaker.cib.edit.EditException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -48,30 +47,22 @@ public record ConfigurationSource(String name, String text) {
       byte[] bytes =
           file.equals("-") ? System.in.readAllBytes() : Files.readAllBytes(Path.of(file));
       return new ConfigurationSource(file, new String(bytes, StandardCharsets.UTF_8));
-    } catch (NoSuchFileException e) {
-      throw new AdminException(INVALID_INPUT, "Cannot read '" + file + "': no such file.", e);
     } catch (IOException e) {
-      throw new AdminException(INVALID_INPUT, "Cannot read '" + file + "': " + e.getMessage(), e);
+      throw AdminException.cannotRead(file, e);
     }
   }
 
   /** Returns the XML root element, or null if the text is not XML. */
-  Element xml() {
-    Matcher root = XML.matcher(text);
-    if (!root.matches()) {
-      return null;
-    }
+  private Element xml() {
+    String root = root();
     try {
-      return CibReader.parse(text.strip(), name, root.group(1));
+      return root.isEmpty() ? null : CibReader.parse(text.strip(), name, root);
     } catch (CibException e) {
-      throw new AdminException(INVALID_INPUT, e.getMessage(), e);
+      throw INVALID_INPUT.exception(e);
     }
   }
 
-  /**
-   * Returns the XML root element, and fails if the text is not XML as the given option or command
-   * requires.
-   */
+  /** Returns the XML root element, or fails with the option or command that requires XML. */
   public Element requireXml(String requiredBy, AdminException.Kind kind) {
     Element root = xml();
     if (root == null) {

@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Assembles the policies that a command evaluates: the built-in policies plus user policies. */
+/** Assembles the policies that a command evaluates: the built-in policies plus custom policies. */
 public final class EffectivePolicies {
   private EffectivePolicies() {}
 
@@ -28,18 +28,20 @@ public final class EffectivePolicies {
     List<PolicySource> before = ConfiguredPolicies.of(state.cib());
     List<PolicySource> after = ConfiguredPolicies.of(changed);
     if (after.equals(before)) {
-      return of(state.policies(), List.of());
+      return of(state.policies());
     }
-    List<PolicySource> all = new ArrayList<>(after);
-    state.policies().stream()
-        .filter(policy -> !before.contains(policy))
-        .filter(policy -> after.stream().noneMatch(each -> each.file().equals(policy.file())))
-        .forEach(all::add);
-    return of(all, List.of());
+    List<PolicySource> local = new ArrayList<>(state.policies());
+    local.removeAll(before);
+    return of(ConfiguredPolicies.promoted(local, after));
+  }
+
+  /** Combines the built-in policies with the given custom policies. */
+  public static PolicySet of(List<PolicySource> custom) {
+    return of(custom, List.of());
   }
 
   /**
-   * Combines the built-in policies with user policies.
+   * Combines the built-in policies with custom policies.
    *
    * @param active the active policies of the running cluster; empty for a recorded cluster
    * @param files additional policy files or directories to try
@@ -57,18 +59,15 @@ public final class EffectivePolicies {
     }
   }
 
-  /** Returns warnings about the user policies with which a cluster was observed. */
+  /** Returns warnings about the custom policies with which a cluster was observed. */
   public static List<String> warnings(Cluster cluster) {
-    List<String> warnings = new ArrayList<>();
+    UserPolicies custom = cluster.policies.user().orElse(null);
+    if (custom == null) {
+      return List.of();
+    }
     List<String> nodes = cluster.nodes.stream().map(node -> node.name).toList();
-    cluster
-        .policies
-        .user()
-        .ifPresent(
-            user -> {
-              warnings.addAll(user.warnings());
-              warnings.addAll(user.unknownNames(nodes, cluster.resourcesById.keySet()));
-            });
+    List<String> warnings = new ArrayList<>(custom.warnings());
+    warnings.addAll(custom.unknownNames(nodes, cluster.resourcesById.keySet()));
     return warnings;
   }
 }

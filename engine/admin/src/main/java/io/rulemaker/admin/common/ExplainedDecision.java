@@ -11,20 +11,10 @@ import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.place.ScoreListener;
 
-/**
- * A decision together with its explanation.
- *
- * @param decision the decision
- * @param explainer provides the reasons for it
- */
+/** A scheduler decision together with the reasons for it. */
 public record ExplainedDecision(Decision decision, Explainer explainer) {
 
-  /**
-   * Runs the scheduler on a CIB and records the reasons for its decision.
-   *
-   * @param cib the CIB, in the newest schema
-   * @param nowSeconds the decision time, in epoch seconds
-   */
+  /** Schedules a CIB in the latest schema at a time in epoch seconds, recording the reasons. */
   public static ExplainedDecision of(Element cib, PolicySet policies, long nowSeconds) {
     PlacementReasons recording = new PlacementReasons();
     Scheduler scheduler = new Scheduler(policies);
@@ -49,10 +39,7 @@ public record ExplainedDecision(Decision decision, Explainer explainer) {
         .orElse(null);
   }
 
-  /**
-   * Returns whether a top-level resource, such as a clone or bundle, contains instances of the
-   * named resource.
-   */
+  /** Returns whether a clone, group or bundle contains instances of the named resource. */
   private static boolean isWithin(Resource top, String name) {
     return top instanceof Clone clone && name.equals(clone.settings.child().id())
         || top.primitives().stream().anyMatch(p -> name.equals(p.config.definition().id()));

@@ -74,10 +74,7 @@ public final class MatchingObjects {
     }
   }
 
-  /**
-   * Returns the elements under the root that have the same tag as {@code wanted} and all of its
-   * attributes.
-   */
+  /** Returns the elements under the root with the tag and all attributes of {@code wanted}. */
   public static List<Element> like(Element root, Element wanted) {
     List<Element> found = new ArrayList<>();
     root.walk(

@@ -26,14 +26,10 @@ public final class Secrets {
 
   private static final Pattern NAME = Pattern.compile("(?i)" + NAMES);
 
-  /** {@code password=x}, {@code password: 'x'}, {@code --password x}. */
+  /** Matches {@code password=x}, {@code password: 'x'} and {@code --password x}. */
   private static final Pattern ASSIGNMENT =
       Pattern.compile(
-          "(?i)("
-              + NAMES
-              + "[\"']?\\s*[=:]\\s*|--"
-              + NAMES
-              + "\\s+)"
+          "(?i)(%1$s[\"']?\\s*[=:]\\s*|--%1$s\\s+)".formatted(NAMES)
               + "(\"[^\"]*\"|'[^']*'|[^\\s\"',;&<>]+)");
 
   /** The {@code user:password} of a URL. */
@@ -97,10 +93,7 @@ public final class Secrets {
             || isWebhookUrl(element.parent(), name));
   }
 
-  /**
-   * Returns whether the pair is a webhook URL, which is secret because it is sufficient to call the
-   * webhook.
-   */
+  /** A webhook URL is a secret, because anyone who knows it can call the webhook. */
   private static boolean isWebhookUrl(Element parent, String name) {
     return parent != null && parent.is("integration") && name.equals("url");
   }

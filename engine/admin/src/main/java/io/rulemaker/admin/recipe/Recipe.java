@@ -1,8 +1,11 @@
 package io.rulemaker.admin.recipe;
 
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.common.yaml.YamlException;
 import io.rulemaker.common.yaml.YamlFile;
 import java.io.IOException;
@@ -13,6 +16,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -55,7 +59,7 @@ public record Recipe(
   private static final String NODES = "nodes";
 
   private static final Pattern OPTION = Pattern.compile(" +[\\w-]+=\\{([\\w-]+)\\}");
-  private static final Pattern PLACE = Pattern.compile("(=?)\\{([\\w-]+)\\}");
+  private static final Pattern PLACEHOLDER = Pattern.compile("(=?)\\{([\\w-]+)\\}");
   private static final Pattern PLAIN = Pattern.compile("[\\w./:@%+,-]+");
 
   /**
@@ -86,13 +90,13 @@ public record Recipe(
    * Reads a built-in recipe or a recipe file.
    *
    * @param name one of {@link #NAMES}, or a path that ends with {@code .yml} or {@code .yaml}
-   * @throws RecipeException if the recipe does not exist or is invalid
+   * @throws AdminException if the recipe does not exist or is invalid
    */
-  public static Recipe read(String name) throws RecipeException {
+  public static Recipe read(String name) {
     boolean file = name.endsWith(".yml") || name.endsWith(".yaml");
     if (!file && !NAMES.contains(name)) {
-      throw new RecipeException(
-          "there is no recipe [" + name + "]; there are " + String.join(", ", NAMES));
+      throw INVALID_ARGUMENT.exception(
+          "Unknown recipe '%s': expected one of %s.", name, String.join(", ", NAMES));
     }
     try (InputStream builtIn = file ? null : Recipe.class.getResourceAsStream(name + ".yml")) {
       YamlFile yaml =
@@ -101,21 +105,21 @@ public record Recipe(
               : new YamlFile(name, new String(builtIn.readAllBytes(), StandardCharsets.UTF_8));
       return yaml.bind(Recipe.class).checked(name);
     } catch (YamlException e) {
-      throw new RecipeException(e.getMessage(), e);
+      throw INVALID_ARGUMENT.exception(e);
     } catch (IOException e) {
-      throw new RecipeException("cannot read the recipe [" + name + "]: " + e, e);
+      throw AdminException.cannotRead(name, e);
     }
   }
 
-  private Recipe checked(String file) throws RecipeException {
+  private Recipe checked(String file) {
     if (title == null || configuration == null || !parameters.containsKey(NAME)) {
-      throw new RecipeException(
-          file + ": a recipe needs [title], [configuration] and a parameter [" + NAME + "]");
+      throw INVALID_ARGUMENT.exception(
+          "%s: a recipe requires 'title', 'configuration' and a parameter '%s'.", file, NAME);
     }
-    Matcher place = PLACE.matcher(configuration);
+    Matcher place = PLACEHOLDER.matcher(configuration);
     while (place.find()) {
       if (!parameters.containsKey(place.group(2)) && !place.group(2).equals(NODES)) {
-        throw new RecipeException(file + ": there is no parameter [" + place.group(2) + "]");
+        throw INVALID_ARGUMENT.exception("%s: undeclared parameter '%s'.", file, place.group(2));
       }
     }
     return this;
@@ -124,13 +128,13 @@ public record Recipe(
   /**
    * Returns the values of all parameters: the given ones, completed with defaults.
    *
-   * @throws RecipeException if a parameter is unknown, missing or invalid
+   * @throws AdminException if a parameter is unknown, missing or invalid
    */
-  public Map<String, String> values(Map<String, String> given) throws RecipeException {
+  public Map<String, String> values(Map<String, String> given) {
     for (String name : given.keySet()) {
       if (!parameters.containsKey(name)) {
-        throw new RecipeException(
-            "there is no parameter [" + name + "]; there are " + parameters.keySet());
+        throw INVALID_ARGUMENT.exception(
+            "Unknown parameter '%s': expected one of %s", name, parameters.keySet());
       }
     }
     List<String> missing = new ArrayList<>();
@@ -140,19 +144,16 @@ public record Recipe(
       String value = given.getOrDefault(entry.getKey(), parameter.value());
       if (value == null || value.isEmpty() && parameter.required()) {
         missing.add(entry.getKey() + "=… (" + parameter.about() + ")");
-      } else if (!value.isEmpty() && !parameter.kind().fits(value)) {
-        throw new RecipeException(
-            "%s [%s] has to be %s"
-                .formatted(
-                    entry.getKey(),
-                    parameter.kind() == ParameterType.PASSWORD ? "…" : value,
-                    parameter.kind().description()));
+      } else if (!value.isEmpty() && !parameter.kind().accepts(value)) {
+        String shown = parameter.kind() == ParameterType.PASSWORD ? "…" : value;
+        throw INVALID_ARGUMENT.exception(
+            "Invalid %s '%s': expected %s", entry.getKey(), shown, parameter.kind().description());
       } else {
         values.put(entry.getKey(), value);
       }
     }
     if (!missing.isEmpty()) {
-      throw new RecipeException("give " + String.join(", ", missing));
+      throw INVALID_ARGUMENT.exception("Missing parameters: " + String.join(", ", missing));
     }
     return values;
   }
@@ -169,20 +170,14 @@ public record Recipe(
     String text =
         OPTION
             .matcher(configuration)
-            .replaceAll(
-                option ->
-                    all.get(option.group(1)).isEmpty()
-                        ? ""
-                        : Matcher.quoteReplacement(option.group()));
-    return PLACE
-        .matcher(text)
-        .replaceAll(
-            place -> {
-              String value = all.get(place.group(2));
-              boolean quoted = !place.group(1).isEmpty() && !PLAIN.matcher(value).matches();
-              return Matcher.quoteReplacement(
-                  place.group(1) + (quoted ? '"' + value + '"' : value));
-            });
+            .replaceAll(option -> all.get(option.group(1)).isEmpty() ? "" : "$0");
+    return PLACEHOLDER.matcher(text).replaceAll(place -> substitution(place, all));
+  }
+
+  private static String substitution(MatchResult placeholder, Map<String, String> values) {
+    String value = values.get(placeholder.group(2));
+    boolean quoted = !placeholder.group(1).isEmpty() && !PLAIN.matcher(value).matches();
+    return "$1" + Matcher.quoteReplacement(quoted ? '"' + value + '"' : value);
   }
 
   /** Returns the values for display, with passwords masked. */

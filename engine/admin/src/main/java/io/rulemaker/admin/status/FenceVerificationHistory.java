@@ -65,7 +65,7 @@ public final class FenceVerificationHistory {
     for (Reply.Fencing fencing : state.fencings()) {
       boolean ended = fencing.outcome().equals("done") || fencing.outcome().equals("failed");
       boolean done = fencing.outcome().equals("done");
-      // Unfencing proves nothing, but a device that fails to unfence may fail to fence, too.
+      // Successful unfencing verifies nothing, but failed unfencing invalidates the verification.
       boolean counts = ended && !(done && fencing.action().equals("on"));
       if (counts && fencing.target().equals(node) && fencing.atMs() / 1000 >= last.atSeconds()) {
         last = new Evidence(fencing.atMs() / 1000, done && digest.equals(fencing.deviceDigest()));

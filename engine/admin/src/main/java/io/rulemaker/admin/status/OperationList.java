@@ -11,11 +11,7 @@ import java.util.List;
 public final class OperationList {
   private OperationList() {}
 
-  /**
-   * Writes the operations section.
-   *
-   * @param status the {@code <status>} element
-   */
+  /** Writes the operations section for a {@code <status>} element. */
   public static void write(Element status, Cluster cluster, OutlineWriter out) {
     out.spacer();
     out.begin("Operations");
@@ -48,15 +44,11 @@ public final class OperationList {
     out.begin((history.id() + ":" + threshold).replaceFirst(":$", ""));
     for (Element operation : operations) {
       String interval = operation.get("interval", "0");
+      String code = operation.get("rc-code", "0");
       out.item(
-          "("
-              + call(operation)
-              + ") "
-              + operation.get("operation")
+          "(%s) %s".formatted(call(operation), operation.get("operation"))
               + (interval.equals("0") ? "" : ": interval=\"" + interval + "ms\"")
-              + (operation.get("rc-code", "0").equals("0")
-                  ? ""
-                  : " rc=" + operation.get("rc-code")));
+              + (code.equals("0") ? "" : " rc=" + code));
     }
     out.end();
   }

@@ -45,18 +45,11 @@ public record SafetyWarning(Kind kind, String node, String message) {
   public static List<SafetyWarning> of(Reply.State state, Cluster cluster) {
     List<SafetyWarning> warnings = new ArrayList<>(withoutSbd(state));
     SbdProblems.byNode(state.cib(), cluster)
-        .forEach(
-            (node, problem) ->
-                warnings.add(
-                    new SafetyWarning(
-                        Kind.SBD_NOT_READY, node, "SBD cannot fence " + node + ": " + problem)));
+        .forEach((node, problem) -> warnings.add(sbdNotReady(node, problem)));
     return warnings;
   }
 
-  /**
-   * Returns all warnings except those about SBD, which require an expensive observation of all
-   * resources.
-   */
+  /** Returns all warnings except those about SBD, which are expensive to compute. */
   public static List<SafetyWarning> withoutSbd(Reply.State state) {
     List<SafetyWarning> warnings = new ArrayList<>();
     if (!ClusterProperties.of(state.cib(), Cibs.nowSeconds()).fencingEnabled()) {
@@ -65,6 +58,10 @@ public record SafetyWarning(Kind kind, String node, String message) {
     PrivateAttributes.byNode(state.cib(), STORAGE_ATTRIBUTE)
         .forEach((node, reason) -> warnings.add(unwritable(node, reason)));
     return warnings;
+  }
+
+  private static SafetyWarning sbdNotReady(String node, String problem) {
+    return new SafetyWarning(Kind.SBD_NOT_READY, node, "SBD cannot fence " + node + ": " + problem);
   }
 
   private static SafetyWarning unwritable(String node, String reason) {

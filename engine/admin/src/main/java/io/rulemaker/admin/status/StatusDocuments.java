@@ -14,10 +14,9 @@ import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.place.LocationBan;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 
-/**
- * Renders the status of the running cluster as JSON, and as XML in the format of {@code crm_mon}.
- */
+/** Renders the status of the running cluster as JSON, and as XML in the format of crm_mon. */
 public final class StatusDocuments {
   private StatusDocuments() {}
 
@@ -33,8 +32,7 @@ public final class StatusDocuments {
         .put("version", CibVersion.of(state.cib()).toString())
         .put("lastChange", state.cib().get("cib-last-written"))
         .put("lastChangeBy", state.cib().get("update-client"));
-    ArrayNode members = json.putArray("members");
-    state.members().forEach(members::add);
+    state.members().forEach(json.putArray("members")::add);
     json.put("maintenanceMode", cluster.options().maintenanceMode);
     json.put("fencingEnabled", cluster.options().fencingEnabled);
     ArrayNode warnings = json.putArray("warnings");
@@ -45,23 +43,21 @@ public final class StatusDocuments {
           .put("node", warning.node())
           .put("message", warning.message());
     }
-    ObjectNode status = new StatusJson(mapper).of(cluster);
+    ObjectNode status = StatusJson.of(cluster);
     json.set("instances", status.get("instances"));
     json.set("nodes", status.get("nodes"));
     json.set("resources", status.get("resources"));
     json.set("tickets", mapper.valueToTree(TicketState.of(cluster)));
     ArrayNode failures = json.putArray("failures");
     for (Element failure : StatusXml.failures(cluster).children()) {
-      ObjectNode entry = failures.addObject();
-      failure.forEachAttribute(entry::put);
+      failure.forEachAttribute(failures.addObject()::put);
     }
     json.set("fencings", mapper.valueToTree(state.fencings()));
     PolicyRecord policies = PolicyRecord.of(state.cib());
     json.put("undecided", policies.undecided());
     json.set("policiesSetAside", mapper.valueToTree(policies.setAside()));
     json.set("policiesUnusableBy", mapper.valueToTree(policies.unusableBy()));
-    ArrayNode notes = json.putArray("notes");
-    state.notes().forEach(notes::add);
+    state.notes().forEach(json.putArray("notes")::add);
     json.set("voting", mapper.valueToTree(state.voting()));
     json.set("links", LinkStatus.of(state).document());
     ResilienceSummary survival = state.findings().survival();
@@ -119,7 +115,7 @@ public final class StatusDocuments {
         .add(new Element("cluster_options"))
         .set("stonith-enabled", Boolean.toString(cluster.options().fencingEnabled))
         .set("symmetric-cluster", Boolean.toString(cluster.options().symmetric))
-        .set("no-quorum-policy", cluster.noQuorumPolicy().name().toLowerCase(java.util.Locale.ROOT))
+        .set("no-quorum-policy", cluster.noQuorumPolicy().name().toLowerCase(Locale.ROOT))
         .set("maintenance-mode", Boolean.toString(cluster.options().maintenanceMode))
         .set("stop-all-resources", Boolean.toString(cluster.options().stopAllResources));
     return summary;

@@ -1,7 +1,7 @@
 package io.rulemaker.admin.status;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rulemaker.analysis.report.HealthStatus;
 import io.rulemaker.analysis.report.InstanceCounts;
@@ -18,10 +18,12 @@ import java.util.Locale;
 import java.util.Objects;
 
 /** Renders the cluster status as JSON. */
-public record StatusJson(ObjectMapper mapper) {
+public final class StatusJson {
+  private StatusJson() {}
+
   /** Returns the status of an observed cluster. */
-  public ObjectNode of(Cluster cluster) {
-    ObjectNode status = mapper.createObjectNode();
+  public static ObjectNode of(Cluster cluster) {
+    ObjectNode status = JsonNodeFactory.instance.objectNode();
     status.put("quorate", cluster.quorate);
     status.put("maintenanceMode", cluster.options().maintenanceMode);
     InstanceCounts counts = InstanceCounts.of(cluster);
@@ -37,30 +39,29 @@ public record StatusJson(ObjectMapper mapper) {
     return status;
   }
 
-  private ObjectNode node(Cluster cluster, Node node) {
-    ObjectNode json =
-        mapper
-            .createObjectNode()
-            .put("name", node.name)
-            .put("id", node.id)
-            .put("kind", NodeListFormatter.kind(node))
-            .put("state", NodeListFormatter.state(node))
-            .put("online", node.online())
-            .put("unclean", node.unclean())
-            .put("standby", node.standby())
-            .put("maintenance", node.maintenance())
-            .put("pending", node.pending())
-            .put("shuttingDown", node.shuttingDown())
-            .put("health", HealthStatus.of(cluster, node).name().toLowerCase(Locale.ROOT));
+  private static ObjectNode node(Cluster cluster, Node node) {
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    json.put("name", node.name)
+        .put("id", node.id)
+        .put("kind", NodeListFormatter.kind(node))
+        .put("state", NodeListFormatter.state(node))
+        .put("online", node.online())
+        .put("unclean", node.unclean())
+        .put("standby", node.standby())
+        .put("maintenance", node.maintenance())
+        .put("pending", node.pending())
+        .put("shuttingDown", node.shuttingDown())
+        .put("health", HealthStatus.of(cluster, node).name().toLowerCase(Locale.ROOT));
     ArrayNode active = json.putArray("active");
     node.active.forEach(primitive -> active.add(primitive.id));
     return json;
   }
 
   /** Returns the status of a resource and its children. */
-  public ObjectNode resource(Resource resource) {
+  public static ObjectNode resource(Resource resource) {
     Observation seen = resource.seen;
-    ObjectNode json = mapper.createObjectNode().put("id", resource.id).put("kind", kind(resource));
+    ObjectNode json =
+        JsonNodeFactory.instance.objectNode().put("id", resource.id).put("kind", kind(resource));
     if (resource instanceof Primitive) {
       json.put("class", resource.config.agent().agentClass())
           .put("provider", resource.config.agent().provider())

@@ -22,7 +22,6 @@ import io.rulemaker.scheduler.summary.OperatorHints;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -90,14 +89,13 @@ public record StatusText(
     hints.addAll(unfenced());
     IntegrationStates.problems(state.cib())
         .forEach((id, problem) -> hints.add("Integration " + id + " is failing: " + problem));
-    UnconfirmedChange.of(state.cib())
-        .ifPresent(
-            change ->
-                hints.add(
-                    "The change to version %s will be reverted at %s unless you run 'rulemaker configure confirm'."
-                        .formatted(
-                            change.after(), Instant.ofEpochSecond(change.untilMs() / 1000))));
+    UnconfirmedChange.of(state.cib()).map(StatusText::revertHint).ifPresent(hints::add);
     return hints;
+  }
+
+  private static String revertHint(UnconfirmedChange change) {
+    return "The change to version %s will be reverted at %s unless you run 'rulemaker configure confirm'."
+        .formatted(change.after(), Instant.ofEpochSecond(change.untilMs() / 1000));
   }
 
   /** If there is no quorum, names the missing members and explains how to restore it. */
@@ -115,32 +113,22 @@ public record StatusText(
     if (state.quorate() || state.leader() == null || missing.isEmpty()) {
       return Optional.empty();
     }
-    String remedy =
-        ". Power on the hosts that are off" + powerCheckHint() + ", or repair the network. ";
-    String start = "No quorum without " + missing;
+    String advice = "A majority of the " + members.size() + " members must be connected.";
     if (state.links().stream().anyMatch(l -> l.node().equals(PeerLink.WITNESS) && l.awaited())) {
-      return Optional.of(
-          start
-              + " or the witness"
-              + remedy
-              + "If both are permanently lost, see the troubleshooting guide.");
+      missing += " or the witness";
+      advice = "If both are permanently lost, see the troubleshooting guide.";
+    } else if (members.size() <= 2 && Members.of(state.cib()).map(Members::twoNode).orElse(true)) {
+      advice =
+          "If you have verified that it is powered off, run 'rulemaker fence confirm "
+              + missing
+              + " --force' to start its resources here.";
     }
-    boolean twoNode =
-        members.size() <= 2 && Members.of(state.cib()).map(Members::twoNode).orElse(true);
     return Optional.of(
-        start
-            + remedy
-            + (twoNode
-                ? "If you have verified that it is powered off, run 'rulemaker fence confirm "
-                    + missing
-                    + " --force' to start its resources here."
-                : "A majority of the " + members.size() + " members must be connected."));
+        "No quorum without %s. Power on the hosts that are off%s, or repair the network. %s"
+            .formatted(missing, powerCheckHint(), advice));
   }
 
-  /**
-   * Returns a hint on how to check which hosts are powered on; empty if no fence device is
-   * configured.
-   */
+  /** Returns a hint on how to check the power state of hosts; empty without a fence device. */
   private String powerCheckHint() {
     boolean device =
         cluster.resources.stream()
@@ -149,10 +137,7 @@ public record StatusText(
     return device ? " ('rulemaker fence check' shows their power state)" : "";
   }
 
-  /**
-   * Returns a hint for each failed node whose last fencing attempt failed, which requires operator
-   * intervention.
-   */
+  /** Returns a hint for each failed node whose last fencing attempt failed. */
   private List<String> unfenced() {
     Map<String, String> outcomes = new HashMap<>();
     state.fencings().forEach(fencing -> outcomes.put(fencing.target(), fencing.outcome()));
@@ -172,13 +157,8 @@ public record StatusText(
       out.item("Cluster name", cluster.options().clusterName);
     }
     String leader = state.leader() == null ? "NONE" : state.leader();
-    out.item(
-        "Current DC",
-        leader
-            + " (term "
-            + state.term()
-            + ") - partition "
-            + (state.quorate() ? "with quorum" : "WITHOUT quorum"));
+    String quorum = state.quorate() ? "with quorum" : "WITHOUT quorum";
+    out.item("Current DC", leader + " (term " + state.term() + ") - partition " + quorum);
     out.item("Members connected to " + state.node(), String.join(" ", state.members()));
     PolicyRecord policies = PolicyRecord.of(state.cib());
     boolean healthy =
@@ -189,22 +169,7 @@ public record StatusText(
             && simple(state, cluster).startsWith(HEALTHY_PREFIX);
     out.item(
         healthy ? "Healthy" : "Transition", state.settled() ? "no pending actions" : "in progress");
-    if (policies.undecided() != null) {
-      out.item("SCHEDULER FAILED, resources are frozen", policies.undecided());
-    }
-    for (PolicyRecord.SetAside one : policies.setAside()) {
-      String until = Instant.ofEpochMilli(one.untilMs()).truncatedTo(ChronoUnit.SECONDS).toString();
-      out.item("Policies DISABLED until they are changed, a cleanup or " + until, one.why());
-    }
-    policies
-        .unusableBy()
-        .forEach(
-            (node, why) ->
-                out.item("Policies REJECTED by " + node + ", which keeps the last valid set", why));
-    ShadowReport.of(state).summary().ifPresent(text -> out.item("Policies in shadow mode", text));
-    for (String rule : unsafeRuleOverrides(state)) {
-      out.item("DATA AT RISK, safety rule overridden", rule);
-    }
+    policyState(out, policies);
     ResilienceSummary survival = state.findings().survival();
     if (survival != null) {
       out.item("Survives any single failure", survival.answer());
@@ -218,70 +183,83 @@ public record StatusText(
           (node, at) -> ages.add(node + " " + FenceVerificationHistory.age(at, cluster.now)));
       out.item("Fencing last verified", String.join(", ", ages));
     }
-    state.links().stream()
-        .filter(PeerLink::awaited)
-        .forEach(
-            link ->
-                out.item(
-                    "Waiting for", link.node() + " (" + link.address() + "): " + link.obstacle()));
-    state.links().stream()
-        .filter(link -> link.node().equals(PeerLink.WITNESS) && link.up())
-        .forEach(
-            link -> out.item("Witness", link.address() + " " + new VotingText(state).witness()));
+    connections(out);
+    out.item(count(cluster.nodes.size(), "node") + " configured");
+    out.item(count(InstanceCounts.of(cluster).total(), "resource instance") + " configured");
+  }
+
+  private static String count(int number, String noun) {
+    return number + " " + noun + (number == 1 ? "" : "s");
+  }
+
+  private void policyState(OutlineWriter out, PolicyRecord policies) {
+    if (policies.undecided() != null) {
+      out.item("SCHEDULER FAILED, resources are frozen", policies.undecided());
+    }
+    for (PolicyRecord.SetAside one : policies.setAside()) {
+      Instant until = Instant.ofEpochSecond(one.untilMs() / 1000);
+      out.item("Policies DISABLED until they are changed, a cleanup or " + until, one.why());
+    }
+    for (Map.Entry<String, String> node : policies.unusableBy().entrySet()) {
+      out.item(
+          "Policies REJECTED by " + node.getKey() + ", which keeps the last valid set",
+          node.getValue());
+    }
+    ShadowReport.of(state).summary().ifPresent(text -> out.item("Policies in shadow mode", text));
+    for (String rule : unsafeRuleOverrides(state)) {
+      out.item("DATA AT RISK, safety rule overridden", rule);
+    }
+  }
+
+  private void connections(OutlineWriter out) {
+    List<String> down = new ArrayList<>();
+    for (PeerLink link : state.links()) {
+      String peer = link.node() + " (" + link.address() + ")";
+      if (link.awaited()) {
+        out.item("Waiting for", peer + ": " + link.obstacle());
+      }
+      if (link.node().equals(PeerLink.WITNESS) && link.up()) {
+        out.item("Witness", link.address() + " " + new VotingText(state).witness());
+      }
+      if (link.down()) {
+        down.add("link " + link.number() + " to " + peer);
+      }
+    }
     if (!state.voting().recovering().isEmpty()) {
       out.item("Recovering (no vote yet)", String.join(", ", state.voting().recovering()));
     }
-    String down =
-        state.links().stream()
-            .filter(PeerLink::down)
-            .map(
-                link ->
-                    "link " + link.number() + " to " + link.node() + " (" + link.address() + ")")
-            .collect(Collectors.joining(", "));
     if (!down.isEmpty()) {
-      out.item("Links DOWN from " + state.node(), down);
+      out.item("Links DOWN from " + state.node(), String.join(", ", down));
     }
-    int nodes = cluster.nodes.size();
-    out.item(nodes + (nodes == 1 ? " node configured" : " nodes configured"));
-    int instances = InstanceCounts.of(cluster).total();
-    out.item(
-        instances
-            + (instances == 1 ? " resource instance" : " resource instances")
-            + " configured");
   }
 
-  /**
-   * Returns the one-line status that monitoring systems expect from {@code crm_mon
-   * --simple-status}.
-   */
+  /** Returns the line that monitoring systems expect from {@code crm_mon --simple-status}. */
   static String simple(Reply.State state, Cluster cluster) {
-    List<String> wrong = new ArrayList<>();
+    List<String> problems = new ArrayList<>();
     if (state.leader() == null) {
-      wrong.add("No DC");
+      problems.add("No DC");
     }
     if (!state.quorate()) {
-      wrong.add("no quorum");
+      problems.add("no quorum");
     }
     for (Node node : cluster.nodes) {
       if (!node.online()) {
-        wrong.add("offline node: " + node.name);
+        problems.add("offline node: " + node.name);
       }
     }
     for (SafetyWarning warning : SafetyWarning.of(state, cluster)) {
       if (warning.node() != null) {
-        wrong.add(warning.kind().id() + ": " + warning.node());
+        problems.add(warning.kind().id() + ": " + warning.node());
       }
     }
     // Existing monitoring checks expect OK from a cluster that deliberately runs without fencing.
     String fencing = cluster.options().fencingEnabled ? "" : ", FENCING DISABLED";
-    return wrong.isEmpty()
-        ? HEALTHY_PREFIX
-            + cluster.nodes.size()
-            + " nodes online, "
-            + InstanceCounts.of(cluster).total()
-            + " resource instances configured"
-            + fencing
-        : "CLUSTER WARN: " + String.join(", ", wrong) + fencing;
+    if (!problems.isEmpty()) {
+      return "CLUSTER WARN: " + String.join(", ", problems) + fencing;
+    }
+    return "%s%s nodes online, %s resource instances configured%s"
+        .formatted(
+            HEALTHY_PREFIX, cluster.nodes.size(), InstanceCounts.of(cluster).total(), fencing);
   }
 
   /** Returns the overrides of data-protecting built-in rules in the active policies. */
@@ -311,7 +289,7 @@ public record StatusText(
    * Writes the fencing history section, newest first, or nothing if it is empty. Consecutive
    * identical failures, as from a broken device, are collapsed into one line.
    */
-  static void fencings(List<Reply.Fencing> fencings, OutlineWriter out) {
+  private static void fencings(List<Reply.Fencing> fencings, OutlineWriter out) {
     if (fencings.isEmpty()) {
       return;
     }
@@ -342,17 +320,12 @@ public record StatusText(
 
   /** Formats a fencing operation as one line. */
   public static String line(Reply.Fencing fencing) {
+    String operation =
+        fencing.action() + " of " + fencing.target() + " " + outcome(fencing.outcome());
+    String when = "pending".equals(fencing.outcome()) ? "since" : "completed";
+    String time = TIME.format(Instant.ofEpochMilli(fencing.atMs()));
     String detail = fencing.detail();
-    return fencing.action()
-        + " of "
-        + fencing.target()
-        + " "
-        + outcome(fencing.outcome())
-        + ": origin="
-        + fencing.origin()
-        + ("pending".equals(fencing.outcome()) ? ", since='" : ", completed='")
-        + TIME.format(Instant.ofEpochMilli(fencing.atMs()))
-        + "'"
+    return "%s: origin=%s, %s='%s'".formatted(operation, fencing.origin(), when, time)
         + (detail == null || detail.isEmpty() ? "" : " (" + detail + ")");
   }
 

@@ -2,6 +2,7 @@ package io.rulemaker.admin.status;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.analysis.report.StatusReport.Section;
@@ -14,11 +15,8 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * The status of the running cluster, in all output formats. No format includes resource parameters,
- * which may be passwords.
- *
- * @param state the state reported by a member
- * @param cluster the scheduler's view of that state
+ * The state reported by a member, and the scheduler's view of it. No output format includes
+ * resource parameters, which may be passwords.
  */
 public record StatusView(Reply.State state, Cluster cluster) {
 

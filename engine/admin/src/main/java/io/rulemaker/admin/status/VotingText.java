@@ -7,10 +7,7 @@ import java.util.List;
 
 /** Describes recovering members and the vote of the witness for {@code status}. */
 record VotingText(Reply.State state) {
-  /**
-   * Returns the state of a connected witness, as the rest of a sentence that begins with its
-   * address.
-   */
+  /** Describes the vote of a connected witness, as a clause that follows its address. */
   String witness() {
     String refuses = "would NOT vote for " + state.node() + ": ";
     return switch (verdict()) {
