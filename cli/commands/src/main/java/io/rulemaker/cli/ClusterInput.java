@@ -1,5 +1,10 @@
 package io.rulemaker.cli;
 
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_CONFIGURATION;
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
+
+import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.common.EffectivePolicies;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibReader;
@@ -11,8 +16,6 @@ import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.Output;
 import io.rulemaker.cli.live.LiveConnector;
 import io.rulemaker.cli.live.LiveSession;
-import io.rulemaker.common.command.CommandFailure;
-import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.controller.report.RuntimeFacts;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.rules.PolicySet;
@@ -20,6 +23,7 @@ import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import java.io.BufferedInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,8 +38,7 @@ final class ClusterInput {
       names = {"-x", "--xml-file"},
       paramLabel = "FILE",
       description =
-          "Read the cluster from this file: a CIB or the output of 'crm configure show',"
-              + " plain or compressed (default: standard input).")
+          "Read the cluster from this CIB or crmsh file, which may be compressed (default: standard input).")
   private Path file;
 
   @Option(
@@ -44,12 +47,14 @@ final class ClusterInput {
   private boolean live;
 
   @Option(
-      names = {"--policy"},
+      names = "--policy",
       paramLabel = "FILE|DIRECTORY",
       description = "Add a custom policy file (.drl) or a directory of them. May be repeated.")
   private List<Path> policyFiles = new ArrayList<>();
 
   @Mixin private final LiveSession session;
+
+  final Output output;
 
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command;
@@ -57,73 +62,60 @@ final class ClusterInput {
   private List<PolicySource> activePolicies = List.of();
   private RuntimeFacts runtimeFacts = RuntimeFacts.UNKNOWN;
 
-  /** Called by the CLI's command factory. */
   ClusterInput(Console console, LiveConnector source) {
     this.session = new LiveSession(console, source);
+    this.output = session.output;
   }
 
-  /** Reads the cluster's CIB and upgrades it to the latest schema. */
-  Element read(Console console) throws CommandFailure {
-    return read(console, Status.NODES_UP);
+  /** Reads the CIB and upgrades it to the latest schema; without a status, all nodes are online. */
+  Element read() throws CibException {
+    return read(Status.NODES_UP);
   }
 
-  /**
-   * Reads the cluster's CIB and upgrades it to the latest schema.
-   *
-   * @param defaultStatus the status to assume if the input has no status section
-   */
-  Element read(Console console, Status defaultStatus) throws CommandFailure {
-    Element cib;
-    try {
-      if (live && file != null) {
-        throw new CommandFailure(ExitCodes.USAGE, "Specify either --live or --xml-file, not both");
-      }
-      cib =
-          live
-              ? running()
-              : file != null
-                  ? ClusterReader.read(file, defaultStatus)
-                  : standardInput(defaultStatus);
-      activePolicies = live ? activePolicies : ConfiguredPolicies.of(cib);
-    } catch (CibException e) {
-      throw new CommandFailure(ExitCodes.BAD_INPUT, e.getMessage(), e);
+  /** Like {@link #read()}, with the status to assume if the input has no status section. */
+  Element read(Status defaultStatus) throws CibException {
+    if (live && file != null) {
+      throw INVALID_ARGUMENT.exception("Specify either --live or --xml-file, not both.");
     }
+    Element cib = live ? readLive() : readFile(defaultStatus);
     try {
-      SchemaUpgrade.upgrade(cib, console::error);
+      SchemaUpgrade.upgrade(cib, output.console::error);
     } catch (CibException e) {
-      throw new CommandFailure(ExitCodes.BAD_CONFIGURATION, e.getMessage(), e);
+      throw INVALID_CONFIGURATION.exception(e);
     }
     return cib;
   }
 
-  private Element standardInput(Status defaultStatus) throws CibException, CommandFailure {
+  private Element readFile(Status defaultStatus) throws CibException {
+    Element cib =
+        file == null
+            ? ClusterReader.read(standardInput(), "standard input", defaultStatus)
+            : ClusterReader.read(file, defaultStatus);
+    activePolicies = ConfiguredPolicies.of(cib);
+    return cib;
+  }
+
+  private InputStream standardInput() throws CibException {
     BufferedInputStream in = new BufferedInputStream(System.in);
     try {
       in.mark(1);
       if (in.read() < 0) {
-        throw new CommandFailure(
-            ExitCodes.BAD_INPUT,
-            "Standard input is empty: provide a CIB or a crmsh configuration, or run '"
-                + command.qualifiedName()
-                + " --live' to use the running cluster");
+        throw INVALID_INPUT.exception(
+            "Standard input is empty: provide a CIB or a crmsh configuration, or run '%s --live' to use the running cluster.",
+            command.qualifiedName());
       }
       in.reset();
+      return in;
     } catch (IOException e) {
       throw CibReader.unreadable("standard input", e);
     }
-    return ClusterReader.read(in, "standard input", defaultStatus);
   }
 
-  Output output() {
-    return session.output;
-  }
-
-  /** Returns whether {@code --live} was specified. */
   boolean isLive() {
     return live;
   }
 
-  private Element running() throws CommandFailure {
+  private Element readLive() {
     Reply.State state = session.admin().state();
     activePolicies = state.policies();
     runtimeFacts = state.surroundings();
@@ -136,27 +128,17 @@ final class ClusterInput {
   }
 
   /** Returns the runtime facts of the live cluster that are not part of its CIB. */
-  RuntimeFacts surroundings() {
+  RuntimeFacts runtimeFacts() {
     return runtimeFacts;
   }
 
-  /**
-   * Returns the built-in policies, the input cluster's policies and those given on the command
-   * line.
-   */
-  PolicySet policies() throws CommandFailure {
+  /** Returns the built-in policies, the cluster's policies and those on the command line. */
+  PolicySet policies() {
     return EffectivePolicies.of(activePolicies, policyFiles);
   }
 
-  /**
-   * Returns the scheduling time in seconds since the Unix epoch: the time recorded in the CIB, or
-   * else the current time.
-   */
+  /** Returns the time recorded in the CIB, or else the current time, in epoch seconds. */
   long now(Element cib) {
-    String recorded = cib.get("execution-date");
-    if (recorded != null && recorded.matches("\\d{1,12}")) {
-      return Long.parseLong(recorded);
-    }
-    return System.currentTimeMillis() / 1000;
+    return Cibs.decisionTime(cib, Cibs.nowSeconds());
   }
 }

@@ -4,6 +4,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine;
+import picocli.CommandLine.IHelpSectionRenderer;
+import picocli.CommandLine.Model.UsageMessageSpec;
 
 /** The top-level help: all commands grouped by task, on one screen of 40 lines and 80 columns. */
 final class CommandOverview {
@@ -53,6 +55,9 @@ final class CommandOverview {
       %s
       """;
 
+  private static final String FOOTER =
+      "See 'rulemaker COMMAND --help'. Set RULEMAKER_DEBUG=1 to print stack traces.";
+
   private CommandOverview() {}
 
   /**
@@ -65,13 +70,9 @@ final class CommandOverview {
         developerCommands.isEmpty()
             ? ""
             : "Test and benchmark Rulemaker: " + String.join(", ", developerCommands) + "\n";
-    root.getCommandSpec()
-        .usageMessage()
-        .sectionKeys(List.of(SECTION))
-        .sectionMap(
-            Map.of(
-                SECTION,
-                help ->
-                    TEXT.formatted(help.description().strip(), developers, help.footer().strip())));
+    IHelpSectionRenderer overview =
+        help -> TEXT.formatted(help.description().strip(), developers, FOOTER);
+    UsageMessageSpec usage = root.getCommandSpec().usageMessage();
+    usage.footer(FOOTER).sectionKeys(List.of(SECTION)).sectionMap(Map.of(SECTION, overview));
   }
 }

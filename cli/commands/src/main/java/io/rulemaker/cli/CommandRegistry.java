@@ -1,12 +1,37 @@
 package io.rulemaker.cli;
 
 import io.rulemaker.cli.cluster.ClusterCommand;
-import io.rulemaker.cli.live.LiveCommands;
+import io.rulemaker.cli.live.AgentsCommand;
+import io.rulemaker.cli.live.AttributeCommand;
+import io.rulemaker.cli.live.ClusterPolicies;
+import io.rulemaker.cli.live.ConfigCommand;
+import io.rulemaker.cli.live.ConfigureCommand;
+import io.rulemaker.cli.live.ConfigureHistory;
+import io.rulemaker.cli.live.ConfigureIds;
+import io.rulemaker.cli.live.ConfigureObjects;
+import io.rulemaker.cli.live.DefineCommand;
+import io.rulemaker.cli.live.FenceCommand;
+import io.rulemaker.cli.live.IncidentCommand;
+import io.rulemaker.cli.live.IntegrationCommand;
 import io.rulemaker.cli.live.MakePatchCommand;
+import io.rulemaker.cli.live.MemberCommands;
+import io.rulemaker.cli.live.NodeCommand;
+import io.rulemaker.cli.live.PcsCommand;
+import io.rulemaker.cli.live.PropertyCommand;
+import io.rulemaker.cli.live.QuorumCommand;
+import io.rulemaker.cli.live.RecipeCommand;
+import io.rulemaker.cli.live.RecordCommand;
+import io.rulemaker.cli.live.ReportCommand;
+import io.rulemaker.cli.live.ResourceCommand;
+import io.rulemaker.cli.live.ResourcePlacement;
+import io.rulemaker.cli.live.ResourceRequests;
+import io.rulemaker.cli.live.StatusCommand;
+import io.rulemaker.cli.live.TicketCommand;
 import io.rulemaker.cli.node.NodeServiceCommands;
 import io.rulemaker.cli.node.ToolCommand;
 import io.rulemaker.cli.node.WitnessCommand;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine;
@@ -17,8 +42,29 @@ import picocli.CommandLine.IFactory;
  * annotations of all of them takes longer than most commands take to run.
  */
 final class CommandRegistry {
-  private static final List<String> OFFLINE =
+  private static final List<String> NAMES =
       List.of(
+          "status",
+          "resource",
+          "node",
+          "property",
+          "attribute",
+          "configure",
+          "config",
+          "fence",
+          "incident",
+          "integration",
+          "ticket",
+          "constraint",
+          "stonith",
+          "alert",
+          "acl",
+          "tag",
+          "agent",
+          "recipe",
+          "quorum",
+          "record",
+          "report",
           "simulate",
           "replay",
           "explain",
@@ -47,51 +93,79 @@ final class CommandRegistry {
     if (first.equals("--version") || first.equals("-V")) {
       return;
     }
-    List<String> names = new ArrayList<>(LiveCommands.NAMES);
-    names.addAll(OFFLINE);
+    List<String> names = new ArrayList<>(NAMES);
     names.addAll(extraCommands.keySet());
     boolean singleCommand = names.contains(first) && !first.equals("completion");
     for (String name : singleCommand ? List.of(first) : names) {
-      Class<?> extraCommand = extraCommands.get(name);
+      Class<?> extra = extraCommands.get(name);
       root.addSubcommand(
-          name,
-          extraCommand == null ? make(name, factory) : new CommandLine(extraCommand, factory));
+          name, extra == null ? create(name, factory) : new CommandLine(extra, factory));
     }
   }
 
-  private static CommandLine make(String name, IFactory factory) {
-    CommandLine special = LiveCommands.make(name, factory);
-    if (special != null) {
-      return special;
+  private static CommandLine create(String name, IFactory factory) {
+    List<Class<?>> classes = classes(name);
+    if (classes.isEmpty()) {
+      return PcsCommand.subject(name, factory);
     }
-    CommandLine command = LiveCommands.assemble(classes(name), factory);
-    command.setStopAtPositional(name.equals("tool")); // the remaining arguments belong to the tool
+    CommandLine command = new CommandLine(classes.get(0), factory);
+    for (Class<?> part : classes.subList(1, classes.size())) {
+      Collection<CommandLine> subcommands =
+          new CommandLine(part, factory).getSubcommands().values();
+      subcommands.stream().distinct().forEach(command::addSubcommand); // aliases repeat a command
+    }
+    switch (name) {
+      case "resource" -> PcsCommand.addTo(command, factory);
+      case "configure" -> DefineCommand.addTo(command, factory);
+      case "tool" -> command.setStopAtPositional(true); // the other arguments belong to the tool
+      default -> {}
+    }
     return command;
   }
 
-  private static List<Class<?>> parts(List<Class<?>> classes, List<Class<?>> extraCommands) {
-    List<Class<?>> all = new ArrayList<>(classes);
-    all.addAll(extraCommands);
-    return all;
-  }
-
+  /**
+   * Returns the class of a command, followed by the classes that contribute subcommands. Their
+   * methods must be static, because picocli would invoke them on an instance of the first class.
+   * Commands in pcs syntax have no class of their own.
+   */
   private static List<Class<?>> classes(String name) {
     return switch (name) {
-      case "simulate" -> List.of(SimulateCommand.class);
-      case "replay" -> List.of(ReplayCommand.class);
-      case "explain" -> List.of(ExplainCommand.class);
-      case "verify" -> List.of(VerifyCommand.class);
-      case "survive" -> List.of(SurviveCommand.class);
+      case "agent" -> List.of(AgentsCommand.class);
+      case "attribute" -> List.of(AttributeCommand.class);
+      case "cluster" -> List.of(ClusterCommand.class, MemberCommands.class);
       case "compare" -> List.of(CompareCommand.class);
-      case "policy" -> parts(List.of(PolicyCommand.class), LiveCommands.classes(name));
-      case "witness" -> List.of(WitnessCommand.class);
-      case "cluster" -> List.of(ClusterCommand.class);
       case "completion" -> List.of(CompletionCommand.class);
+      case "config" -> List.of(ConfigCommand.class);
+      case "configure" ->
+          List.of(
+              ConfigureCommand.class,
+              ConfigureIds.class,
+              ConfigureObjects.class,
+              ConfigureHistory.class);
+      case "explain" -> List.of(ExplainCommand.class);
+      case "fence" -> List.of(FenceCommand.class);
+      case "incident" -> List.of(IncidentCommand.class);
+      case "integration" -> List.of(IntegrationCommand.class);
       case "make-patch" -> List.of(MakePatchCommand.class);
+      case "node" -> List.of(NodeCommand.class, NodeServiceCommands.class);
+      case "policy" -> List.of(PolicyCommand.class, ClusterPolicies.class);
+      case "property" -> List.of(PropertyCommand.class);
+      case "quorum" -> List.of(QuorumCommand.class);
+      case "recipe" -> List.of(RecipeCommand.class);
+      case "record" -> List.of(RecordCommand.class);
+      case "replay" -> List.of(ReplayCommand.class);
+      case "report" -> List.of(ReportCommand.class);
+      case "resource" ->
+          List.of(ResourceCommand.class, ResourcePlacement.class, ResourceRequests.class);
+      case "simulate" -> List.of(SimulateCommand.class);
+      case "status" -> List.of(StatusCommand.class);
+      case "survive" -> List.of(SurviveCommand.class);
+      case "ticket" -> List.of(TicketCommand.class);
       case "tool" -> List.of(ToolCommand.class);
+      case "verify" -> List.of(VerifyCommand.class);
       case "warm-up" -> List.of(WarmUpCommand.class);
-      case "node" -> parts(LiveCommands.classes(name), List.of(NodeServiceCommands.class));
-      default -> LiveCommands.classes(name);
+      case "witness" -> List.of(WitnessCommand.class);
+      default -> List.of();
     };
   }
 }

@@ -1,17 +1,20 @@
 package io.rulemaker.cli;
 
+import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
+
 import io.rulemaker.admin.analysis.PolicyComparison;
+import io.rulemaker.admin.analysis.PolicyComparison.Difference;
+import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.analysis.survive.DecisionDifference;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.cib.text.ClusterReader;
-import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.Output;
-import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.ClusterSnapshot;
+import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.Scheduler;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -30,12 +33,10 @@ import picocli.CommandLine.Parameters;
 /** Compares the decisions of a running Pacemaker cluster with Rulemaker's decisions. */
 @Command(
     name = "compare",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     description = {
       "Compare scheduling decisions with Pacemaker's. Uses the scheduler inputs that"
           + " Pacemaker saves and lists each decision that differs. Changes nothing.",
-      "Lines with - are actions of Pacemaker only; lines with + are actions of" + " Rulemaker only."
+      "Lines with - are actions of Pacemaker only; lines with + are actions of Rulemaker only."
     },
     exitCodeList = {
       "0:all decisions match",
@@ -44,14 +45,12 @@ import picocli.CommandLine.Parameters;
       "105:no input was found, or crm_simulate is not installed"
     })
 final class CompareCommand implements Callable<Integer> {
-  private static final long PAUSE_MS = 1_000;
-
-  private final Console console;
+  private static final long POLL_INTERVAL_MS = 1_000;
 
   @Mixin private Output output;
-  private final Map<Path, Long> seen = new HashMap<>();
+  private final Map<Path, Long> modifiedMs = new HashMap<>();
   private int decisions;
-  private final List<PolicyComparison.Difference> differences = new ArrayList<>();
+  private final List<Difference> differences = new ArrayList<>();
 
   @Parameters(
       arity = "0..*",
@@ -61,93 +60,75 @@ final class CompareCommand implements Callable<Integer> {
 
   @Option(
       names = "--follow",
-      description = "Keep comparing each new decision on this host until interrupted.")
+      description =
+          "Keep comparing each new decision until interrupted. With --json, print one document per decision.")
   private boolean follow;
 
-  CompareCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() throws CommandFailure, CibException {
-    if (follow) {
-      output.requireText();
-    }
+  public Integer call() throws CibException, InterruptedException {
     output.rejectXml();
-    do {
-      for (Path file : fresh()) {
-        compare(file);
-      }
-
-    } while (follow && pause());
-    if (decisions == 0) {
-      throw new CommandFailure(ExitCodes.NO_SUCH_THING, "No scheduler input found in " + inputs);
+    compareNewInputs();
+    while (follow) {
+      Thread.sleep(POLL_INTERVAL_MS);
+      compareNewInputs();
     }
-    output.progress(differences.size() + " of " + decisions + " decisions differ");
-    output.show(new PolicyComparison(decisions, differences));
+    if (decisions == 0) {
+      throw NOT_FOUND.exception("No scheduler input found in %s.", inputs);
+    }
+    output.show(
+        new PolicyComparison(decisions, differences),
+        differences.size() + " of " + decisions + " decisions differ");
     return differences.isEmpty() ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
   }
 
-  private static boolean pause() {
-    try {
-      Thread.sleep(PAUSE_MS);
-      return true;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return false;
-    }
-  }
-
-  /** Returns the input files written since the last call, oldest first. */
-  private List<Path> fresh() throws CommandFailure {
-    List<Path> files = new ArrayList<>();
+  /** Compares the input files written since the last call, oldest first. */
+  private void compareNewInputs() throws CibException, InterruptedException {
     for (Path input : inputs) {
       try {
-        files.addAll(Files.isDirectory(input) ? PolicyComparison.inputs(input) : List.of(input));
+        for (Path file :
+            Files.isDirectory(input) ? PolicyComparison.inputs(input) : List.of(input)) {
+          Long modified = file.toFile().lastModified();
+          if (!modified.equals(modifiedMs.put(file, modified))) {
+            compare(file);
+          }
+        }
       } catch (IOException e) {
-        throw new CommandFailure(ExitCodes.BAD_INPUT, "Cannot read '" + input + "': " + e, e);
+        throw AdminException.cannotRead(input, e);
       }
     }
-    files.removeIf(file -> Long.valueOf(file.toFile().lastModified()).equals(seen.get(file)));
-    files.forEach(file -> seen.put(file, file.toFile().lastModified()));
-    return files;
   }
 
-  private void compare(Path file) throws CommandFailure, CibException {
-    List<String> theirs = theirs(file);
-    if (theirs == null) {
-      console.error("rulemaker: skipped '" + file + "': crm_simulate rejected it");
+  private void compare(Path file) throws CibException, InterruptedException {
+    List<String> expected = pacemakerActions(file);
+    if (expected == null) {
+      output.console.warn("Skipped '" + file + "': crm_simulate rejected it.");
       return;
     }
-    DecisionDifference difference = DecisionDifference.of(theirs, ours(file));
+    DecisionDifference actions = DecisionDifference.of(expected, rulemakerActions(file));
+    String name = file.getFileName().toString();
+    Difference difference = new Difference(name, actions.onlyThen(), actions.onlyNow());
     decisions++;
-    if (!difference.none()) {
-      differences.add(
-          new PolicyComparison.Difference(
-              file.getFileName().toString(), difference.onlyThen(), difference.onlyNow()));
-      output.progress(file.getFileName() + ":");
-      difference.onlyThen().forEach(line -> output.progress("  - " + line));
-      difference.onlyNow().forEach(line -> output.progress("  + " + line));
+    if (!actions.none()) {
+      differences.add(difference);
+      difference.lines().forEach(output::progress);
     } else if (follow) {
-      output.progress(file.getFileName() + ": identical, " + theirs.size() + " actions");
+      output.progress(name + ": identical, " + expected.size() + " actions");
+    }
+    if (follow) {
+      output.show(difference);
     }
   }
 
-  private static List<String> ours(Path file) throws CibException {
+  private static List<String> rulemakerActions(Path file) throws CibException {
     Element cib = ClusterReader.read(file, ClusterReader.Status.NONE);
     SchemaUpgrade.upgrade(cib, notice -> {});
-    long now = PolicyComparison.decidedAt(cib, file);
-    return new Scheduler(PolicySet.builtIn())
-        .schedule(new ClusterSnapshot(cib, now)).summary().lines().stream()
-            .map(String::strip)
-            .toList();
+    ClusterSnapshot snapshot = new ClusterSnapshot(cib, PolicyComparison.decidedAt(cib, file));
+    Decision decision = new Scheduler(PolicySet.builtIn()).schedule(snapshot);
+    return decision.summary().lines().stream().map(String::strip).toList();
   }
 
-  /**
-   * Returns the lines that {@code crm_simulate} prints below "Transition Summary", or null if it
-   * rejects the input.
-   */
-  private static List<String> theirs(Path file) throws CommandFailure {
+  /** Returns the transition summary of {@code crm_simulate}, or null if it rejects the input. */
+  private static List<String> pacemakerActions(Path file) throws InterruptedException {
     try {
       Process process =
           new ProcessBuilder("crm_simulate", "--run", "--xml-file", file.toString())
@@ -163,13 +144,8 @@ final class CompareCommand implements Callable<Integer> {
               .map(line -> line.substring("  * ".length()).strip())
               .toList();
     } catch (IOException e) {
-      throw new CommandFailure(
-          ExitCodes.NO_SUCH_THING,
-          "Cannot run crm_simulate: install the package pacemaker-cli-utils",
-          e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new CommandFailure(ExitCodes.TIMEOUT, "interrupted", e);
+      throw NOT_FOUND.exception(
+          e, "Cannot run crm_simulate: install the package pacemaker-cli-utils");
     }
   }
 }

@@ -1,13 +1,12 @@
 package io.rulemaker.cli;
 
 import io.rulemaker.admin.Draft;
+import io.rulemaker.admin.change.ChangeListener;
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.cli.compat.CommandTranslator;
 import io.rulemaker.cli.compat.CommandTranslator.UnsupportedCommandException;
 import io.rulemaker.cli.compat.CrmCommandNames;
 import io.rulemaker.cli.console.Console;
-import io.rulemaker.cli.console.Program;
-import io.rulemaker.cli.live.ChangePrinter;
 import io.rulemaker.cli.live.LiveConnector;
 import io.rulemaker.cli.live.MemberOptions;
 import io.rulemaker.common.command.ExitCodes;
@@ -51,7 +50,7 @@ final class CrmShell {
 
   private final Console console;
   private final LiveConnector running;
-  private final boolean prompts;
+  private final boolean interactive;
   private String level = "";
   private Draft draft;
 
@@ -63,22 +62,14 @@ final class CrmShell {
   /** The cluster that commands operate on: the running cluster or the shadow CIB. */
   private LiveConnector live;
 
-  /**
-   * Creates a shell.
-   *
-   * @param prompts whether the session is interactive
-   */
-  CrmShell(Console console, LiveConnector live, boolean prompts) {
+  CrmShell(Console console, LiveConnector live, boolean interactive) {
     this.console = console;
     this.running = live;
     this.live = live;
-    this.prompts = prompts;
+    this.interactive = interactive;
   }
 
-  /**
-   * Returns whether the command line starts a shell: it names a script, or has no command other
-   * than a level name.
-   */
+  /** Returns whether the command line names a script, or has no command other than a level. */
   static boolean isFor(TranslatedCommandLine typed) {
     List<String> words = typed.words();
     return typed.script() != null
@@ -101,7 +92,7 @@ final class CrmShell {
             : Files.newBufferedReader(typed.script())) {
       return new CrmShell(console, live, interactive).run(level, input);
     } catch (IOException e) {
-      console.error(Program.name() + ": cannot read [" + typed.script() + "]: " + e.getMessage());
+      console.warn("Cannot read '" + typed.script() + "': " + e.getMessage());
       return ExitCodes.BAD_INPUT;
     }
   }
@@ -117,7 +108,7 @@ final class CrmShell {
     int worst = enter(begin);
     StringBuilder line = new StringBuilder();
     try {
-      while (worst == ExitCodes.OK || prompts) {
+      while (worst == ExitCodes.OK || interactive) {
         prompt();
         String next = input.readLine();
         if (next == null) {
@@ -137,31 +128,27 @@ final class CrmShell {
         worst = worst == ExitCodes.OK ? code : worst;
       }
     } catch (IOException e) {
-      console.error(Program.name() + ": cannot read the commands: " + e.getMessage());
+      console.warn("cannot read the commands: " + e.getMessage());
       return ExitCodes.BAD_INPUT;
     }
-    // At the end of a script, pending changes are committed; an interactive user gets a warning
-    // instead.
+    // A script commits its pending changes at the end; an interactive user gets a warning.
     if (draft != null && draft.changed()) {
-      if (!prompts && worst == ExitCodes.OK) {
+      if (!interactive && worst == ExitCodes.OK) {
         return executeLine(List.of("commit"));
       }
-      console.error(Program.name() + ": uncommitted changes were discarded");
+      console.warn("uncommitted changes were discarded");
     }
-    return prompts ? ExitCodes.OK : worst;
+    return interactive ? ExitCodes.OK : worst;
   }
 
   private void prompt() {
-    if (prompts) {
+    if (interactive) {
       console.out().print("crm(" + shadowName + ")" + level + "# ");
       console.flush();
     }
   }
 
-  /**
-   * Splits a line into words. Quotes group words, and a line that starts with {@code #} is a
-   * comment.
-   */
+  /** Splits a line into words. Quotes group words, and a leading {@code #} starts a comment. */
   static List<String> words(String line) {
     List<String> words = new ArrayList<>();
     if (line.strip().startsWith("#")) {
@@ -194,7 +181,7 @@ final class CrmShell {
   }
 
   private int commit(boolean force) {
-    return attempt(() -> draft.commit(force, ChangePrinter.warnings(console)));
+    return attempt(() -> draft.commit(force, ChangeListener.warnings(console::warn)));
   }
 
   private int attempt(Runnable attempt) {
@@ -202,7 +189,7 @@ final class CrmShell {
       attempt.run();
       return ExitCodes.OK;
     } catch (AdminException e) {
-      console.error(Program.name() + ": " + e.getMessage());
+      console.warn(e.getMessage());
       return e.kind().exitCode();
     }
   }
@@ -212,10 +199,9 @@ final class CrmShell {
     String first = words.get(0);
     if (Set.of("up", "back", "end", "cd", "..").contains(first)) {
       if (draft != null && draft.changed()) {
-        if (prompts) {
-          console.error(
-              Program.name()
-                  + ": there are uncommitted changes: apply them with 'commit', or discard"
+        if (interactive) {
+          console.warn(
+              "there are uncommitted changes: apply them with 'commit', or discard"
                   + " them with 'refresh'");
           return ExitCodes.USAGE;
         }
@@ -231,7 +217,7 @@ final class CrmShell {
       return enter(first);
     }
     if (first.equals("cib") && words.size() > 1) {
-      return copy(words.get(1), words.size() > 2 ? words.get(2) : shadowName);
+      return manageShadow(words.get(1), words.size() > 2 ? words.get(2) : shadowName);
     }
     if (Set.of("help", "ls", "?").contains(first)) {
       List<String> topic = new ArrayList<>(level.isEmpty() ? List.of() : List.of(level));
@@ -252,17 +238,17 @@ final class CrmShell {
     List<String> all = new ArrayList<>(below ? List.of(level) : List.of());
     all.addAll(words);
     Draft changes = draft;
-    return run(all, changes == null ? live : whom -> changes);
+    return run(all, changes == null ? live : member -> changes);
   }
 
   /**
    * Handles {@code cib new|use|commit|reset|diff|delete [NAME]}. Switching away from a shadow CIB
    * deletes it.
    */
-  private int copy(String what, String name) {
+  private int manageShadow(String what, String name) {
     if (what.equals("new")) {
       shadowName = name.equals("live") ? "copy" : name;
-      live = whom -> shadow;
+      live = member -> shadow;
       int code = attempt(() -> shadow = new Draft(running.admin(new MemberOptions())));
       return code == ExitCodes.OK ? enter(level) : code;
     }
@@ -275,11 +261,11 @@ final class CrmShell {
       return enter(level);
     }
     if (shadow == null) {
-      console.error(Program.name() + ": no shadow CIB is active: create one with 'cib new NAME'");
+      console.warn("no shadow CIB is active: create one with 'cib new NAME'");
       return ExitCodes.NO_SUCH_THING;
     }
     if (what.equals("commit")) {
-      return attempt(() -> shadow.commit(false, ChangePrinter.warnings(console)));
+      return attempt(() -> shadow.commit(false, ChangeListener.warnings(console::warn)));
     }
     if (what.equals("reset")) {
       return attempt(shadow::begin);
@@ -292,7 +278,7 @@ final class CrmShell {
     try {
       return Main.execute(CommandTranslator.translate(words, "crm"), console, source, Map.of());
     } catch (UnsupportedCommandException e) {
-      console.error(Program.name() + ": " + e.getMessage());
+      console.warn(e.getMessage());
       return ExitCodes.USAGE;
     }
   }

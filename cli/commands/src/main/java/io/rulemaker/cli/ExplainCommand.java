@@ -1,19 +1,21 @@
 package io.rulemaker.cli;
 
+import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
+
+import io.rulemaker.admin.common.EffectivePolicies;
 import io.rulemaker.admin.common.ExplainedDecision;
 import io.rulemaker.analysis.explain.ActionExplanation;
 import io.rulemaker.analysis.explain.Explainer;
 import io.rulemaker.analysis.explain.ExplanationText;
 import io.rulemaker.analysis.explain.ResourceExplanation;
 import io.rulemaker.analysis.explain.Standing;
+import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.Element;
-import io.rulemaker.cli.console.Console;
-import io.rulemaker.cli.live.PolicyAdvice;
-import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Resource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -23,8 +25,6 @@ import picocli.CommandLine.Parameters;
 /** Explains the placement of a resource or the reason for an action. */
 @Command(
     name = "explain",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     description = {
       "Explain the placement of a resource or the reason for an action. For a"
           + " resource, shows each score with its source, each ban, and the deciding"
@@ -39,7 +39,6 @@ import picocli.CommandLine.Parameters;
       "105:unknown resource, action or node"
     })
 final class ExplainCommand implements Callable<Integer> {
-  private final Console console;
 
   @Mixin private ClusterInput input;
 
@@ -56,16 +55,12 @@ final class ExplainCommand implements Callable<Integer> {
       description = "Explain what prevents the resource from running on this node.")
   private String nodeName;
 
-  ExplainCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() throws CommandFailure {
-    Element cib = input.read(console);
+  public Integer call() throws CibException {
+    Element cib = input.read();
     ExplainedDecision explained = ExplainedDecision.of(cib, input.policies(), input.now(cib));
     Decision decision = explained.decision();
-    new PolicyAdvice(console).printWarnings(decision.cluster());
+    EffectivePolicies.warnings(decision.cluster()).forEach(input.output.console::error);
     Explainer explainer = explained.explainer();
     Resource resource = explained.find(subject);
     if (resource == null) {
@@ -74,49 +69,41 @@ final class ExplainCommand implements Callable<Integer> {
       explainNode(decision, explainer, resource);
     } else {
       ResourceExplanation explanation = explainer.resource(resource);
-      input.output().show(explanation, () -> print(ExplanationText.of(explanation)));
+      input.output.show(explanation, ExplanationText.of(explanation));
     }
     return ExitCodes.OK;
   }
 
-  private void explainAction(Explainer explainer) throws CommandFailure {
+  private void explainAction(Explainer explainer) {
     List<ActionExplanation> actions = explainer.action(subject);
     if (actions.isEmpty()) {
-      throw new CommandFailure(
-          ExitCodes.NO_SUCH_THING,
-          "Unknown resource or action '%s'; list the resources with '%s'"
-              .formatted(subject, input.listing()));
+      throw NOT_FOUND.exception(
+          "Unknown resource or action '%s'; list the resources with '%s'",
+          subject, input.listing());
     }
-    input
-        .output()
-        .show(actions, () -> actions.forEach(action -> print(ExplanationText.of(action))));
+    input.output.list(actions, action -> String.join("\n", ExplanationText.of(action)));
   }
 
-  private void explainNode(Decision decision, Explainer explainer, Resource resource)
-      throws CommandFailure {
+  private void explainNode(Decision decision, Explainer explainer, Resource resource) {
     Node node = decision.cluster().nodes.named(nodeName);
     if (node == null) {
-      throw new CommandFailure(
-          ExitCodes.NO_SUCH_THING,
-          "Unknown node '" + nodeName + "': expected one of " + decision.cluster().nodes);
+      throw NOT_FOUND.exception(
+          "Unknown node '%s': expected one of %s", nodeName, decision.cluster().nodes);
     }
     Standing standing = explainer.on(resource, node);
     ResourceExplanation explanation = explainer.resource(resource);
-    input
-        .output()
-        .show(
-            new NodeExplanation(
-                resource.id,
-                node.name,
-                standing.runs(),
-                standing.answer(),
-                standing.points(),
-                explanation),
-            () -> {
-              console.line(standing.answer());
-              standing.points().forEach(point -> console.line("  * " + point));
-              print(ExplanationText.of(explanation));
-            });
+    List<String> lines = new ArrayList<>(List.of(standing.answer()));
+    standing.points().forEach(point -> lines.add("  * " + point));
+    lines.addAll(ExplanationText.of(explanation));
+    NodeExplanation result =
+        new NodeExplanation(
+            resource.id,
+            node.name,
+            standing.runs(),
+            standing.answer(),
+            standing.points(),
+            explanation);
+    input.output.show(result, lines);
   }
 
   private record NodeExplanation(
@@ -126,8 +113,4 @@ final class ExplainCommand implements Callable<Integer> {
       String answer,
       List<String> points,
       ResourceExplanation explanation) {}
-
-  private void print(List<String> lines) {
-    lines.forEach(console::line);
-  }
 }

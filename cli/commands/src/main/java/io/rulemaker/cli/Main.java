@@ -3,25 +3,24 @@ package io.rulemaker.cli;
 import io.rulemaker.cli.compat.CommandTranslator;
 import io.rulemaker.cli.console.CommandErrorHandling;
 import io.rulemaker.cli.console.Console;
-import io.rulemaker.cli.console.Program;
 import io.rulemaker.cli.live.CommandFactory;
 import io.rulemaker.cli.live.LiveConnector;
+import io.rulemaker.cli.live.MemberOptions;
 import io.rulemaker.common.command.ExitCodes;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ScopeType;
 
-/**
- * The entry point. Dispatches the command and converts errors to a one-line message and an exit
- * code.
- */
+/** The entry point. All commands inherit the help settings that are declared here. */
 @Command(
     name = "rulemaker",
     description = "A high-availability cluster resource manager with rule-based policies.",
+    scope = ScopeType.INHERIT,
     mixinStandardHelpOptions = true,
-    synopsisSubcommandLabel = "COMMAND",
-    footer = "See 'rulemaker COMMAND --help'. Set RULEMAKER_DEBUG=1 to print stack traces.")
+    sortOptions = false,
+    synopsisSubcommandLabel = "COMMAND")
 public final class Main {
   private Main() {}
 
@@ -32,7 +31,7 @@ public final class Main {
 
   /** Runs a command and returns its exit code. */
   public static int run(String[] args, Console console) {
-    return run(args, console, ClusterLocator.standard());
+    return run(args, console, Map.of());
   }
 
   /** Runs a command for a given cluster and returns its exit code. */
@@ -48,7 +47,7 @@ public final class Main {
    * @return the exit code
    */
   public static int run(String[] args, Console console, Map<String, Class<?>> extraCommands) {
-    return run(args, console, ClusterLocator.standard(), extraCommands);
+    return run(args, console, MemberOptions::connect, extraCommands);
   }
 
   private static int run(
@@ -58,24 +57,19 @@ public final class Main {
       exitCode =
           args.length > 0 && extraCommands.containsKey(args[0])
               ? execute(List.of(args), console, live, extraCommands)
-              : typed(args, console, live, extraCommands);
+              : translateAndExecute(args, console, live, extraCommands);
     } catch (OutOfMemoryError e) {
       exitCode = ExitCodes.UNAVAILABLE;
-      console.error(
-          Program.name()
-              + ": this input does not fit in the Java heap of ["
-              + (Runtime.getRuntime().maxMemory() >> 20)
-              + " MB]: increase it with RULEMAKER_JAVA_OPTS=-Xmx8g");
+      console.warn(
+          "The input does not fit in the Java heap of %s MB. Set RULEMAKER_JAVA_OPTS=-Xmx8g."
+              .formatted(Runtime.getRuntime().maxMemory() >> 20));
     }
     console.flush();
     return exitCode;
   }
 
-  /**
-   * Runs a command line as typed, translating it first if it was written for crm, pcs or another
-   * known tool.
-   */
-  private static int typed(
+  /** Runs a command line, translating it first if it was written for a tool such as crm or pcs. */
+  private static int translateAndExecute(
       String[] args, Console console, LiveConnector live, Map<String, Class<?>> extraCommands) {
     try {
       TranslatedCommandLine typed = TranslatedCommandLine.of(args);
@@ -84,15 +78,12 @@ public final class Main {
           ? CrmShell.run(typed, console, source)
           : execute(typed.words(), console, source, extraCommands);
     } catch (CommandTranslator.UnsupportedCommandException e) {
-      console.error(Program.name() + ": " + e.getMessage());
+      console.warn(e.getMessage());
       return ExitCodes.USAGE;
     }
   }
 
-  /**
-   * Executes a command in Rulemaker's own syntax, including the additional commands in {@code
-   * more}.
-   */
+  /** Executes a command line in Rulemaker's own syntax. */
   static int execute(
       List<String> words,
       Console console,
@@ -104,7 +95,7 @@ public final class Main {
 
   /** Returns the model of all commands, from which the man pages are generated. */
   public static CommandLine allCommands(Console console) {
-    return commandLine(new String[0], console, ClusterLocator.standard(), Map.of());
+    return commandLine(new String[0], console, MemberOptions::connect, Map.of());
   }
 
   private static CommandLine commandLine(

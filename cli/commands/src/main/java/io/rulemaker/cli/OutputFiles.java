@@ -1,5 +1,6 @@
 package io.rulemaker.cli;
 
+import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.analysis.simulate.SimulationListener;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
@@ -8,9 +9,6 @@ import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.graph.DotWriter;
 import io.rulemaker.scheduler.transition.GraphXml;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /**
@@ -50,16 +48,7 @@ record OutputFiles(SimulateOptions.Files wanted, boolean verbose) implements Sim
     try {
       OutputFile.write(file, text);
     } catch (IOException e) {
-      throw new UncheckedIOException("Cannot write '" + file + "': " + why(e), e);
+      throw AdminException.cannotWrite(file, e);
     }
-  }
-
-  private static String why(IOException exception) {
-    if (exception instanceof NoSuchFileException) {
-      return "its directory does not exist";
-    }
-    return exception instanceof AccessDeniedException
-        ? "permission denied"
-        : exception.getMessage();
   }
 }

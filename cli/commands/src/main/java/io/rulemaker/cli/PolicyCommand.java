@@ -1,5 +1,9 @@
 package io.rulemaker.cli;
 
+import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
+
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.common.EffectivePolicies;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.Element;
@@ -8,9 +12,6 @@ import io.rulemaker.cib.text.ClusterReader;
 import io.rulemaker.cib.text.ClusterReader.Status;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.Output;
-import io.rulemaker.cli.live.PolicyAdvice;
-import io.rulemaker.cli.report.RuleTrace;
-import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.common.yaml.YamlException;
 import io.rulemaker.rules.BuiltInTexts;
@@ -36,21 +37,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ScopeType;
 
-/** Checks and tests user policies. */
+/** Checks and tests custom policies. */
 @Command(
     name = "policy",
-    scope = ScopeType.INHERIT,
-    mixinStandardHelpOptions = true,
-    synopsisSubcommandLabel = "COMMAND",
     description = "Check, test and load custom policies (.drl), or show built-in rules.")
 final class PolicyCommand {
-  private final Console console;
-
-  PolicyCommand(Console console) {
-    this.console = console;
-  }
 
   @Command(
       name = "check",
@@ -73,31 +65,23 @@ final class PolicyCommand {
       @Option(
               names = {"-x", "--xml-file"},
               paramLabel = "CLUSTER",
-              description =
-                  "Check the nodes and resources that the policies refer to against this cluster:"
-                      + " a CIB or the output of 'crm configure show'.")
+              description = "Check node and resource names against this CIB or crmsh file.")
           Path cluster)
-      throws CommandFailure, CibException {
+      throws CibException {
     output.rejectXml();
     PolicySet policies = EffectivePolicies.of(List.of(), files);
     if (cluster == null) {
-      policies.user().ifPresent(user -> user.warnings().forEach(console::error));
+      policies.user().ifPresent(user -> user.warnings().forEach(output.console::error));
     } else {
-      new PolicyAdvice(console).printWarnings(configured(cluster, policies));
+      Element cib = ClusterReader.read(cluster, Status.NODES_UP);
+      SchemaUpgrade.upgrade(cib, output.console::error);
+      Cluster configured = new Cluster(cib, Cibs.nowSeconds(), policies);
+      ConfigurationReader.read(configured);
+      EffectivePolicies.warnings(configured).forEach(output.console::error);
     }
     int rules = policies.user().orElseThrow().size();
     output.show(
-        Map.of("rules", rules),
-        () -> console.line(rules + (rules == 1 ? " rule is" : " rules are") + " valid"));
-  }
-
-  /** Reads the configuration of a cluster using the given policies. */
-  private Cluster configured(Path file, PolicySet policies) throws CibException {
-    Element cib = ClusterReader.read(file, Status.NODES_UP);
-    SchemaUpgrade.upgrade(cib, console::error);
-    Cluster cluster = new Cluster(cib, System.currentTimeMillis() / 1000, policies);
-    ConfigurationReader.read(cluster);
-    return cluster;
+        Map.of("rules", rules), rules + (rules == 1 ? " rule is" : " rules are") + " valid");
   }
 
   @Command(
@@ -111,30 +95,23 @@ final class PolicyCommand {
       exitCodeList = {"0:done", "105:no file or rule matches the name"})
   void rules(
       @Mixin Output output,
-      @Parameters(
-              arity = "0..*",
-              paramLabel = "NAME",
-              description = "Full or partial name of a file or rule to print.")
-          List<String> names)
-      throws CommandFailure {
+      @Parameters(arity = "0..*", paramLabel = "NAME", description = "Part of a file or rule name.")
+          List<String> names) {
     output.rejectXml();
     SortedMap<String, String> texts = BuiltInTexts.all();
     if (names == null) {
       Map<String, List<BuiltInTexts.Rule>> rules = new TreeMap<>();
       texts.forEach((file, text) -> rules.put(file, BuiltInTexts.rules(text)));
-      output.show(rules, () -> rules.forEach(this::list));
+      output.show(rules, () -> rules.forEach((file, inFile) -> list(output.console, file, inFile)));
       return;
     }
     Set<String> files = new LinkedHashSet<>();
     for (String name : names) {
       List<String> found =
-          texts.keySet().stream().filter(file -> isMeant(name, file, texts.get(file))).toList();
+          texts.keySet().stream().filter(file -> matches(name, file, texts.get(file))).toList();
       if (found.isEmpty()) {
-        throw new CommandFailure(
-            ExitCodes.NO_SUCH_THING,
-            "No built-in rule or file matches '"
-                + name
-                + "'; list them with 'rulemaker policy rules'");
+        throw NOT_FOUND.exception(
+            "No built-in rule or file matches '%s'. See 'rulemaker policy rules'.", name);
       }
       files.addAll(found);
     }
@@ -143,14 +120,14 @@ final class PolicyCommand {
         source -> source.text().stripTrailing() + "\n");
   }
 
-  private void list(String file, List<BuiltInTexts.Rule> rules) {
+  private static void list(Console console, String file, List<BuiltInTexts.Rule> rules) {
     console.line(file);
     for (BuiltInTexts.Rule rule : rules) {
       console.line("  " + rule.name() + (rule.protectsData() ? " (protects data)" : ""));
     }
   }
 
-  private static boolean isMeant(String name, String file, String text) {
+  private static boolean matches(String name, String file, String text) {
     String wanted = name.toLowerCase(Locale.ROOT);
     return file.contains(wanted)
         || BuiltInTexts.rules(text).stream()
@@ -167,24 +144,19 @@ final class PolicyCommand {
       exitCodeList = {"0:done", "65:the cluster cannot be read", "78:a policy is invalid"})
   void trace(
       @Mixin ClusterInput input,
-      @Option(
-              names = "--time",
-              description = "Show the run time of each custom rule, slowest first.")
+      @Option(names = "--time", description = "Show the run time of each custom rule in ms.")
           boolean time,
       @Parameters(
               arity = "0..1",
               paramLabel = "WORD",
-              description = "Show only conclusions that mention this word.")
+              description = "Word to filter conclusions by.")
           String word)
-      throws CommandFailure {
-    Element cib = input.read(console);
-    input
-        .output()
-        .list(
-            time
-                ? RuleTrace.times(cib, input.policies(), input.now(cib))
-                : RuleTrace.of(cib, input.policies(), input.now(cib), word),
-            line -> line);
+      throws CibException {
+    Element cib = input.read();
+    input.output.list(
+        time
+            ? RuleTrace.times(cib, input.policies(), input.now(cib))
+            : RuleTrace.of(cib, input.policies(), input.now(cib), word));
   }
 
   @Command(
@@ -202,37 +174,31 @@ final class PolicyCommand {
       })
   int test(
       @Mixin Output output,
-      @Parameters(
-              paramLabel = "DIRECTORY",
-              description = "Directory that contains the policies and tests.")
+      @Parameters(paramLabel = "DIRECTORY", description = "Directory of policies and tests.")
           Path directory)
-      throws CommandFailure {
+      throws YamlException {
     output.rejectXml();
     PolicySet policies = EffectivePolicies.of(List.of(), List.of(directory));
     int passed = 0;
     List<FailedTest> failed = new ArrayList<>();
-    Set<Derivation> idle = policies.user().orElseThrow().rules();
+    Set<Derivation> uncovered = policies.user().orElseThrow().rules();
     for (Path file : testFiles(directory)) {
-      try {
-        for (PolicyTestFile.Outcome outcome : PolicyTestFile.read(file).run(policies)) {
-          idle.removeAll(outcome.concluding());
-          if (outcome.failures().isEmpty()) {
-            passed++;
-          } else {
-            failed.add(
-                new FailedTest(file.getFileName().toString(), outcome.name(), outcome.failures()));
-            output.progress("FAILED " + file.getFileName() + ": " + outcome.name());
-            outcome.failures().forEach(line -> output.progress("  " + line));
-          }
+      for (PolicyTestFile.Outcome outcome : PolicyTestFile.read(file).run(policies)) {
+        uncovered.removeAll(outcome.concluding());
+        if (outcome.failures().isEmpty()) {
+          passed++;
+        } else {
+          failed.add(
+              new FailedTest(file.getFileName().toString(), outcome.name(), outcome.failures()));
+          output.progress("FAILED " + file.getFileName() + ": " + outcome.name());
+          outcome.failures().forEach(line -> output.progress("  " + line));
         }
-      } catch (YamlException e) {
-        throw new CommandFailure(ExitCodes.BAD_INPUT, e.getMessage(), e);
       }
     }
-    idle.stream()
+    uncovered.stream()
         .map(rule -> rule + " is not covered by any test; add a test in which it fires")
         .sorted()
-        .forEach(console::error);
+        .forEach(output.console::error);
     output.progress(passed + " passed, " + failed.size() + " failed");
     output.show(Map.of("passed", passed, "failed", failed));
     return failed.isEmpty() ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
@@ -240,19 +206,16 @@ final class PolicyCommand {
 
   private record FailedTest(String file, String name, List<String> failures) {}
 
-  private static List<Path> testFiles(Path directory) throws CommandFailure {
+  private static List<Path> testFiles(Path directory) {
     try (Stream<Path> files = Files.list(directory)) {
       List<Path> tests =
           files.filter(file -> file.toString().matches(".*\\.ya?ml")).sorted().toList();
       if (tests.isEmpty()) {
-        throw new CommandFailure(
-            ExitCodes.NO_SUCH_THING,
-            "No tests found in '" + directory + "': add a .yaml file next to the policies");
+        throw NOT_FOUND.exception("No tests found in '%s': add a .yaml file.", directory);
       }
       return tests;
     } catch (IOException e) {
-      throw new CommandFailure(
-          ExitCodes.BAD_INPUT, "Cannot read directory '" + directory + "': " + e.getMessage(), e);
+      throw AdminException.cannotRead(directory, e);
     }
   }
 }

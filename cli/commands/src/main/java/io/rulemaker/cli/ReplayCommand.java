@@ -1,12 +1,18 @@
 package io.rulemaker.cli;
 
-import io.rulemaker.admin.common.EffectivePolicies;
-import io.rulemaker.cli.console.Console;
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.cli.console.Output;
 import io.rulemaker.common.OutputFile;
-import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
+import io.rulemaker.controller.report.Timeline;
 import io.rulemaker.node.https.TimelinePage;
+import io.rulemaker.scenarios.Scenario;
 import io.rulemaker.scenarios.ScenarioException;
 import io.rulemaker.scenarios.ScenarioReader;
 import io.rulemaker.scenarios.recording.RecordingException;
@@ -30,21 +36,22 @@ import picocli.CommandLine.Parameters;
 /** Replays failure scenarios. */
 @Command(
     name = "replay",
-    mixinStandardHelpOptions = true,
     description = {
       "Replay a failure scenario on a simulated cluster. Compares the cluster's"
           + " behavior with the scenario's expectations. The scheduler and controller are"
           + " real; agents, fence devices and time are simulated.",
       "For a recording written by 'rulemaker record', each decision is recomputed"
           + " from the recorded state and compared with the original. Use --policies to see"
-          + " what other policies would have decided.",
-      "Exit codes: 0 if all expectations are met, 1 if any is not, 65 if a scenario"
-          + " or recording is invalid, 78 if a policy is invalid."
+          + " what other policies would have decided."
+    },
+    exitCodeList = {
+      "0:all expectations are met",
+      "1:an expectation is not met",
+      "65:a scenario or recording is invalid",
+      "78:a policy is invalid"
     })
 final class ReplayCommand implements Callable<Integer> {
   private static final long PROGRESS_INTERVAL_NANOS = 2_000_000_000L;
-
-  private final Console console;
 
   @Parameters(
       arity = "1..*",
@@ -62,9 +69,7 @@ final class ReplayCommand implements Callable<Integer> {
   @Option(
       names = "--html",
       paramLabel = "OUT",
-      description =
-          "Write the replay as a single HTML page that shows resource locations over"
-              + " time, the actions taken and their reasons.")
+      description = "Write a timeline of resources, actions and reasons to this HTML file.")
   private Path html;
 
   @Option(
@@ -75,107 +80,87 @@ final class ReplayCommand implements Callable<Integer> {
               + " built-in ones. May be repeated. Scenarios specify their own policies.")
   private List<Path> policies = new ArrayList<>();
 
-  ReplayCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() throws CommandFailure {
-    if (html != null) {
-      output.requireText();
-    }
+  public Integer call() throws ScenarioException {
     output.rejectXml();
-    boolean json = !output.isText();
-    List<Path> files = new ArrayList<>();
-    for (Path path : paths) {
-      files.addAll(scenarios(path));
-    }
+    List<Path> files = paths.stream().flatMap(path -> scenarios(path).stream()).toList();
     if (html != null && files.size() > 1) {
-      throw new CommandFailure(
-          ExitCodes.USAGE,
-          "--html requires exactly one scenario or recording, but " + files.size() + " were given");
+      throw INVALID_ARGUMENT.exception(
+          "--html requires exactly one scenario or recording, but %s were given.", files.size());
     }
-    ReplayJson document = json ? new ReplayJson() : null;
+    ArrayNode replays = JsonNodeFactory.instance.arrayNode();
     int passed = 0;
     for (int i = 0; i < files.size(); i++) {
-      if (i > 0 && !quiet && !json) {
-        console.line("");
+      if (i > 0 && !quiet) {
+        output.progress("");
       }
-      passed += run(files.get(i), i + 1, files.size(), document) ? 1 : 0;
-      console.flush();
+      Path file = files.get(i);
+      ObjectNode json = replays.addObject();
+      boolean ok =
+          RecordingReader.isRecording(file)
+              ? replayRecording(file, json)
+              : replayScenario(file, json, new Progress(i + 1, files.size()));
+      passed += ok ? 1 : 0;
     }
-    if (json) {
-      console.line(document.text());
-    } else if (files.size() > 1) {
-      console.line("");
-      console.line(passed + " of " + files.size() + " scenarios passed");
+    if (files.size() > 1) {
+      output.progress("\n" + passed + " of " + files.size() + " scenarios passed");
     }
+    output.show(replays);
     return passed == files.size() ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
   }
 
-  private boolean run(Path file, int number, int of, ReplayJson document) throws CommandFailure {
-    boolean json = document != null;
-    if (RecordingReader.isRecording(file)) {
-      if (html != null) {
-        return page(file);
-      }
-      RecordingPrinter show =
-          new RecordingPrinter(console, quiet, json ? document.add() : null, !policies.isEmpty());
-      return show.run(file, EffectivePolicies.of(List.of(), policies));
-    }
-    if (!policies.isEmpty()) {
-      throw new CommandFailure(
-          ExitCodes.USAGE,
-          "--policies applies only to recordings; add 'policies:' to scenario '"
-              + file
-              + "' instead");
-    }
-    ReplayTimeline timeline = html == null ? null : new ReplayTimeline();
-    ReplayListener listener =
-        timeline != null
-            ? timeline
-            : json ? document : quiet ? new Progress(number, of) : new ReplayPrinter(this::show);
+  private boolean replayRecording(Path file, ObjectNode json) {
     try {
-      ReplayResult result = Replay.run(ScenarioReader.read(file), listener);
-      if (timeline != null) {
-        write(result.title(), timeline.timeline());
+      if (html == null) {
+        return new RecordingPrinter(output, quiet, json).run(file, policies);
       }
-      if ((quiet || timeline != null) && !json) {
-        ReplayPrinter.verdict(result).forEach(console::line);
-      }
-      return result.passed();
-    } catch (ScenarioException e) {
-      throw new CommandFailure(ExitCodes.BAD_INPUT, e.getMessage(), e);
-    }
-  }
-
-  private boolean page(Path recording) throws CommandFailure {
-    try {
-      write(recording.getFileName().toString(), ReplayTimeline.ofRecording(recording));
+      json.put("file", file.toString());
+      writePage(file.getFileName().toString(), ReplayTimeline.ofRecording(file), json);
       return true;
-    } catch (RecordingException | IOException e) {
-      throw new CommandFailure(ExitCodes.BAD_INPUT, recording + ": " + e.getMessage(), e);
+    } catch (RecordingException e) {
+      throw INVALID_INPUT.exception(e);
+    } catch (IOException e) {
+      throw AdminException.cannotRead(file, e);
     }
   }
 
-  private void write(String title, io.rulemaker.controller.report.Timeline timeline)
-      throws CommandFailure {
+  private boolean replayScenario(Path file, ObjectNode json, Progress progress)
+      throws ScenarioException {
+    if (!policies.isEmpty()) {
+      throw INVALID_ARGUMENT.exception(
+          "--policies applies only to recordings; add 'policies:' to scenario '%s' instead.", file);
+    }
+    Scenario scenario = ScenarioReader.read(file);
+    ReplayResult result;
+    if (html != null) {
+      ReplayTimeline timeline = new ReplayTimeline();
+      result = Replay.run(scenario, timeline);
+      ReplayJson outcome = new ReplayJson(json);
+      outcome.begins(scenario);
+      outcome.over(result);
+      writePage(result.title(), timeline.timeline(), json);
+    } else if (output.isText()) {
+      result = Replay.run(scenario, quiet ? progress : new ReplayPrinter(output::progress));
+    } else {
+      result = Replay.run(scenario, new ReplayJson(json));
+    }
+    if (quiet || html != null) {
+      ReplayPrinter.verdict(result).forEach(output::progress);
+    }
+    return result.passed();
+  }
+
+  private void writePage(String title, Timeline timeline, ObjectNode json) {
     try {
       OutputFile.write(html, TimelinePage.render(title, timeline));
     } catch (IOException e) {
-      throw new CommandFailure(
-          ExitCodes.CANNOT_WRITE, "Cannot write '" + html + "': " + e.getMessage(), e);
+      throw AdminException.cannotWrite(html, e);
     }
-    console.line("Wrote " + html);
+    json.put("html", html.toString());
+    output.progress("Wrote " + html);
   }
 
-  /** Prints and flushes a line immediately, because a replay can take a long time. */
-  private void show(String line) {
-    console.line(line);
-    console.flush();
-  }
-
-  private static List<Path> scenarios(Path path) throws CommandFailure {
+  private static List<Path> scenarios(Path path) {
     if (!Files.isDirectory(path)) {
       return List.of(path);
     }
@@ -187,12 +172,11 @@ final class ReplayCommand implements Callable<Integer> {
               .sorted()
               .toList();
       if (found.isEmpty()) {
-        throw new CommandFailure(
-            ExitCodes.BAD_INPUT, path + ": no scenario (.yaml) found in this directory");
+        throw INVALID_INPUT.exception("No scenario (.yaml) found in '%s'.", path);
       }
       return found;
     } catch (IOException e) {
-      throw new CommandFailure(ExitCodes.BAD_INPUT, path + ": cannot read: " + e.getMessage(), e);
+      throw AdminException.cannotRead(path, e);
     }
   }
 
@@ -211,7 +195,7 @@ final class ReplayCommand implements Callable<Integer> {
     public void step(long timeMs, int step, String title) {
       if (System.console() != null && System.nanoTime() >= nextNs) {
         nextNs = System.nanoTime() + PROGRESS_INTERVAL_NANOS;
-        console.error("... scenario " + number + " of " + of + ", step " + step);
+        output.console.error("... scenario " + number + " of " + of + ", step " + step);
       }
     }
   }

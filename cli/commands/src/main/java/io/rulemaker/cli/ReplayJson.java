@@ -1,7 +1,5 @@
 package io.rulemaker.cli;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rulemaker.analysis.explain.ExplainedEffect;
 import io.rulemaker.controller.Effect;
@@ -13,28 +11,17 @@ import io.rulemaker.scenarios.replay.ResourceLocation;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * Collects replays into one JSON document: a list of replays, each with its steps and their events.
- */
+/** Collects the replay of a scenario as JSON: its steps, their events, and the outcome. */
 final class ReplayJson implements ReplayListener {
-  private final ObjectMapper mapper = new ObjectMapper();
-  private final ArrayNode root = mapper.createArrayNode();
-  private ObjectNode replay;
+  private final ObjectNode replay;
   private ObjectNode step;
 
-  /** Returns the formatted JSON document. */
-  String text() {
-    return root.toPrettyString();
-  }
-
-  /** Appends and returns an empty object for another replay. */
-  ObjectNode add() {
-    return root.addObject();
+  ReplayJson(ObjectNode replay) {
+    this.replay = replay;
   }
 
   @Override
   public void begins(Scenario scenario) {
-    replay = root.addObject();
     replay.put("file", scenario.file()).put("title", scenario.title());
   }
 
@@ -58,7 +45,7 @@ final class ReplayJson implements ReplayListener {
     ObjectNode entry = entry(timeMs, "decision").put("transition", decided.transition());
     decided.causes().forEach(cause -> entry.withArray("causes").add(cause));
     entry.put("actions", decided.actions());
-    entry.set("does", mapper.valueToTree(why));
+    entry.putPOJO("does", why);
   }
 
   @Override
@@ -86,7 +73,7 @@ final class ReplayJson implements ReplayListener {
 
   @Override
   public void converged(long timeMs, List<ResourceLocation> placements) {
-    step.set("placement", mapper.valueToTree(placements));
+    step.putPOJO("placement", placements);
   }
 
   @Override
@@ -104,6 +91,6 @@ final class ReplayJson implements ReplayListener {
     replay.put("passed", result.passed());
     replay.put("decisions", result.decisions()).put("actions", result.actions());
     replay.put("checks", result.checks()).put("virtualMs", result.virtualMs());
-    replay.set("failures", mapper.valueToTree(result.failures()));
+    replay.putPOJO("failures", result.failures());
   }
 }

@@ -1,69 +1,64 @@
 package io.rulemaker.cli;
 
-import io.rulemaker.analysis.report.OutlineWriter;
+import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
+
+import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.analysis.simulate.Simulation;
 import io.rulemaker.analysis.simulate.SimulationListener;
 import io.rulemaker.analysis.simulate.SimulationRequest;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibReader;
 import io.rulemaker.cib.Element;
-import io.rulemaker.cli.console.Console;
-import io.rulemaker.common.command.CommandFailure;
-import io.rulemaker.common.command.ExitCodes;
+import io.rulemaker.cli.console.Output;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.Scheduler;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
 /** Measures the scheduling time for each cluster file in a directory (SO-39). */
-record SchedulerProfiler(Console console, Path directory, int repetitions) {
-  int run() throws CommandFailure, CibException {
-    List<Path> clusters = clusters();
-    if (clusters.isEmpty()) {
-      return ExitCodes.OK;
-    }
-    OutlineWriter out = new OutlineWriter(console::line);
-    out.begin("Timings");
+record SchedulerProfiler(Output output, Path directory, int repetitions) {
+  private record Timing(String file, double cpuSeconds) {}
+
+  void run() throws CibException {
+    List<Timing> timings = new ArrayList<>();
     Scheduler scheduler = new Scheduler(PolicySet.builtIn());
-    for (Path file : clusters) {
+    for (Path file : clusters()) {
+      if (timings.isEmpty()) {
+        output.progress("Timings:");
+      }
       double seconds = time(scheduler, file);
-      out.item(String.format(Locale.ROOT, "Testing %s ... %.2f secs", file, seconds));
-      console.flush();
+      timings.add(new Timing(file.toString(), seconds));
+      output.progress(String.format(Locale.ROOT, "  * Testing %s ... %.2f secs", file, seconds));
     }
-    out.end();
-    return ExitCodes.OK;
+    output.show(timings);
   }
 
-  private List<Path> clusters() throws CommandFailure {
+  private List<Path> clusters() {
     try (Stream<Path> files = Files.list(directory)) {
       return files
           .filter(Files::isRegularFile)
-          .filter(file -> file.getFileName().toString().endsWith(".xml"))
-          .filter(file -> !file.getFileName().toString().startsWith("."))
-          .sorted((a, b) -> a.toString().compareTo(b.toString()))
+          .filter(file -> file.getFileName().toString().matches("[^.].*\\.xml"))
+          .sorted()
           .toList();
     } catch (IOException e) {
-      throw new CommandFailure(
-          ExitCodes.NO_SUCH_THING, "Cannot read the directory to profile: '" + directory + "'", e);
+      throw NOT_FOUND.exception(e, "Cannot read the directory to profile: '%s'", directory);
     }
   }
 
-  /**
-   * Returns the total CPU time of all repetitions in seconds, excluding the time to read the file.
-   */
+  /** Returns the CPU time of all repetitions in seconds, excluding the time to read the file. */
   private double time(Scheduler scheduler, Path file) throws CibException {
     SimulationRequest request = new SimulationRequest(SimulationRequest.Stage.SCHEDULE, null);
+    SimulationListener silent = new SimulationListener() {};
     Element cib = CibReader.read(file);
     long start = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
     for (int i = 0; i < repetitions; i++) {
-      new Simulation(
-              scheduler, request, new SimulationListener() {}, System.currentTimeMillis() / 1000)
-          .run(cib.copy());
+      new Simulation(scheduler, request, silent, Cibs.nowSeconds()).run(cib.copy());
     }
     return (ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - start) / 1e9;
   }

@@ -1,5 +1,10 @@
 package io.rulemaker.cli;
 
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_CONFIGURATION;
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
+
+import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.common.EffectivePolicies;
 import io.rulemaker.analysis.report.StatusReport.Section;
 import io.rulemaker.analysis.simulate.Injections;
@@ -17,15 +22,12 @@ import io.rulemaker.cli.console.Output;
 import io.rulemaker.cli.console.Program;
 import io.rulemaker.cli.live.LiveConnector;
 import io.rulemaker.cli.live.MemberOptions;
-import io.rulemaker.cli.live.PolicyAdvice;
-import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.rules.PolicySource;
 import io.rulemaker.scheduler.Scheduler;
 import io.rulemaker.scheduler.SchedulerSession;
 import io.rulemaker.scheduler.policy.ConfiguredPolicies;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
@@ -39,7 +41,6 @@ import picocli.CommandLine.Option;
 /** Simulates the cluster's response to a recorded or hypothetical state (SO-1, SO-38). */
 @Command(
     name = "simulate",
-    sortOptions = false,
     description = {"Show a cluster's status, planned actions and resulting state."},
     exitCodeList = {
       "0:done",
@@ -57,13 +58,13 @@ final class SimulateCommand implements Callable<Integer> {
   @Option(
       names = {"-?", "-h", "--help"},
       usageHelp = true,
-      description = "Show this help.")
+      description = "Show this help message and exit.")
   private boolean help;
 
   @Option(
       names = {"-$", "--version"},
       versionHelp = true,
-      description = "Show the version.")
+      description = "Print version information and exit.")
   private boolean version;
 
   @ArgGroup(validate = false, heading = "%nInput:%n")
@@ -95,18 +96,18 @@ final class SimulateCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws CommandFailure, CibException {
+  public Integer call() throws CibException {
     output.rejectXml();
     if (shown.verbose.length > 1) {
       Program.enableStackTraces();
     }
     if (stages.profile != null) {
-      output.requireText();
-      return new SchedulerProfiler(console, stages.profile, stages.repeat).run();
+      new SchedulerProfiler(output, stages.profile, stages.repeat).run();
+      return ExitCodes.OK;
     }
     if (stages.inPlace && source() == null) {
-      throw new CommandFailure(
-          ExitCodes.USAGE, "--in-place requires an input file; specify it with --xml-file");
+      throw INVALID_ARGUMENT.exception(
+          "--in-place requires an input file; specify it with --xml-file");
     }
     Element cib = read();
     OutputFiles outputs = new OutputFiles(files, shown.verbose.length > 0);
@@ -115,13 +116,11 @@ final class SimulateCommand implements Callable<Integer> {
       outputs.finished(result.cib(), stages.inPlace ? source() : null);
       return result.valid() ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
     } catch (CibException e) {
-      throw new CommandFailure(ExitCodes.BAD_CONFIGURATION, e.getMessage(), e);
-    } catch (UncheckedIOException e) {
-      throw new CommandFailure(ExitCodes.CANNOT_WRITE, e.getMessage(), e);
+      throw INVALID_CONFIGURATION.exception(e);
     }
   }
 
-  private Element read() throws CommandFailure {
+  private Element read() {
     try {
       Path source = source();
       if (input.live && source == null) {
@@ -141,30 +140,24 @@ final class SimulateCommand implements Callable<Integer> {
           Program.isEmulating("crm_simulate")
               ? "Could not read input XML: Bad input value provided"
               : e.getMessage();
-      throw new CommandFailure(ExitCodes.BAD_INPUT, message, e);
+      throw INVALID_INPUT.exception(e, message);
     }
   }
 
-  /** Returns the file to read, or null for standard input. */
+  /** Returns the file to read, or null. With --live, {@code CIB_file} replaces the cluster. */
   private Path source() {
-    return input.live ? liveFile() : input.file;
-  }
-
-  /**
-   * Returns the file that {@code CIB_file} substitutes for the running cluster, or null to query
-   * the cluster itself.
-   */
-  private static Path liveFile() {
+    if (!input.live) {
+      return input.file;
+    }
     String file = System.getenv("CIB_file");
     return file == null || file.isEmpty() ? null : Path.of(file);
   }
 
-  private Simulation.Result simulate(Element cib, OutputFiles outputs)
-      throws CibException, CommandFailure {
+  private Simulation.Result simulate(Element cib, OutputFiles outputs) throws CibException {
     if (!output.isText()) {
       SimulationJson json = new SimulationJson(shown.scores, console::error);
       Simulation.Result result = run(cib, outputs, json);
-      console.line(json.text());
+      output.show(json.document());
       return result;
     }
     SimulationPrinter.Options options =
@@ -173,14 +166,10 @@ final class SimulateCommand implements Callable<Integer> {
   }
 
   private Simulation.Result run(Element cib, OutputFiles outputs, SimulationListener listener)
-      throws CibException, CommandFailure {
-    long clockSeconds = System.currentTimeMillis() / 1000;
-    return new Simulation(
-            new SchedulerSession(
-                new Scheduler(EffectivePolicies.of(activePolicies, input.policies))),
-            request(),
-            List.of(new PolicyAdvice(console), outputs, listener),
-            clockSeconds)
+      throws CibException {
+    Scheduler scheduler = new Scheduler(EffectivePolicies.of(activePolicies, input.policies));
+    List<SimulationListener> listeners = List.of(new PolicyAdvice(console), outputs, listener);
+    return new Simulation(new SchedulerSession(scheduler), request(), listeners, Cibs.nowSeconds())
         .run(cib);
   }
 

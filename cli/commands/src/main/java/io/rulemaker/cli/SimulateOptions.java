@@ -9,13 +9,11 @@ import picocli.CommandLine.Option;
 final class SimulateOptions {
   private SimulateOptions() {}
 
-  /** Options that select the input. */
   static final class Input {
     @Option(
         names = {"-x", "--xml-file"},
         paramLabel = "FILE",
-        description =
-            "Read the cluster from this CIB file, plain or compressed with gzip or bzip2.")
+        description = "Read the cluster from this CIB or crmsh file, which may be compressed.")
     Path file;
 
     @Option(
@@ -31,7 +29,7 @@ final class SimulateOptions {
     @Option(
         names = {"-t", "--set-datetime"},
         paramLabel = "DATETIME",
-        description = "Use this date and time as the current time (ISO 8601).")
+        description = "Simulate at this ISO 8601 time (default: the time in the CIB, or now).")
     String time;
 
     @Option(
@@ -41,7 +39,6 @@ final class SimulateOptions {
     List<Path> policies = new ArrayList<>();
   }
 
-  /** Options that select the simulation stages to run. */
   static final class StageOptions {
     @Option(
         names = {"-R", "--run"},
@@ -68,11 +65,10 @@ final class SimulateOptions {
         names = {"-N", "--repeat"},
         paramLabel = "COUNT",
         defaultValue = "1",
-        description = "With --profile, run the scheduler this many times per file.")
+        description = "With --profile, schedule each file this many times (default: 1).")
     int repeat;
   }
 
-  /** Options that control the output. */
   static final class DisplayOptions {
     @Option(
         names = {"-s", "--show-scores"},
@@ -107,9 +103,7 @@ final class SimulateOptions {
 
     @Option(
         names = {"-V", "--verbose"},
-        description =
-            "Include action IDs in the dot file. Specify twice to also show where errors"
-                + " originate.")
+        description = "Include action IDs in the dot file. Repeat to also print stack traces.")
     boolean[] verbose = {};
   }
 
@@ -118,8 +112,7 @@ final class SimulateOptions {
     @Option(
         names = {"-q", "--quorum"},
         paramLabel = "BOOL",
-        description =
-            "Set whether the cluster has quorum. Takes effect only together with another change.")
+        description = "Set whether the cluster has quorum; ignored without another change.")
     String quorum;
 
     @Option(
@@ -183,7 +176,6 @@ final class SimulateOptions {
     List<String> ticketsActivated = new ArrayList<>();
   }
 
-  /** Options that name output files. */
   static final class Files {
     @Option(
         names = {"-I", "--save-input"},
@@ -211,8 +203,7 @@ final class SimulateOptions {
 
     @Option(
         names = {"-a", "--all-actions"},
-        description =
-            "Include all possible actions in the dot file, even those that are not required.")
+        description = "Include optional actions in the dot file.")
     boolean allActions;
   }
 }

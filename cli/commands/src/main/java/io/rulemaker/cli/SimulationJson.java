@@ -1,7 +1,7 @@
 package io.rulemaker.cli;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rulemaker.admin.status.StatusJson;
 import io.rulemaker.analysis.simulate.EffectiveTime;
@@ -19,25 +19,19 @@ import java.util.function.Consumer;
 
 /** Collects the output of a simulation into one JSON document. */
 final class SimulationJson implements SimulationListener {
-  private final ObjectMapper mapper = new ObjectMapper();
-  private final ObjectNode root = mapper.createObjectNode();
+
+  private final ObjectNode root = JsonNodeFactory.instance.objectNode();
   private final boolean withScores;
   private final Consumer<String> errors;
 
-  /**
-   * Creates a listener that builds the JSON document.
-   *
-   * @param withScores whether to include placement scores
-   * @param errors receives lines for standard error, which are also added to the JSON document
-   */
+  /** Errors are passed to the consumer, and are also added to the document. */
   SimulationJson(boolean withScores, Consumer<String> errors) {
     this.withScores = withScores;
     this.errors = errors;
   }
 
-  /** Returns the formatted JSON document. */
-  String text() {
-    return root.toPrettyString();
+  ObjectNode document() {
+    return root;
   }
 
   @Override

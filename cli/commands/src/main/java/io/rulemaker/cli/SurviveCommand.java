@@ -1,13 +1,14 @@
 package io.rulemaker.cli;
 
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_CONFIGURATION;
+
 import io.rulemaker.analysis.survive.FailureReport;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.Element;
-import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.Program;
-import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.controller.report.FailureForecast;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -18,8 +19,6 @@ import picocli.CommandLine.Option;
 /** Shows which failures a cluster survives. */
 @Command(
     name = "survive",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     description = {
       "Predict the impact of each possible single failure. Fails every node, rack or"
           + " site, fence device, resource and ticket, one at a time. Each failure is"
@@ -36,7 +35,6 @@ import picocli.CommandLine.Option;
       "78:unknown configuration schema or invalid policy"
     })
 final class SurviveCommand implements Callable<Integer> {
-  private final Console console;
 
   @Mixin private ClusterInput input;
 
@@ -46,68 +44,54 @@ final class SurviveCommand implements Callable<Integer> {
   @Option(names = "--all", description = "Also show failures that cause no outage.")
   private boolean all;
 
-  SurviveCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() throws CommandFailure {
-    Element cib = input.read(console);
+  public Integer call() throws CibException {
+    Element cib = input.read();
     List<FailureForecast> forecasts;
     try {
       FailureReport report =
-          new FailureReport(cib, input.now(cib), input.policies(), input.surroundings());
+          new FailureReport(cib, input.now(cib), input.policies(), input.runtimeFacts());
       if (!report.idle().isEmpty()) {
-        console.error("Skipped services that are not running: " + String.join(", ", report.idle()));
+        String skipped = String.join(", ", report.idle());
+        input.output.console.error("Skipped services that are not running: " + skipped);
       }
       forecasts = pairs ? report.pairs() : report.singles();
     } catch (CibException e) {
-      throw new CommandFailure(ExitCodes.BAD_CONFIGURATION, e.getMessage(), e);
+      throw INVALID_CONFIGURATION.exception(e);
     }
     long outages = forecasts.stream().filter(each -> !each.survived()).count();
-    input
-        .output()
-        .show(
-            forecasts,
-            () -> {
-              String kind = pairs ? "double failure" : "single failure";
-              console.line(
-                  "Survives any "
-                      + kind
-                      + ": "
-                      + (outages == 0
-                          ? "yes"
-                          : "no, "
-                              + outages
-                              + " of "
-                              + forecasts.size()
-                              + " "
-                              + kind
-                              + "s cause an outage or split brain"));
-              forecasts.stream().filter(each -> all || shouldReport(each)).forEach(this::print);
-            });
+    String kind = pairs ? "double failure" : "single failure";
+    String answer =
+        outages == 0
+            ? "yes"
+            : "no, %s of %s %ss cause an outage or split brain"
+                .formatted(outages, forecasts.size(), kind);
+    List<String> lines = new ArrayList<>(List.of("Survives any " + kind + ": " + answer));
+    for (FailureForecast forecast : forecasts) {
+      if (all || !forecast.survived() || forecast.remedy() != null) {
+        describe(forecast, lines);
+      }
+    }
+    input.output.show(forecasts, lines);
     return outages == 0 ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
   }
 
-  private static boolean shouldReport(FailureForecast forecast) {
-    return !forecast.survived() || forecast.remedy() != null;
-  }
-
-  private void print(FailureForecast forecast) {
-    console.line("");
-    console.line(forecast.failure());
-    print("stops", forecast.stopped());
-    print("cannot be fenced (no fence device covers it)", forecast.unfenceable());
-    print("risk of split brain or concurrent mounts", forecast.multipleActive());
-    print("also restarts", forecast.restarted());
-    print(
+  private static void describe(FailureForecast forecast, List<String> lines) {
+    lines.add("");
+    lines.add(forecast.failure());
+    describe(lines, "stops", forecast.stopped());
+    describe(lines, "cannot be fenced (no fence device covers it)", forecast.unfenceable());
+    describe(lines, "risk of split brain or concurrent mounts", forecast.multipleActive());
+    describe(lines, "also restarts", forecast.restarted());
+    describe(
+        lines,
         "estimated downtime",
         forecast.downtimeSeconds().entrySet().stream().map(SurviveCommand::seconds).toList());
-    print("runs on fewer nodes", forecast.degraded());
+    describe(lines, "runs on fewer nodes", forecast.degraded());
     if (forecast.remedy() != null) {
-      console.line("  suggested fix: " + Program.name() + " " + forecast.remedy());
+      lines.add("  suggested fix: " + Program.name() + " " + forecast.remedy());
     } else if (forecast.advice() != null && !forecast.survived()) {
-      console.line("  advice: " + forecast.advice());
+      lines.add("  advice: " + forecast.advice());
     }
   }
 
@@ -115,9 +99,9 @@ final class SurviveCommand implements Callable<Integer> {
     return downtime.getKey() + " " + downtime.getValue() + " s";
   }
 
-  private void print(String what, List<String> names) {
+  private static void describe(List<String> lines, String what, List<String> names) {
     if (!names.isEmpty()) {
-      console.line("  " + what + ": " + String.join(", ", names));
+      lines.add("  " + what + ": " + String.join(", ", names));
     }
   }
 }

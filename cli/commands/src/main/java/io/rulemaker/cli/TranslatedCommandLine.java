@@ -41,10 +41,7 @@ record TranslatedCommandLine(List<String> words, Path file, Path script, boolean
           + " N/-,disable-ncurses V/-,verbose Q/-,quiet W/-,watch-fencing p/-,pid-file:"
           + " e/-,external-recipient: !/-,output-to: !/-,text-fancy";
 
-  /**
-   * Options of pcs commands that are ignored because they always apply in Rulemaker or affect only
-   * the layout.
-   */
+  /** Options of pcs that always apply in Rulemaker, or that affect only the layout. */
   private static final Set<String> IGNORED_PCS_OPTIONS =
       Set.of(
           "--strict",
@@ -198,11 +195,8 @@ record TranslatedCommandLine(List<String> words, Path file, Path script, boolean
     return words;
   }
 
-  /**
-   * Returns the cluster source for commands: the CIB file if one was specified, otherwise the
-   * running cluster.
-   */
+  /** Returns a connector to the CIB file if one was specified, or else to the running cluster. */
   LiveConnector source(LiveConnector running) {
-    return file == null ? running : whom -> new FileCluster(file);
+    return file == null ? running : member -> new FileCluster(file);
   }
 }

@@ -1,10 +1,9 @@
 package io.rulemaker.cli;
 
 import io.rulemaker.analysis.verify.ConfigurationVerifier;
+import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.text.ClusterReader.Status;
-import io.rulemaker.cli.console.Console;
-import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.rules.PolicySet;
 import io.rulemaker.scheduler.ClusterSnapshot;
@@ -22,7 +21,6 @@ import picocli.CommandLine.Option;
 /** Validates a configuration and reports its problems. */
 @Command(
     name = "verify",
-    sortOptions = false,
     description = {
       "Validate a configuration. Reports the element, the problem and the fix. An"
           + " error means that a setting is altered or ignored; a warning does not."
@@ -35,7 +33,6 @@ import picocli.CommandLine.Option;
       "78:the configuration has an unknown schema"
     })
 final class VerifyCommand implements Callable<Integer> {
-  private final Console console;
 
   @Mixin private ClusterInput input;
 
@@ -57,13 +54,9 @@ final class VerifyCommand implements Callable<Integer> {
   @Option(names = "-V", hidden = true, arity = "0")
   private boolean[] verbose;
 
-  VerifyCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() throws CommandFailure {
-    Element cib = input.read(console, Status.NONE);
+  public Integer call() throws CibException {
+    Element cib = input.read(Status.NONE);
     List<Problem> problems = new ArrayList<>(ConfigurationVerifier.review(cib));
     if (input.isLive()) {
       ClusterSnapshot now = new ClusterSnapshot(cib.copy(), input.now(cib));
@@ -73,16 +66,16 @@ final class VerifyCommand implements Callable<Integer> {
     }
     long errors = problems.stream().filter(p -> p.severity() == Severity.ERROR).count();
     long warnings = problems.size() - errors;
-    input.output().list(problems, Problem::toString);
-    if (input.output().isText() && !(quiet && problems.isEmpty())) {
-      console.line(
-          problems.isEmpty()
-              ? "No problems found."
-              : errors
-                  + (errors == 1 ? " error, " : " errors, ")
-                  + warnings
-                  + (warnings == 1 ? " warning" : " warnings"));
+    input.output.list(problems, Problem::toString);
+    if (!problems.isEmpty()) {
+      input.output.progress(count(errors, "error") + ", " + count(warnings, "warning"));
+    } else if (!quiet) {
+      input.output.progress("No problems found.");
     }
     return errors > 0 || strict && warnings > 0 ? ExitCodes.PROBLEM_FOUND : ExitCodes.OK;
+  }
+
+  private static String count(long number, String noun) {
+    return number + " " + noun + (number == 1 ? "" : "s");
   }
 }

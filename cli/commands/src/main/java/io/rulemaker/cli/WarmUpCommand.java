@@ -27,7 +27,7 @@ import picocli.CommandLine.Command;
 @Command(name = "warm-up", hidden = true, description = "Load the classes used by short commands.")
 final class WarmUpCommand implements Callable<Integer> {
   @Override
-  public Integer call() throws IOException {
+  public Integer call() throws IOException, CibException, WireFormat.WireException {
     Console nowhere =
         new Console(new PrintWriter(Writer.nullWriter()), new PrintWriter(Writer.nullWriter()));
     Path file = Files.createTempFile("rulemaker", ".xml");
@@ -41,17 +41,14 @@ final class WarmUpCommand implements Callable<Integer> {
       Main.run(new String[] {"simulate", "-x", cib, "-S", "-s"}, nowhere);
       Main.run(new String[] {"simulate", "-x", cib, "-S", "-f", node, "--output-as=json"}, nowhere);
       runLive(CibReader.read(file), nowhere);
-    } catch (CibException | WireFormat.WireException e) {
-      throw new IOException("the cluster to warm up with is damaged: build the program again", e);
+
     } finally {
       Files.deleteIfExists(file);
     }
     return ExitCodes.OK;
   }
 
-  /**
-   * Exercises the code that live-cluster commands use: the wire format, status output and queries.
-   */
+  /** Exercises the wire format, the status output and the queries for a running cluster. */
   private static void runLive(Element cib, Console nowhere)
       throws IOException, WireFormat.WireException {
     List<String> members = List.of("one");

@@ -272,7 +272,7 @@ class ClusterCommandTest {
   void joinRejectsNonMemberName() {
     String invitation = config("s1").getParent().toString();
     assertEquals(ExitCodes.USAGE, run("s9", "join", "--from", invitation, "--node", "s9"));
-    assertTrue(err.toString().contains("[s9] is not one of the members"), err.toString());
+    assertTrue(err.toString().contains("'s9' is not one of the members"), err.toString());
   }
 
   @Test
@@ -350,6 +350,6 @@ class ClusterCommandTest {
     } finally {
       System.setIn(original);
     }
-    assertTrue(err.toString().contains("[typed]"), err.toString());
+    assertTrue(err.toString().contains("'typed'"), err.toString());
   }
 }

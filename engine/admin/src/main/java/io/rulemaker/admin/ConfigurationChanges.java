@@ -37,10 +37,8 @@ public final class ConfigurationChanges {
   /** Applies one crmsh statement, given as its verb and at least one more word (L-40). */
   public static Change define(List<String> statement) {
     if (statement.size() < 2 || !CrmshLoader.VERBS.contains(statement.get(0))) {
-      throw new AdminException(
-          INVALID_ARGUMENT,
-          "Invalid statement: expected one of %s, followed by its arguments.",
-          CrmshLoader.VERBS);
+      throw INVALID_ARGUMENT.exception(
+          "Invalid statement: expected one of %s, followed by its arguments.", CrmshLoader.VERBS);
     }
     return Change.edit(
         (edit, state) -> {
@@ -112,8 +110,7 @@ public final class ConfigurationChanges {
               if (resource != null
                   && !ActiveNodes.of(resource).isEmpty()
                   && !context.options().force()) {
-                throw new AdminException(
-                    INVALID_ARGUMENT,
+                throw INVALID_ARGUMENT.exception(
                     "Cannot rename '%1$s' while it is running. Run 'rulemaker resource stop %1$s --wait' first.",
                     id);
               }
@@ -160,14 +157,12 @@ public final class ConfigurationChanges {
         Integration.Kind.of(kind)
             .orElseThrow(
                 () ->
-                    new AdminException(
-                        INVALID_ARGUMENT,
+                    INVALID_ARGUMENT.exception(
                         "Invalid integration kind '%s': expected one of %s.",
-                        kind,
-                        Integration.Kind.texts()));
+                        kind, Integration.Kind.texts()));
     Integration integration = new Integration(id, type, receives, parameters);
     if (integration.problem().isPresent()) {
-      throw new AdminException(INVALID_ARGUMENT, integration.problem().get());
+      throw INVALID_ARGUMENT.exception(integration.problem().get());
     }
     return Change.edit(
         (edit, state) -> {
@@ -187,7 +182,6 @@ public final class ConfigurationChanges {
   }
 
   static AdminException unknownIntegration(String id) {
-    return new AdminException(
-        NOT_FOUND, "Integration '%s' not found. See 'rulemaker integration list'.", id);
+    return NOT_FOUND.exception("Integration '%s' not found. See 'rulemaker integration list'.", id);
   }
 }

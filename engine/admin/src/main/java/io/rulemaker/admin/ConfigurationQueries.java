@@ -2,7 +2,6 @@ package io.rulemaker.admin;
 
 import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
 
-import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.common.Secrets;
 import io.rulemaker.admin.common.TransientAttributes;
@@ -78,8 +77,7 @@ public final class ConfigurationQueries {
     Map<String, String> picked = new LinkedHashMap<>();
     for (String name : names.isEmpty() ? all.keySet() : names) {
       if (!all.containsKey(name)) {
-        throw new AdminException(
-            NOT_FOUND, "'%s' is not set. The %s are %s.", name, label, all.keySet());
+        throw NOT_FOUND.exception("'%s' is not set. The %s are %s.", name, label, all.keySet());
       }
       picked.put(name, all.get(name));
     }

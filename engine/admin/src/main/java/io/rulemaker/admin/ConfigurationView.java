@@ -4,7 +4,6 @@ import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
 
 import com.fasterxml.jackson.annotation.JsonValue;
-import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.common.ElementJson;
 import io.rulemaker.cib.Element;
@@ -78,8 +77,7 @@ public record ConfigurationView(Element cib, List<String> selectors) {
   /** Returns the selected elements; fails if a selector matches statements instead of objects. */
   public List<Element> elements() {
     if (selectsStatements()) {
-      throw new AdminException(
-          INVALID_ARGUMENT, "Cannot select %s as XML: specify object IDs.", selectors);
+      throw INVALID_ARGUMENT.exception("Cannot select %s as XML: specify object IDs.", selectors);
     }
     return selectors.isEmpty() ? List.of(cib) : selectors.stream().map(this::find).toList();
   }

@@ -7,7 +7,6 @@ import static io.rulemaker.admin.common.AdminException.Kind.OUTDATED;
 import static io.rulemaker.admin.common.AdminException.Kind.TRY_AGAIN;
 
 import io.rulemaker.admin.change.Change;
-import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.common.ConfigurationSource;
 import io.rulemaker.cib.CibVersion;
@@ -86,13 +85,9 @@ public final class DocumentChanges {
     base.requireXml("--base", INVALID_ARGUMENT);
     source.requireXml("--base", INVALID_ARGUMENT);
     if (!base.describeScope().equals(source.describeScope())) {
-      throw new AdminException(
-          INVALID_ARGUMENT,
+      throw INVALID_ARGUMENT.exception(
           "The files must have the same scope, but '%s' covers %s and '%s' covers %s.",
-          base.name(),
-          base.describeScope(),
-          source.name(),
-          source.describeScope());
+          base.name(), base.describeScope(), source.name(), source.describeScope());
     }
     Element before = base.configuration();
     Element after = source.configuration();
@@ -113,11 +108,9 @@ public final class DocumentChanges {
           XmlPatch patch = new XmlPatch(xml);
           String current = CibVersion.of(state.cib()).configuration();
           if (!anyVersion && patch.source() != null && !patch.source().equals(current)) {
-            throw new AdminException(
-                OUTDATED,
+            throw OUTDATED.exception(
                 "The patch applies to version %s, but the current version is %s. Create it again, or use --any-version.",
-                patch.source(),
-                current);
+                patch.source(), current);
           }
           patch.apply(edit.result());
           return "Applied the patch " + source.name();
@@ -184,8 +177,7 @@ public final class DocumentChanges {
                   && countResources(edit.result()) == 0
                   && !context.options().force()
                   && !context.options().dryRun()) {
-                throw new AdminException(
-                    INVALID_CONFIGURATION,
+                throw INVALID_CONFIGURATION.exception(
                     "This would stop and remove all %s resources, so nothing was changed. Use --force to apply the change anyway.",
                     resources);
               }
@@ -202,8 +194,7 @@ public final class DocumentChanges {
   static void requireUnchanged(Element original, Element current) {
     if (!CibVersion.of(original).configuration().equals(CibVersion.of(current).configuration())
         || !Objects.equals(original.get(CibVersion.WRITTEN), current.get(CibVersion.WRITTEN))) {
-      throw new AdminException(
-          TRY_AGAIN, "Another client has changed the configuration in the meantime.");
+      throw TRY_AGAIN.exception("Another client has changed the configuration in the meantime.");
     }
   }
 

@@ -4,7 +4,6 @@ import static io.rulemaker.admin.common.AdminException.Kind.CONDITION_NOT_MET;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 
 import io.rulemaker.admin.change.ChangeContext;
-import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.status.FenceVerificationHistory;
 import io.rulemaker.admin.status.SafetyWarning;
@@ -37,14 +36,13 @@ final class FenceChecker {
   static FenceCheck run(ChangeContext context, Consumer<FenceCheck.NodeResult> progress) {
     Reply.State state = context.state();
     if (!context.connection().isOnThisMachine()) {
-      throw new AdminException(
-          INVALID_ARGUMENT,
+      throw INVALID_ARGUMENT.exception(
           "Cannot check fence devices remotely. Run the command on a cluster member.");
     }
     Cluster cluster = Cibs.observe(state.cib());
     FencingConfiguration devices = FencingConfiguration.of(cluster, state.node(), context::warn);
     if (!cluster.fencingAvailable()) {
-      throw new AdminException(CONDITION_NOT_MET, "No fence device is configured.");
+      throw CONDITION_NOT_MET.exception("No fence device is configured.");
     }
     FenceDeviceCoverage coverage = new FenceDeviceCoverage(cluster);
     List<Node> nodes = cluster.nodes.stream().filter(node -> !node.isGuest()).toList();

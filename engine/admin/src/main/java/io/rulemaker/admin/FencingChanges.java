@@ -7,7 +7,6 @@ import static io.rulemaker.admin.common.AdminException.Kind.UNCONFIRMED;
 import io.rulemaker.admin.change.Change;
 import io.rulemaker.admin.change.ChangeContext;
 import io.rulemaker.admin.change.ConvergenceWaiter;
-import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
@@ -29,8 +28,8 @@ public final class FencingChanges {
    */
   public static Change fence(String node, String action) {
     if (action != null && !ACTIONS.contains(action)) {
-      throw new AdminException(
-          INVALID_ARGUMENT, "Invalid fencing action '%s': expected off, reboot or on.", action);
+      throw INVALID_ARGUMENT.exception(
+          "Invalid fencing action '%s': expected off, reboot or on.", action);
     }
     return context -> {
       Reply.State state = context.state();
@@ -53,11 +52,9 @@ public final class FencingChanges {
       ChangeContext context, String node, List<Reply.Fencing> before) {
     BooleanSupplier fenced = () -> isFenced(context.state(), node, before);
     if (!ConvergenceWaiter.poll(NEW_LEADER_TIMEOUT_SECONDS, fenced)) {
-      throw new AdminException(
-          TRY_AGAIN,
+      throw TRY_AGAIN.exception(
           "The new leader has not reported the result of fencing %1$s within %2$s s. See 'rulemaker fence history %1$s'.",
-          node,
-          NEW_LEADER_TIMEOUT_SECONDS);
+          node, NEW_LEADER_TIMEOUT_SECONDS);
     }
   }
 
@@ -67,7 +64,7 @@ public final class FencingChanges {
       if (relevant && fencing.outcome().equals("done")) {
         return true;
       } else if (relevant && fencing.outcome().equals("failed")) {
-        throw new AdminException(TRY_AGAIN, "Failed to fence %s: %s", node, fencing.detail());
+        throw TRY_AGAIN.exception("Failed to fence %s: %s", node, fencing.detail());
       }
     }
     return false;
@@ -78,8 +75,7 @@ public final class FencingChanges {
     return context -> {
       Cibs.requireNode(context.state().cib(), node);
       if (!context.options().force()) {
-        throw new AdminException(
-            UNCONFIRMED,
+        throw UNCONFIRMED.exception(
             "If %s is still running, this causes a split brain and can lose data. Verify that it is powered off, then confirm with --force.",
             node);
       }

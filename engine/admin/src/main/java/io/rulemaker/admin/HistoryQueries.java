@@ -80,7 +80,7 @@ public final class HistoryQueries {
     }
     AdminException failure = AdminException.of(reply);
     throw id != null && failure.kind() == INVALID_INPUT
-        ? new AdminException(NOT_FOUND, failure.getMessage())
+        ? NOT_FOUND.exception(failure.getMessage())
         : failure;
   }
 
@@ -119,7 +119,7 @@ public final class HistoryQueries {
   static String previous(LiveConnection connection) {
     List<Reply.StoredVersion> versions = stored(connection);
     if (versions.size() < 2) {
-      throw new AdminException(NOT_FOUND, "This member has no earlier configuration version.");
+      throw NOT_FOUND.exception("This member has no earlier configuration version.");
     }
     return versions.get(1).version();
   }
@@ -128,8 +128,7 @@ public final class HistoryQueries {
     List<Reply.StoredVersion> found =
         connection.ask(new Command.GetVersions(version), Reply.Versions.class).versions();
     if (found.isEmpty()) {
-      throw new AdminException(
-          NOT_FOUND,
+      throw NOT_FOUND.exception(
           "Configuration version '%s' not found on this member. See 'rulemaker configure history'.",
           version);
     }

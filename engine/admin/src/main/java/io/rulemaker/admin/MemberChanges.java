@@ -53,7 +53,7 @@ public final class MemberChanges {
     return context -> {
       Reply reply = context.connection().ask(new Command.Happen(new Event.ShutdownRequested(node)));
       if (reply instanceof Reply.Refused refused) {
-        throw new AdminException(TRY_AGAIN, refused.text());
+        throw TRY_AGAIN.exception(refused.text());
       }
       context.completed(node + " will leave the cluster once its resources have moved.");
     };
@@ -67,10 +67,8 @@ public final class MemberChanges {
   public static Change remove(String node, boolean keepConfiguration) {
     return context -> {
       if (node.equals(context.state().node())) {
-        throw new AdminException(
-            INVALID_ARGUMENT,
-            "Cannot remove the local member '%s'. Run the command on another host.",
-            node);
+        throw INVALID_ARGUMENT.exception(
+            "Cannot remove the local member '%s'. Run the command on another host.", node);
       }
       if (context.options().dryRun()) {
         context.submit(new Command.RemoveMember(node), "Removed member " + node);
@@ -80,8 +78,7 @@ public final class MemberChanges {
       context.note("Removing " + node + ": waiting for its resources to move away");
       int timeoutSeconds = context.options().timeoutSeconds();
       if (!ConvergenceWaiter.poll(timeoutSeconds, () -> requestRemoval(context, node, false))) {
-        throw new AdminException(
-            TIMEOUT,
+        throw TIMEOUT.exception(
             "Timed out: %s has not left the cluster yet. See 'rulemaker status' for the reason.",
             node);
       }
@@ -144,8 +141,7 @@ public final class MemberChanges {
       if (!ConvergenceWaiter.poll(
           WITNESS_TIMEOUT_SECONDS,
           () -> witness(context.state()).filter(PeerLink::up).isPresent())) {
-        throw new AdminException(
-            TIMEOUT,
+        throw TIMEOUT.exception(
             "The witness has no vote yet: %s",
             witness(context.state()).map(PeerLink::obstacle).orElse("no member has contacted it"));
       }
@@ -179,8 +175,7 @@ public final class MemberChanges {
     List<String> missing =
         members.stream().filter(member -> !state.members().contains(member)).toList();
     if (!missing.isEmpty()) {
-      throw new AdminException(
-          TRY_AGAIN,
+      throw TRY_AGAIN.exception(
           "Cannot change the witness: all members must be connected. Disconnected: %s.",
           String.join(", ", missing));
     }
@@ -196,21 +191,17 @@ public final class MemberChanges {
     return context -> {
       Reply.State state = context.state();
       if (state.quorate()) {
-        throw new AdminException(
-            INVALID_INPUT,
+        throw INVALID_INPUT.exception(
             "Cannot recover: the cluster has quorum, and restored members catch up automatically.");
       }
       if (!context.options().force()) {
-        throw new AdminException(
-            UNCONFIRMED,
+        throw UNCONFIRMED.exception(
             "This would continue from configuration version %s with the members %s, and discard all later changes. Make sure that every other member is powered off, then confirm with --force.",
-            CibVersion.of(state.cib()).configuration(),
-            state.members());
+            CibVersion.of(state.cib()).configuration(), state.members());
       }
       context.completed(context.connection().ask(new Command.Recover(), Reply.Done.class).text());
       if (!ConvergenceWaiter.poll(QUORUM_TIMEOUT_SECONDS, () -> context.state().quorate())) {
-        throw new AdminException(
-            TIMEOUT,
+        throw TIMEOUT.exception(
             "The cluster has no quorum yet. Run 'rulemaker status' to see which members it waits for.");
       }
       context.note("The cluster has quorum.");

@@ -4,7 +4,6 @@ import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 
 import io.rulemaker.admin.change.Change;
 import io.rulemaker.admin.change.ChangeContext;
-import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.common.TransientAttributes;
 import io.rulemaker.controller.Event;
@@ -91,8 +90,7 @@ public final class NodeChanges {
   /** Rejects the deletion of a member, which would immediately be added again. */
   static void rejectMember(Reply.State state, String node) {
     if (state.members().contains(node)) {
-      throw new AdminException(
-          INVALID_ARGUMENT,
+      throw INVALID_ARGUMENT.exception(
           "Cannot delete '%1$s': it is a member. Run 'rulemaker cluster remove %1$s' on another host.",
           node);
     }

@@ -5,7 +5,6 @@ import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
 
 import io.rulemaker.admin.change.Change;
 import io.rulemaker.admin.change.ChangeContext;
-import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.common.EffectivePolicies;
 import io.rulemaker.rules.PolicySource;
@@ -30,13 +29,11 @@ public final class PolicyChanges {
     Set<String> names = new HashSet<>();
     for (PolicySource policy : policies) {
       if (!names.add(policy.file())) {
-        throw new AdminException(INVALID_ARGUMENT, "Duplicate policy name '%s'.", policy.file());
+        throw INVALID_ARGUMENT.exception("Duplicate policy name '%s'.", policy.file());
       }
       if (!policy.file().matches(ConfiguredPolicies.NAME)) {
-        throw new AdminException(
-            INVALID_ARGUMENT,
-            "Invalid policy name '%s': expected a file name without a directory.",
-            policy.file());
+        throw INVALID_ARGUMENT.exception(
+            "Invalid policy name '%s': expected a file name without a directory.", policy.file());
       }
     }
     return context ->
@@ -59,8 +56,7 @@ public final class PolicyChanges {
         (edit, state) -> {
           List<PolicySource> promoted = select(ConfiguredPolicies.shadows(state.cib()), names);
           if (promoted.isEmpty()) {
-            throw new AdminException(
-                NOT_FOUND,
+            throw NOT_FOUND.exception(
                 "No policy is in shadow mode. Load one with 'rulemaker policy load --shadow FILE'.");
           }
           for (PolicySource policy : promoted) {
@@ -111,9 +107,7 @@ public final class PolicyChanges {
         .filter(version -> !version.policies().equals(current))
         .findFirst()
         .orElseThrow(
-            () ->
-                new AdminException(
-                    NOT_FOUND, "This member has no earlier version of the policies."))
+            () -> NOT_FOUND.exception("This member has no earlier version of the policies."))
         .version();
   }
 
@@ -127,11 +121,8 @@ public final class PolicyChanges {
         .findFirst()
         .orElseThrow(
             () ->
-                new AdminException(
-                    NOT_FOUND,
-                    "Policy '%s' not found. The policies are [%s].",
-                    name,
-                    names(policies)));
+                NOT_FOUND.exception(
+                    "Policy '%s' not found. The policies are [%s].", name, names(policies)));
   }
 
   private static String names(List<PolicySource> policies) {

@@ -1,8 +1,9 @@
 package io.rulemaker.admin;
 
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_CONFIGURATION;
+
 import io.rulemaker.admin.analysis.PolicyComparison;
 import io.rulemaker.admin.change.Caller;
-import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.EffectivePolicies;
 import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.admin.status.ShadowReport;
@@ -103,7 +104,7 @@ public final class PolicyQueries {
           savedInputs,
           state.cib());
     } catch (PolicyFailure e) {
-      throw new AdminException(INVALID_CONFIGURATION, e.getMessage(), e);
+      throw INVALID_CONFIGURATION.exception(e);
     }
   }
 }

@@ -8,7 +8,6 @@ import io.rulemaker.admin.change.Change;
 import io.rulemaker.admin.change.ChangeContext;
 import io.rulemaker.admin.change.ExpectedState;
 import io.rulemaker.admin.common.ActiveNodes;
-import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.cib.Element;
@@ -121,18 +120,13 @@ public final class ResourceChanges {
     return context -> {
       Set<String> nodes = activeNodes(context.state(), id);
       if (nodes.isEmpty()) {
-        throw new AdminException(
-            NOT_FOUND,
-            "Resource '%1$s' is not running. Start it with 'rulemaker resource start %1$s'.",
-            id);
+        throw NOT_FOUND.exception(
+            "Resource '%1$s' is not running. Start it with 'rulemaker resource start %1$s'.", id);
       }
       if (node != null && !nodes.equals(Set.of(node))) {
-        throw new AdminException(
-            INVALID_ARGUMENT,
+        throw INVALID_ARGUMENT.exception(
             "Cannot restart '%1$s' on %2$s only: it runs on %3$s. To restart it everywhere, run 'rulemaker resource restart %1$s'.",
-            id,
-            node,
-            nodes);
+            id, node, nodes);
       }
       Map<String, String> replaced = new LinkedHashMap<>();
       try {
@@ -226,11 +220,9 @@ public final class ResourceChanges {
           if (resource != null
               && ActiveNodes.of(resource).size() == 1
               && ActiveNodes.runsOn(resource, node, promoted)) {
-            throw new AdminException(
-                ALREADY_EXISTS,
+            throw ALREADY_EXISTS.exception(
                 "Resource '%s' is already running on %s. To keep it there, add a location constraint.",
-                id,
-                node);
+                id, node);
           }
           edit.move(id, target(node, promoted, expiry));
           return "Requested move of " + id + " to " + node + until(id, expiry);

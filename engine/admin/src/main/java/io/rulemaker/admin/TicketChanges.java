@@ -6,7 +6,6 @@ import io.rulemaker.admin.change.Change;
 import io.rulemaker.admin.change.ChangeContext;
 import io.rulemaker.admin.change.ChangeResult;
 import io.rulemaker.admin.change.TicketAction;
-import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.status.TicketState;
 import io.rulemaker.controller.Event;
@@ -23,11 +22,9 @@ public final class TicketChanges {
       List<TicketState> tickets = TicketState.of(Cibs.observe(context.state().cib()));
       List<String> known = tickets.stream().map(TicketState::id).toList();
       if (!context.options().force() && !known.contains(ticket)) {
-        throw new AdminException(
-            NOT_FOUND,
+        throw NOT_FOUND.exception(
             "No constraint refers to ticket '%s'. The tickets are %s. Use --force to change it anyway.",
-            ticket,
-            known);
+            ticket, known);
       }
       switch (action) {
         case GRANT -> submit(context, ticket, true, null, "Granted");

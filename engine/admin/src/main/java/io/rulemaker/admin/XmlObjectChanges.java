@@ -60,10 +60,8 @@ public final class XmlObjectChanges {
             ? !MatchingObjects.like(edit.result(), sameName).isEmpty()
             : edit.tree().find(given.id()) != null;
     if (exists && mode == Mode.CREATE) {
-      throw new AdminException(
-          ALREADY_EXISTS,
-          "%s already exists. Use 'cibadmin --modify' or 'cibadmin --replace'.",
-          given);
+      throw ALREADY_EXISTS.exception(
+          "%s already exists. Use 'cibadmin --modify' or 'cibadmin --replace'.", given);
     }
     if (exists || mode == Mode.MODIFY) {
       ConfigurationMerger.overlayOnto(edit.result(), given);
@@ -71,8 +69,8 @@ public final class XmlObjectChanges {
     }
     String section = isWhole(scope) ? CrmshLoader.sectionOf(given.name()) : scope;
     if (section == null) {
-      throw new AdminException(
-          INVALID_ARGUMENT, "%s is not a top-level object. Include its parent element.", given);
+      throw INVALID_ARGUMENT.exception(
+          "%s is not a top-level object. Include its parent element.", given);
     }
     Element loaded = new Element("configuration");
     loaded.add(new Element(section)).add(given.copy());
@@ -86,12 +84,11 @@ public final class XmlObjectChanges {
    */
   public static Change delete(String xpath, ConfigurationSource sample, String scope, boolean all) {
     if ((xpath == null) == (sample == null)) {
-      throw new AdminException(INVALID_ARGUMENT, "Specify either --xpath or the XML to match.");
+      throw INVALID_ARGUMENT.exception("Specify either --xpath or the XML to match.");
     }
     return context -> {
       if (all && !context.options().force() && !context.options().dryRun()) {
-        throw new AdminException(
-            UNCONFIRMED,
+        throw UNCONFIRMED.exception(
             "This would delete every matching element. Preview it with --dry-run, or confirm with --force.");
       }
       Element wanted = sample == null ? null : sample.requireXml(CIBADMIN, INVALID_ARGUMENT);
@@ -124,8 +121,7 @@ public final class XmlObjectChanges {
   }
 
   private static AdminException statusIsReadOnly() {
-    return new AdminException(
-        INVALID_ARGUMENT,
+    return INVALID_ARGUMENT.exception(
         "The status section is read-only. Use 'rulemaker resource refresh' or 'rulemaker node delete NODE'.");
   }
 

@@ -110,6 +110,6 @@ final class AdoptionBlockers {
   private void block(Element pair, String reason) {
     Element owner = pair.parent().parent();
     String subject = owner.id() == null ? owner.name() : owner.id();
-    findings.block(subject + " [" + pair.get("name") + "] " + reason);
+    findings.block("'" + pair.get("name") + "' of " + subject + " " + reason);
   }
 }

@@ -1,15 +1,14 @@
 package io.rulemaker.cli.adopt;
 
+import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.AgentId;
-import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.fencing.sbd.SbdDevice;
 import io.rulemaker.scheduler.config.ClusterProperties;
 import io.rulemaker.scheduler.config.FailureTimeout;
 import io.rulemaker.scheduler.config.TimeoutCheck;
 import io.rulemaker.scheduler.config.WatchdogOptions;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,10 +34,9 @@ public final class AdoptionPlan {
    * @param membership {@code corosync.conf} or {@code ha.cf}
    * @param sbd the environment file of sbd; null if there is none
    * @param isMissing whether an agent is not installed on this host
-   * @throws CommandFailure if a file is unreadable or invalid
+   * @throws AdminException if a file is unreadable or invalid
    */
-  public AdoptionPlan(Element cib, Path membership, Path sbd, Predicate<AgentId> isMissing)
-      throws CommandFailure {
+  public AdoptionPlan(Element cib, Path membership, Path sbd, Predicate<AgentId> isMissing) {
     Element configuration = cib.getOrCreateChild("configuration");
     Map<String, String> namesById = new HashMap<>();
     for (Element node : configuration.getOrCreateChild("nodes").children("node")) {
@@ -65,7 +63,7 @@ public final class AdoptionPlan {
     return new FailureTimeout(nearestMs);
   }
 
-  private void adoptSbd(Element cib, Path file) throws CommandFailure {
+  private void adoptSbd(Element cib, Path file) {
     ClusterProperties properties = ClusterProperties.of(cib, 0);
     WatchdogOptions options = new WatchdogOptions(properties::value);
     boolean usesDisks = SbdDevice.isConfigured(cib);
@@ -102,7 +100,7 @@ public final class AdoptionPlan {
         || seconds > MAX_WATCHDOG_S
         || sbd.watchdog().equals("/dev/null")) {
       findings.block(
-          "watchdog [%s] with timeout [%s] cannot be used: sbd must have a device, and %d to %d s"
+          "watchdog '%s' with timeout '%s' cannot be used: expected a device, and %d to %d s"
               .formatted(sbd.watchdog(), text, MIN_WATCHDOG_S, MAX_WATCHDOG_S));
       return;
     }
@@ -132,16 +130,18 @@ public final class AdoptionPlan {
     return watchdog;
   }
 
-  /** Returns the blockers and notes about settings that are not carried over. */
-  public Findings findings() {
-    return findings;
-  }
-
-  /** Returns the settings that are carried over, each as {@code name: value}. */
-  public List<String> adoptedSettings() {
-    List<String> lines = new ArrayList<>(List.of(FailureTimeout.PROPERTY + ": " + failureTimeout));
-    former.quorum().forEach((name, value) -> lines.add(name + ": " + value));
-    watchdog.forEach((name, value) -> lines.add(name + ": " + value));
-    return lines;
+  /** Returns the findings, together with the actions that would follow the adoption. */
+  public AdoptionReport report(List<String> actions) {
+    Map<String, String> settings = new LinkedHashMap<>();
+    settings.put(FailureTimeout.PROPERTY, failureTimeout.toString());
+    settings.putAll(former.quorum());
+    settings.putAll(watchdog);
+    return new AdoptionReport(
+        former.name(),
+        former.members(),
+        settings,
+        findings.differences,
+        findings.blockers,
+        actions);
   }
 }

@@ -1,7 +1,7 @@
 package io.rulemaker.cli.adopt;
 
-import io.rulemaker.common.command.CommandFailure;
-import io.rulemaker.common.command.ExitCodes;
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
+
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -26,8 +26,7 @@ final class CorosyncReader {
   record Node(String name, long id, long votes, List<String> addresses) {}
 
   static PreviousClusterSettings read(
-      Path file, List<String> lines, Map<String, String> namesById, Findings findings)
-      throws CommandFailure {
+      Path file, List<String> lines, Map<String, String> namesById, Findings findings) {
     Section root = Section.parse(file, lines);
     Section totem = root.section("totem");
     Section quorum = root.section("quorum");
@@ -36,10 +35,9 @@ final class CorosyncReader {
     for (Section entry : root.section("nodelist").all("node")) {
       Node node = node(entry, namesById, quorum.number("votes", 1));
       if (node.addresses().isEmpty() || members.put(node.name(), node.addresses()) != null) {
-        throw new CommandFailure(
-            ExitCodes.BAD_INPUT,
-            "%s: nodelist entry %d requires a ring0_addr and a unique name"
-                .formatted(file, nodes.size() + 1));
+        throw INVALID_INPUT.exception(
+            "%s: nodelist entry %d requires a ring0_addr and a unique name",
+            file, nodes.size() + 1);
       }
       nodes.add(node);
     }
@@ -54,8 +52,7 @@ final class CorosyncReader {
     return cluster;
   }
 
-  private static Node node(Section entry, Map<String, String> namesById, long defaultVotes)
-      throws CommandFailure {
+  private static Node node(Section entry, Map<String, String> namesById, long defaultVotes) {
     List<String> addresses =
         IntStream.range(0, MAX_LINKS)
             .boxed()
@@ -68,13 +65,13 @@ final class CorosyncReader {
   }
 
   /** Returns the effective token timeout, which grows with each node after the second. */
-  private static long tokenMs(Section totem, int nodes) throws CommandFailure {
+  private static long tokenMs(Section totem, int nodes) {
     return totem.number("token", DEFAULT_TOKEN_MS)
         + Math.max(0, nodes - 2) * totem.number("token_coefficient", DEFAULT_TOKEN_COEFFICIENT_MS);
   }
 
   private static void reportRemainingOptions(Section root, Findings findings) {
-    root.section("totem").text("version"); // of the file format
+    root.section("totem").text("version"); // marks the file format version as read
     String watchdog = root.section("resources").text("watchdog_device").orElse("");
     if (!watchdog.isEmpty() && !watchdog.equals("off")) {
       findings.block(

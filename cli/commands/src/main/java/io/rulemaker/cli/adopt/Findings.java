@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Collects everything about a cluster that adoption cannot carry over unchanged. */
-public final class Findings {
-  private final List<String> blockers = new ArrayList<>();
-  private final List<String> differences = new ArrayList<>();
+final class Findings {
+  final List<String> blockers = new ArrayList<>();
+  final List<String> differences = new ArrayList<>();
 
   /** Records a blocker: something that adoption would break. The line includes the fix. */
   void block(String line) {
@@ -16,15 +16,5 @@ public final class Findings {
   /** Records a difference that affects neither quorum, fencing nor resources. */
   void note(String line) {
     differences.add(line);
-  }
-
-  /** Returns the reasons to refuse the cluster, one line each. */
-  public List<String> blockers() {
-    return List.copyOf(blockers);
-  }
-
-  /** Returns the harmless differences, one line each. */
-  public List<String> differences() {
-    return List.copyOf(differences);
   }
 }

@@ -1,8 +1,8 @@
 package io.rulemaker.cli.adopt;
 
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
+
 import io.rulemaker.cib.value.Durations;
-import io.rulemaker.common.command.CommandFailure;
-import io.rulemaker.common.command.ExitCodes;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -16,8 +16,7 @@ final class HeartbeatReader {
 
   private HeartbeatReader() {}
 
-  static PreviousClusterSettings read(Path file, List<String> lines, Findings findings)
-      throws CommandFailure {
+  static PreviousClusterSettings read(Path file, List<String> lines, Findings findings) {
     Map<String, List<String>> members = new LinkedHashMap<>();
     Set<String> unused = new LinkedHashSet<>();
     long deadtimeMs = DEFAULT_DEADTIME_MS;
@@ -46,12 +45,11 @@ final class HeartbeatReader {
     return new PreviousClusterSettings("cluster", members, deadtimeMs, quorum, watchdog);
   }
 
-  private static long deadtimeMs(Path file, String value) throws CommandFailure {
+  private static long deadtimeMs(Path file, String value) {
     return Durations.interval(value)
         .orElseThrow(
             () ->
-                new CommandFailure(
-                    ExitCodes.BAD_INPUT,
-                    file + ": invalid deadtime [" + value + "]: expected a duration such as 30"));
+                INVALID_INPUT.exception(
+                    "%s: invalid deadtime '%s': expected a duration such as 30", file, value));
   }
 }

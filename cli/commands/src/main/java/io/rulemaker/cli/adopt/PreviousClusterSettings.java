@@ -1,7 +1,8 @@
 package io.rulemaker.cli.adopt;
 
-import io.rulemaker.common.command.CommandFailure;
-import io.rulemaker.common.command.ExitCodes;
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
+
+import io.rulemaker.admin.common.AdminException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,27 +30,25 @@ public record PreviousClusterSettings(
    *
    * @param namesById node names by ID, used for nodes that have no name in the file
    * @param findings receives each setting that is not carried over
-   * @throws CommandFailure if the file is unreadable or invalid, or lists no members
+   * @throws AdminException if the file is unreadable or invalid, or lists no members
    */
-  public static PreviousClusterSettings read(
-      Path file, Map<String, String> namesById, Findings findings) throws CommandFailure {
+  static PreviousClusterSettings read(Path file, Map<String, String> namesById, Findings findings) {
     PreviousClusterSettings cluster =
         file.endsWith("ha.cf")
             ? HeartbeatReader.read(file, lines(file), findings)
             : CorosyncReader.read(file, lines(file), namesById, findings);
     if (cluster.members().isEmpty()) {
-      throw new CommandFailure(
-          ExitCodes.BAD_INPUT,
-          "[" + file + "] lists no members: add a nodelist with each member's address");
+      throw INVALID_INPUT.exception(
+          "'%s' lists no members: add a nodelist with each member's address.", file);
     }
     return cluster;
   }
 
-  static List<String> lines(Path file) throws CommandFailure {
+  static List<String> lines(Path file) {
     try {
       return Files.readAllLines(file);
     } catch (IOException e) {
-      throw new CommandFailure(ExitCodes.BAD_INPUT, "cannot read [" + file + "]: " + e, e);
+      throw AdminException.cannotRead(file, e);
     }
   }
 }

@@ -1,6 +1,5 @@
 package io.rulemaker.cli.adopt;
 
-import io.rulemaker.common.command.CommandFailure;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -17,12 +16,8 @@ import java.util.regex.Pattern;
 record SbdSettings(String disks, String watchdog, String watchdogSeconds) {
   private static final Pattern ASSIGNMENT = Pattern.compile("\\s*(SBD_\\w+)=[\"']?([^\"'#]*).*");
 
-  /**
-   * Reads the file.
-   *
-   * @param file null for the defaults of the daemon
-   */
-  static SbdSettings read(Path file) throws CommandFailure {
+  /** Reads the file, or returns the defaults of the daemon if it is null. */
+  static SbdSettings read(Path file) {
     Map<String, String> values = new HashMap<>();
     if (file != null) {
       for (String line : PreviousClusterSettings.lines(file)) {

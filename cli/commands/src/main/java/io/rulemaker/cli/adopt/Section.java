@@ -1,7 +1,8 @@
 package io.rulemaker.cli.adopt;
 
-import io.rulemaker.common.command.CommandFailure;
-import io.rulemaker.common.command.ExitCodes;
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
+
+import io.rulemaker.admin.common.AdminException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -32,9 +33,9 @@ final class Section {
   /**
    * Parses the lines of a file.
    *
-   * @throws CommandFailure with the number of the first line that is not valid
+   * @throws AdminException with the number of the first line that is not valid
    */
-  static Section parse(Path file, List<String> lines) throws CommandFailure {
+  static Section parse(Path file, List<String> lines) {
     Deque<Section> open = new ArrayDeque<>(List.of(new Section(file, "")));
     for (int i = 0; i < lines.size(); i++) {
       String line = lines.get(i).strip();
@@ -51,13 +52,14 @@ final class Section {
       } else if (pair.length == 2 && pair[0].matches("[\\w.-]+")) {
         open.element().options.put(pair[0], pair[1]);
       } else {
-        throw invalid(
-            "%s:%d: expected 'option: value', 'section {' or the '}' of an open section"
-                .formatted(file, i + 1));
+        throw INVALID_INPUT.exception(
+            "%s:%d: expected 'option: value', 'section {' or the '}' of an open section",
+            file, i + 1);
       }
     }
     if (open.size() > 1) {
-      throw invalid(file + ": section [" + open.element().name + "] has no closing '}'");
+      throw INVALID_INPUT.exception(
+          "%s: section '%s' has no closing '}'", file, open.element().name);
     }
     return open.element();
   }
@@ -88,26 +90,23 @@ final class Section {
   /**
    * Returns the value of a numeric option, or {@code absent} if it is not set.
    *
-   * @throws CommandFailure if the value is not a non-negative integer
+   * @throws AdminException if the value is not a non-negative integer
    */
-  long number(String option, long absent) throws CommandFailure {
+  long number(String option, long absent) {
     String value = text(option).orElse(Long.toString(absent));
     if (!value.matches("\\d{1,10}")) {
-      throw invalid(
-          "%s: invalid %s.%s [%s]: expected a non-negative integer"
-              .formatted(file, name, option, value));
+      throw INVALID_INPUT.exception(
+          "%s: invalid %s.%s '%s': expected a non-negative integer", file, name, option, value);
     }
     return Long.parseLong(value);
   }
 
   /** Returns the value of a boolean (0 or 1) votequorum option. */
-  boolean flag(String option, boolean absent) throws CommandFailure {
+  boolean flag(String option, boolean absent) {
     return number(option, absent ? 1 : 0) != 0;
   }
 
-  /**
-   * Returns the names of all unread options in this section and its subsections, as {@code a.b.c}.
-   */
+  /** Returns the unread options of this section and its subsections, named like {@code a.b.c}. */
   List<String> unread() {
     List<String> names = new ArrayList<>(options.keySet());
     names.removeAll(read);
@@ -116,9 +115,5 @@ final class Section {
         .map(childName -> name.isEmpty() ? childName : name + "." + childName)
         .distinct()
         .toList();
-  }
-
-  private static CommandFailure invalid(String message) {
-    return new CommandFailure(ExitCodes.BAD_INPUT, message);
   }
 }

@@ -1,7 +1,6 @@
 package io.rulemaker.cli.adopt;
 
 import io.rulemaker.cli.adopt.CorosyncReader.Node;
-import io.rulemaker.common.command.CommandFailure;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -31,7 +30,7 @@ final class VoteQuorum {
   }
 
   /** Returns the options with their values in YAML syntax. */
-  Map<String, String> options() throws CommandFailure {
+  Map<String, String> options() {
     if (!quorum.text("provider").orElse("").equals("corosync_votequorum")) {
       findings.block(
           "quorum.provider is not corosync_votequorum, but Rulemaker always counts votes: configure"
@@ -46,7 +45,7 @@ final class VoteQuorum {
     return options;
   }
 
-  private void votes() throws CommandFailure {
+  private void votes() {
     long total = nodes.stream().mapToLong(Node::votes).sum();
     if (total == 0 || nodes.stream().anyMatch(node -> node.votes() > MAX_VOTES)) {
       findings.block("quorum_votes must be 0 to " + MAX_VOTES + ", and not 0 for all nodes");
@@ -70,7 +69,7 @@ final class VoteQuorum {
    * Translates the tie breaker, always naming the node explicitly: Corosync defaults to the lowest
    * ID, Rulemaker to the first name.
    */
-  private void tieBreaker() throws CommandFailure {
+  private void tieBreaker() {
     String choice = quorum.text("auto_tie_breaker_node").orElse("lowest");
     if (!quorum.flag("auto_tie_breaker", false)) {
       return;
@@ -82,10 +81,9 @@ final class VoteQuorum {
     }
     if (candidates.isEmpty() || candidates.get(0).id() == 0) {
       findings.block(
-          "quorum.auto_tie_breaker_node ["
+          "quorum.auto_tie_breaker_node '"
               + choice
-              + "] must identify one node: specify lowest, highest or a single id, and give each"
-              + " node a nodeid");
+              + "' must identify one node: specify lowest, highest or a single id, and give each node a nodeid");
       return;
     }
     Node breaker = candidates.get(choice.equals("highest") ? candidates.size() - 1 : 0);
@@ -93,7 +91,7 @@ final class VoteQuorum {
     options.put("auto_tie_breaker_node", breaker.name());
   }
 
-  private void lastManStanding() throws CommandFailure {
+  private void lastManStanding() {
     long windowMs = quorum.number("last_man_standing_window", DEFAULT_WINDOW_MS);
     if (!quorum.flag("last_man_standing", false)) {
       return;
@@ -113,7 +111,7 @@ final class VoteQuorum {
     }
   }
 
-  private void downscale() throws CommandFailure {
+  private void downscale() {
     if (quorum.flag("expected_votes_tracking", false)) {
       findings.note(
           "quorum.expected_votes_tracking is not needed: the expected votes are stored with the"
@@ -127,7 +125,7 @@ final class VoteQuorum {
     }
   }
 
-  private void twoNode() throws CommandFailure {
+  private void twoNode() {
     boolean twoNode = quorum.flag("two_node", false);
     boolean waitForAll = quorum.flag("wait_for_all", twoNode);
     if (twoNode && nodes.size() != 2) {

@@ -1,10 +1,9 @@
 package io.rulemaker.cli.cluster;
 
 import io.rulemaker.admin.MemberChanges;
-import io.rulemaker.cli.console.Console;
+import io.rulemaker.admin.change.ChangeResult;
 import io.rulemaker.cli.live.MutatingSession;
 import io.rulemaker.common.command.CommandFailure;
-import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.controller.Members;
 import io.rulemaker.membership.Command.MemberAddress;
 import io.rulemaker.node.config.NodeConfig;
@@ -22,7 +21,6 @@ import picocli.CommandLine.Parameters;
 /** Adds members to the running cluster and creates invitations for them. */
 @Command(
     name = "add",
-    mixinStandardHelpOptions = true,
     description = {
       "Add members to the running cluster. Prints the join command for each. A new"
           + " member gets a vote as soon as its service is running. No resources are moved"
@@ -38,44 +36,37 @@ public final class AddMemberCommand extends InvitationCommand {
       paramLabel = "NODE[=HOST[:PORT][,HOST[:PORT]...]]",
       mapFallbackValue = "",
       description =
-          "The new members, each with its listen address, or one address per link. If the"
-              + " address is omitted, the name is resolved. The port defaults to that of this"
-              + " host.")
+          "New members and their listen addresses, one per link (default: the resolved name, with this host's port).")
   private Map<String, String> members;
 
   @Option(
       names = "--no-invite",
-      description =
-          "Add the members without inviting them; they already have the key and node.yaml.")
+      description = "Print no join codes; the hosts already have the key and node.yaml.")
   private boolean uninvited;
 
-  public AddMemberCommand(Console console) {
-    super(console);
-  }
-
   @Override
-  int execute() throws CommandFailure {
-    NodeConfig config = cluster().config();
+  void execute() throws CommandFailure {
+    NodeConfig config = cluster.config();
     Set<String> before =
         Members.of(session.admin().state().cib())
             .map(known -> known.names(Members.State.MEMBER))
             .orElse(config.members().keySet());
-    List<MemberAddress> places = new ArrayList<>();
+    List<MemberAddress> added = new ArrayList<>();
     List<Invitation.Guest> guests = new ArrayList<>();
 
     for (Map.Entry<String, String> member : new TreeMap<>(members).entrySet()) {
       String name = member.getKey();
       List<String> addresses = AddressArgumentParser.read(name, member.getValue(), port(config));
-      places.add(new MemberAddress(name, addresses));
+      added.add(new MemberAddress(name, addresses));
       if (!before.contains(name)) {
         guests.add(new Invitation.Guest(name, NodeRole.MEMBER_NAME, addresses));
       }
     }
-    boolean invites = !uninvited && !guests.isEmpty() && !session.options().dryRun();
-    if (invites) {
-      session.output.requireText();
+    ChangeResult result = session.execute(MemberChanges.add(added), session.options());
+    if (uninvited || guests.isEmpty() || result.dryRun()) {
+      session.output.show(result);
+    } else {
+      invite(session.output, guests, result);
     }
-    session.apply(MemberChanges.add(places));
-    return invites ? invite(config, guests) : ExitCodes.OK;
   }
 }

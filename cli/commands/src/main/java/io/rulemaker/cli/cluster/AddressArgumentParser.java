@@ -1,17 +1,14 @@
 package io.rulemaker.cli.cluster;
 
-import io.rulemaker.common.command.CommandFailure;
-import io.rulemaker.common.command.ExitCodes;
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
+
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Parses member addresses given on the command line: {@code s1}, {@code s1=IP} or {@code
- * s1=IP:PORT}.
- */
+/** Parses the member addresses in arguments such as {@code s1=IP} and {@code s1=IP:PORT}. */
 final class AddressArgumentParser {
   /** Default port of members. */
   static final int PORT = 7800;
@@ -26,7 +23,7 @@ final class AddressArgumentParser {
    * @param port the default port; 0 if members are connected through brokers
    * @return one {@code host:port} per link
    */
-  static List<String> read(String name, String typed, int port) throws CommandFailure {
+  static List<String> read(String name, String typed, int port) {
     if (port == 0) {
       return typed.isEmpty() ? List.of() : List.of(typed.split(","));
     }
@@ -37,24 +34,18 @@ final class AddressArgumentParser {
     return addresses;
   }
 
-  /**
-   * Parses {@code HOST:PORT}.
-   *
-   * @param option the option name followed by a space, used as a prefix in error messages; may be
-   *     empty
-   */
-  static InetSocketAddress socket(String option, String text) throws CommandFailure {
+  /** Parses {@code HOST:PORT}. */
+  static InetSocketAddress socket(String text) {
     int colon = text.lastIndexOf(':');
     if (colon < 1 || !text.substring(colon + 1).matches("\\d{1,5}")) {
-      throw new CommandFailure(
-          ExitCodes.USAGE, option + "[" + text + "] is not a valid address; expected HOST:PORT");
+      throw INVALID_ARGUMENT.exception("Invalid address '%s': expected HOST:PORT.", text);
     }
     return new InetSocketAddress(
         text.substring(0, colon).replaceAll("[\\[\\]]", ""),
         Integer.parseInt(text.substring(colon + 1)));
   }
 
-  private static String lookUp(String name) throws CommandFailure {
+  private static String lookUp(String name) {
     try {
       InetAddress found = InetAddress.getByName(name);
       if (!found.isLoopbackAddress()) {
@@ -63,7 +54,7 @@ final class AddressArgumentParser {
     } catch (UnknownHostException e) {
       // an unknown name is reported like one that resolves to a loopback address
     }
-    throw new CommandFailure(
-        ExitCodes.USAGE, "cannot resolve [" + name + "]; specify its address as " + name + "=IP");
+    throw INVALID_ARGUMENT.exception(
+        "Cannot resolve '%1$s': specify its address as %1$s=IP.", name);
   }
 }

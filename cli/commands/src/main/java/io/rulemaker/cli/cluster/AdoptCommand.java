@@ -1,19 +1,21 @@
 package io.rulemaker.cli.cluster;
 
+import static io.rulemaker.admin.common.AdminException.Kind.CONDITION_NOT_MET;
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
 
 import io.rulemaker.admin.Adoption;
 import io.rulemaker.admin.agent.InstalledAgents;
 import io.rulemaker.admin.change.ChangeOptions;
-import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.cib.CibException;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cib.SchemaUpgrade;
 import io.rulemaker.cib.edit.ConfigurationEdit;
-import io.rulemaker.cib.edit.NameValueBlocks;
 import io.rulemaker.cib.text.ClusterReader;
 import io.rulemaker.cli.adopt.AdoptionPlan;
+import io.rulemaker.cli.adopt.AdoptionReport;
 import io.rulemaker.cli.adopt.PreviousClusterSettings;
 import io.rulemaker.cli.live.MutatingSession;
 import io.rulemaker.cli.live.PacemakerCluster;
@@ -40,17 +42,15 @@ import picocli.CommandLine.ParentCommand;
 /** Takes over a running cluster from Pacemaker, and hands it back, without stopping resources. */
 @Command(
     name = "adopt",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     description = {
       "Take over a running Pacemaker cluster, or hand it back. No resources are stopped.",
-      "  on one host:    rulemaker cluster adopt --check, then without an option",
-      "                  rulemaker cluster invite, for the others",
-      "  on every host:  rulemaker cluster adopt --switch",
-      "  on the first:   rulemaker cluster adopt --finish",
+      "  on the first host:  rulemaker cluster adopt --check",
+      "                      rulemaker cluster adopt",
+      "                      rulemaker cluster invite",
+      "  on every host:      rulemaker cluster adopt --switch",
+      "  on the first host:  rulemaker cluster adopt --finish",
       "To hand the cluster back, run --back --switch on every host, then --back --finish."
     },
-    exitCodeListHeading = "Exit codes:%n",
     exitCodeList = {
       "0:the step succeeded; with --check, the cluster can be adopted",
       "1:refused, because something would break or move; the reasons are printed",
@@ -92,8 +92,7 @@ public final class AdoptCommand implements Callable<Integer> {
     @Option(
         names = "--finish",
         description =
-            "After all hosts are switched, end maintenance mode if all resources can stay"
-                + " in place.")
+            "After all hosts are switched, end maintenance mode if no resource would move.")
     private boolean finish;
   }
 
@@ -117,9 +116,7 @@ public final class AdoptCommand implements Callable<Integer> {
   @Option(
       names = "--cib",
       paramLabel = "FILE",
-      description =
-          "Read the CIB from this file if Pacemaker is not running on this host (default:"
-              + " query Pacemaker).")
+      description = "Read the CIB from this file (default: query Pacemaker on this host).")
   private Path file;
 
   @Option(
@@ -136,6 +133,7 @@ public final class AdoptCommand implements Callable<Integer> {
 
   @Option(
       names = "--port",
+      paramLabel = "PORT",
       defaultValue = "7800",
       description = "Port on which members listen (default: ${DEFAULT-VALUE}).")
   private int port;
@@ -144,7 +142,7 @@ public final class AdoptCommand implements Callable<Integer> {
       names = "--data",
       paramLabel = "DIR",
       defaultValue = "/var/lib/rulemaker",
-      description = "Directory for persistent data (default: ${DEFAULT-VALUE}).")
+      description = "Directory for persistent state (default: ${DEFAULT-VALUE}).")
   private Path data;
 
   @Option(
@@ -160,37 +158,44 @@ public final class AdoptCommand implements Callable<Integer> {
       names = "--rulemaker",
       paramLabel = "COMMAND",
       defaultValue = "systemctl %s rulemaker",
-      description =
-          "Command that stops and starts the Rulemaker service, in the same format as"
-              + " --pacemaker.")
+      description = "Like --pacemaker, for the Rulemaker service (default: systemctl).")
   private String rulemaker;
 
   @Override
-  public Integer call() throws CommandFailure {
-    session.output.requireText();
+  public Integer call() throws CommandFailure, IOException {
+    session.output.rejectXml();
     if (session.options().dryRun()) {
-      throw new CommandFailure(
-          ExitCodes.USAGE, "--dry-run is not supported for adoption; use --check");
+      throw INVALID_ARGUMENT.exception("Adoption does not support --dry-run. Use --check.");
     }
     if (back && !step.change && !step.finish) {
-      throw new CommandFailure(ExitCodes.USAGE, "--back requires --switch or --finish");
+      throw INVALID_ARGUMENT.exception("--back requires --switch or --finish");
     }
-    if (step.change) {
-      return back ? switchBack() : switchOver();
+    if (!step.change && !step.finish) {
+      return checkAndPrepare();
     }
-    if (step.finish) {
-      return back ? finishSwitchBack() : finish();
+    if (step.change && back) {
+      switchBack();
+    } else if (step.change) {
+      switchOver();
+    } else if (back) {
+      finishSwitchBack();
+    } else {
+      finish();
     }
+    return ExitCodes.OK;
+  }
+
+  private int checkAndPrepare() throws CommandFailure {
     Element cib = running();
     AdoptionPlan plan = plan(cib);
-    boolean possible = check(cib, plan);
+    AdoptionReport report = plan.report(Adoption.actions(cib));
+    session.output.show(report, report.lines());
     if (step.check) {
-      return possible ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
+      return report.adoptable() ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
     }
-    if (!possible && !force) {
-      throw new CommandFailure(
-          ExitCodes.PROBLEM_FOUND,
-          "adoption would break this cluster (see above); fix the causes, or use --force");
+    if (!report.adoptable() && !force) {
+      throw CONDITION_NOT_MET.exception(
+          "Adoption would break this cluster. Fix the reported causes, or use --force.");
     }
     prepare(cib, plan);
     return ExitCodes.OK;
@@ -202,11 +207,11 @@ public final class AdoptCommand implements Callable<Integer> {
           ? PacemakerCluster.read().document()
           : ClusterReader.read(file, ClusterReader.Status.NONE);
     } catch (CibException e) {
-      throw new AdminException(INVALID_INPUT, e.getMessage(), e);
+      throw INVALID_INPUT.exception(e);
     }
   }
 
-  private AdoptionPlan plan(Element cib) throws CommandFailure {
+  private AdoptionPlan plan(Element cib) {
     Path settings =
         sbd != null ? sbd : SBD_SETTINGS.stream().filter(Files::exists).findFirst().orElse(null);
     try (InstalledAgents agents = InstalledAgents.standard()) {
@@ -214,31 +219,13 @@ public final class AdoptCommand implements Callable<Integer> {
     }
   }
 
-  /** Prints what will differ after adoption, and returns whether the takeover can proceed. */
-  private boolean check(Element cib, AdoptionPlan plan) throws CommandFailure {
-    line("Members of " + plan.former().name() + ": " + plan.former().members());
-    plan.adoptedSettings().forEach(setting -> line("carried over: " + setting));
-    plan.findings().differences().forEach(difference -> line("difference: " + difference));
-    List<String> blockers = plan.findings().blockers();
-    blockers.forEach(blocker -> line("blocker: " + blocker));
-    List<String> actions = Adoption.actions(cib);
-    actions.forEach(action -> line("would run immediately: " + action.strip()));
-    if (blockers.isEmpty() && actions.isEmpty()) {
-      line("All resources can stay where they are.");
-    }
-    return blockers.isEmpty() && actions.isEmpty();
-  }
-
   private void prepare(Element cib, AdoptionPlan plan) throws CommandFailure {
     PreviousClusterSettings former = plan.former();
     Map<String, String> members = new LinkedHashMap<>();
-    former
-        .members()
-        .forEach(
-            (name, addresses) ->
-                members.put(
-                    name,
-                    String.join(",", addresses.stream().map(host -> host + ":" + port).toList())));
+    for (Map.Entry<String, List<String>> member : former.members().entrySet()) {
+      List<String> addresses = member.getValue().stream().map(host -> host + ":" + port).toList();
+      members.put(member.getKey(), String.join(",", addresses));
+    }
     String self = ClusterCommand.member(node, members.keySet());
     MemberDocument first = new MemberDocument(0, 0, document(cib, plan.failureTimeout()));
     String yaml =
@@ -262,20 +249,14 @@ public final class AdoptCommand implements Callable<Integer> {
     return text.toString();
   }
 
-  private static Element document(Element cib, FailureTimeout timeout) throws CommandFailure {
-    Element document = cib.copy();
-    document.removeChildren(child -> true);
-    document.add(Adoption.frozen(cib).copy());
-    Element configuration =
-        new ConfigurationEdit(document)
-            .property(FailureTimeout.PROPERTY, timeout.toString())
-            .result();
-    document.removeChildren(child -> true);
-    document.add(configuration.copy());
-    return document.set("validate-with", SchemaUpgrade.LATEST_SCHEMA);
+  private static Element document(Element cib, FailureTimeout timeout) {
+    Element frozen = Cibs.with(cib.copyWithoutChildren(), Adoption.frozen(cib));
+    ConfigurationEdit edit = new ConfigurationEdit(frozen);
+    edit.property(FailureTimeout.PROPERTY, timeout.toString());
+    return Cibs.with(frozen, edit.result()).set("validate-with", SchemaUpgrade.LATEST_SCHEMA);
   }
 
-  private int switchOver() throws CommandFailure {
+  private void switchOver() throws CommandFailure {
     cluster.config();
     maintenance("--update", "true");
     run("crm_resource", "--wait", "--timeout=60s");
@@ -285,108 +266,85 @@ public final class AdoptCommand implements Callable<Integer> {
     }
     run("sh", "-c", pacemaker.formatted("disable --now"));
     run("sh", "-c", rulemaker.formatted("enable --now"));
-    line(
-        "Switched this host to Rulemaker; resources keep running. After all hosts:"
-            + " cluster adopt --finish");
-    return ExitCodes.OK;
+    completed(
+        "Switched this host to Rulemaker; resources keep running. After all hosts: cluster adopt --finish");
   }
 
-  private int finish() throws CommandFailure {
+  private void finish() {
     Path saved = cluster.beside(PACEMAKER_CIB_FILE);
     session.apply(Adoption.finish(read(saved), force, TIMEOUT_SECONDS));
     line("Next, verify that fencing is enabled and works: rulemaker status; rulemaker fence check");
-    return ExitCodes.OK;
   }
 
-  private int switchBack() throws CommandFailure {
+  private void switchBack() throws CommandFailure {
     Path saved = cluster.beside(HANDBACK_CIB_FILE);
     if (!Files.exists(saved)) {
-      boolean dryRun = session.options().dryRun();
-      session.apply(Adoption.freeze(), new ChangeOptions(dryRun, false, true, TIMEOUT_SECONDS, 0));
+      session.execute(Adoption.freeze(), new ChangeOptions(false, false, true, TIMEOUT_SECONDS, 0));
       save(saved, session.admin().state().cib());
     }
     run("sh", "-c", rulemaker.formatted("disable --now"));
     run("sh", "-c", pacemaker.formatted("enable --now"));
-    line(
-        "Switched this host to Pacemaker; resources keep running. After all hosts:"
-            + " cluster adopt --back --finish");
-    return ExitCodes.OK;
+    completed(
+        "Switched this host to Pacemaker; resources keep running. After all hosts: cluster adopt --back --finish");
   }
 
-  private int finishSwitchBack() throws CommandFailure {
+  private void finishSwitchBack() throws IOException {
     run("crm_resource", "--wait", "--timeout=60s");
     Element left = read(cluster.beside(HANDBACK_CIB_FILE));
-    for (Map.Entry<String, Map<String, String>> nodeAttributes :
-        Adoption.attributes(left).entrySet()) {
-      for (Map.Entry<String, String> attribute : nodeAttributes.getValue().entrySet()) {
-        run(
-            "attrd_updater",
-            "--node=" + nodeAttributes.getKey(),
-            "--name=" + attribute.getKey(),
-            "--update=" + attribute.getValue());
-      }
-    }
+    Adoption.attributes(left).forEach(this::restoreAttributes);
     List<String> moved = Adoption.moved(left, this::running, TIMEOUT_SECONDS);
-    moved.forEach(this::line);
     if (!moved.isEmpty() && !force) {
-      throw new CommandFailure(
-          ExitCodes.PROBLEM_FOUND,
-          "some resources are not where they were (see above), so Pacemaker stays in"
-              + " maintenance mode");
+      throw CONDITION_NOT_MET.exception(
+          "Resources have moved, so Pacemaker stays in maintenance mode: %s",
+          String.join("; ", moved));
     }
-    String former = former();
+    moved.forEach(this::line);
+    String former = Cibs.properties(left).getOrDefault("before-adoption-" + MAINTENANCE, "");
     if (former.isEmpty()) {
       maintenance("--delete");
     } else {
       maintenance("--update", former);
     }
-    try {
-      Files.deleteIfExists(cluster.beside(HANDBACK_CIB_FILE));
-      Files.deleteIfExists(cluster.beside(PACEMAKER_CIB_FILE));
-    } catch (IOException e) {
-      throw new CommandFailure(ExitCodes.CANNOT_WRITE, e.toString(), e);
-    }
-    line("Pacemaker is in control again.");
-    return ExitCodes.OK;
+    Files.deleteIfExists(cluster.beside(HANDBACK_CIB_FILE));
+    Files.deleteIfExists(cluster.beside(PACEMAKER_CIB_FILE));
+    completed("Pacemaker is in control again.");
   }
 
-  private void maintenance(String... change) throws CommandFailure {
+  private void restoreAttributes(String node, Map<String, String> values) {
+    values.forEach(
+        (name, value) ->
+            run("attrd_updater", "--node=" + node, "--name=" + name, "--update=" + value));
+  }
+
+  private void maintenance(String... change) {
     List<String> command =
         new ArrayList<>(List.of("crm_attribute", "--type", "crm_config", "--name", MAINTENANCE));
     command.addAll(List.of(change));
     run(command.toArray(new String[0]));
   }
 
-  /** Returns Pacemaker's maintenance mode before the takeover; empty if it was not set. */
-  private String former() throws CommandFailure {
-    String name = "before-adoption-" + MAINTENANCE;
-    Element options =
-        read(cluster.beside(HANDBACK_CIB_FILE))
-            .getOrCreateChild("configuration")
-            .getOrCreateChild("crm_config");
-    return NameValueBlocks.all(options, "cluster_property_set").getOrDefault(name, "");
-  }
-
   private static void save(Path file, Element cib) throws CommandFailure {
     ClusterFiles.write(file, CibWriter.write(cib), true);
   }
 
-  private static Element read(Path file) throws CommandFailure {
+  private static Element read(Path file) {
     try {
       return ClusterReader.read(file, ClusterReader.Status.NONE);
     } catch (CibException e) {
-      throw new CommandFailure(
-          ExitCodes.BAD_INPUT,
-          e.getMessage() + "; run this step on the first host that was switched",
-          e);
+      throw INVALID_INPUT.exception(
+          e, "%s; run this step on the first host that was switched", e.getMessage());
     }
   }
 
-  private void run(String... arguments) throws CommandFailure {
-    HostProgram.run(session.output::progress, arguments);
+  private void run(String... arguments) {
+    HostProgram.run(session.output, arguments);
   }
 
   private void line(String text) {
     session.output.progress(text);
+  }
+
+  private void completed(String message) {
+    session.output.show(Map.of("messages", List.of(message)), message);
   }
 }

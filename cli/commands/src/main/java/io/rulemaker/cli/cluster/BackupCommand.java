@@ -1,6 +1,9 @@
 package io.rulemaker.cli.cluster;
 
-import io.rulemaker.cli.console.Console;
+import static io.rulemaker.admin.common.AdminException.Kind.CANNOT_WRITE;
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
+
+import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.cli.console.Output;
 import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
@@ -31,7 +34,6 @@ import picocli.CommandLine.ParentCommand;
 /** Writes everything that a new host of this cluster needs into one archive. */
 @Command(
     name = "backup",
-    mixinStandardHelpOptions = true,
     description = {
       "Back up everything that a new host of this cluster needs. The archive contains"
           + " node.yaml and the other files in its directory, keys, certificates, policies"
@@ -42,16 +44,11 @@ public final class BackupCommand implements Callable<Integer> {
   /** The name of the archive entry that holds the path of {@code node.yaml}. */
   static final String CONFIG = "config";
 
-  /**
-   * The name of the archive entry that holds the cluster configuration, in the members' storage
-   * format.
-   */
+  /** The name of the archive entry that holds the CIB, in the members' storage format. */
   static final String DOCUMENT = "document";
 
   /** The prefix of all other archive entries; it is followed by the file's absolute path. */
   static final String FILES = "files";
-
-  private final Console console;
 
   @Mixin private Output output;
 
@@ -62,10 +59,6 @@ public final class BackupCommand implements Callable<Integer> {
       description = "Archive to create, such as demo.tar.gz; must not exist.")
   private Path archive;
 
-  public BackupCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
   public Integer call() throws CommandFailure {
     output.rejectXml();
@@ -73,10 +66,9 @@ public final class BackupCommand implements Callable<Integer> {
     Path file = cluster.file().toAbsolutePath().normalize();
     try (ArchiveWriter out = new ArchiveWriter(archive)) {
       out.add(CONFIG, file.toString());
+      LocalDirectory stored = new LocalDirectory(config.data().resolve("cib"));
       Optional<MemberDocument> document =
-          new FileConfigurationStore(
-                  new LocalDirectory(config.data().resolve("cib")), console::error)
-              .load();
+          new FileConfigurationStore(stored, output.console::error).load();
       if (document.isPresent()) {
         out.add(DOCUMENT, new String(DocumentFile.write(document.get()), StandardCharsets.UTF_8));
       }
@@ -85,18 +77,17 @@ public final class BackupCommand implements Callable<Integer> {
       }
       out.complete();
     } catch (FileAlreadyExistsException e) {
-      throw new CommandFailure(ExitCodes.EXISTS, "[" + archive + "] already exists", e);
+      throw AdminException.cannotWrite(archive, e);
     } catch (IOException e) {
-      throw new CommandFailure(
-          ExitCodes.CANNOT_WRITE, "cannot create the backup: " + e.getMessage(), e);
+      throw CANNOT_WRITE.exception(e, "Cannot create the backup: %s", e.getMessage());
     } catch (StoreException e) {
-      throw new CommandFailure(ExitCodes.BAD_INPUT, e.getMessage(), e);
+      throw INVALID_INPUT.exception(e);
     }
-    output.progress(
-        "written to "
+    output.show(
+        Map.of("file", archive.toString()),
+        "Wrote "
             + archive
-            + "; to restore it on a new host, run: rulemaker cluster restore ARCHIVE");
-    output.show(Map.of("file", archive.toString()));
+            + ". To restore it on a new host, run: rulemaker cluster restore ARCHIVE");
     return ExitCodes.OK;
   }
 

@@ -11,16 +11,14 @@ final class BrokerOptions {
   @Option(
       names = "--bootstrap",
       paramLabel = "HOST:PORT,…",
-      description =
-          "Connect the members through the Kafka brokers at these addresses instead of"
-              + " directly.")
+      description = "Connect the members through these Kafka brokers instead of directly.")
   private String bootstrap;
 
   @Option(
       names = "--replication",
       defaultValue = "" + KafkaSettings.DEFAULT_REPLICATION_FACTOR,
       paramLabel = "N",
-      description = "Replication factor of each topic (default: ${DEFAULT-VALUE}).")
+      description = "Replication factor of each Kafka topic (default: ${DEFAULT-VALUE}).")
   private int replication;
 
   @Option(
@@ -31,17 +29,14 @@ final class BrokerOptions {
       })
   private Map<String, String> properties = new TreeMap<>();
 
-  /** Returns the bus for these options. */
   Bus bus() {
     return bootstrap == null
         ? new Bus.JGroups()
         : new Bus.Kafka(bootstrap, replication, properties);
   }
 
-  /**
-   * Returns whether any property is secret, in which case node.yaml must be readable by root only.
-   */
-  boolean holdSecrets() {
+  /** Returns whether any property is secret, so that only root may read node.yaml. */
+  boolean containSecrets() {
     return properties.keySet().stream().anyMatch(KafkaSettings::isSecret);
   }
 }

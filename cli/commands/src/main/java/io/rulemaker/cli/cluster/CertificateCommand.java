@@ -1,9 +1,11 @@
 package io.rulemaker.cli.cluster;
 
-import io.rulemaker.cli.console.Console;
+import static io.rulemaker.admin.common.AdminException.Kind.ALREADY_EXISTS;
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
+
 import io.rulemaker.cli.console.Output;
 import io.rulemaker.common.command.CommandFailure;
-import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.node.config.NodeConfig;
 import io.rulemaker.node.https.HttpsSettings;
 import io.rulemaker.node.https.ServerCertificate;
@@ -26,25 +28,17 @@ import picocli.CommandLine.ParentCommand;
 /** Creates and shows the certificate of this node's HTTPS server. */
 @Command(
     name = "certificate",
-    mixinStandardHelpOptions = true,
-    synopsisSubcommandLabel = "COMMAND",
     description = {
       "Manage the HTTPS certificate of this node. To use your own certificate"
           + " authority, have it issue a certificate, and put the chain and the unencrypted key"
           + " into one PEM file."
     })
 public final class CertificateCommand {
-  private final Console console;
 
   @ParentCommand private ClusterCommand cluster;
 
-  public CertificateCommand(Console console) {
-    this.console = console;
-  }
-
   @Command(
       name = "make",
-      mixinStandardHelpOptions = true,
       description = {
         "Create a self-signed certificate and key (mode 0600). It covers the names and"
             + " addresses of this host. Give clients the output of 'show' so that they can"
@@ -57,39 +51,35 @@ public final class CertificateCommand {
               paramLabel = "NAME",
               description = "Add another name or address of this host. May be repeated.")
           List<String> names)
-      throws CommandFailure {
+      throws CommandFailure, IOException {
     output.rejectXml();
     Path file = file();
     if (Files.exists(file)) {
-      throw new CommandFailure(
-          ExitCodes.EXISTS,
-          "certificate [" + file + "] already exists; remove it to create a new one");
+      throw ALREADY_EXISTS.exception(
+          "Certificate '%s' already exists. Remove it to create a new one.", file);
     }
     Set<String> all = new LinkedHashSet<>(names == null ? List.of() : names);
-    all.addAll(localHostNames());
+    all.addAll(localHostNames(output));
     for (String name : all) {
       if (!name.matches("[A-Za-z0-9._:-]+")) {
-        throw new CommandFailure(ExitCodes.USAGE, "--name [" + name + "] is not a valid host name");
+        throw INVALID_ARGUMENT.exception(
+            "Invalid --name '%s': expected a host name or address.", name);
       }
     }
-    try {
-      ServerCertificate.make(file, all);
-    } catch (IOException e) {
-      throw new CommandFailure(ExitCodes.CANNOT_WRITE, e.getMessage(), e);
-    }
+    ServerCertificate.make(file, all);
     output.progress("Created " + file + " for " + String.join(", ", all) + ".");
-    output.progress("Export it for clients: rulemaker cluster certificate show > " + trustName());
+    String export = cluster.config().node() + ".pem";
+    output.progress("Export it for clients: rulemaker cluster certificate show > " + export);
     output.show(Map.of("file", file.toString(), "names", all));
   }
 
   @Command(
       name = "show",
-      mixinStandardHelpOptions = true,
       description = {
         "Print the certificate in PEM format, for use with --trust. Omits the key, and"
             + " starts with the expiry time and fingerprint."
       })
-  int show(@Mixin Output output) throws CommandFailure {
+  void show(@Mixin Output output) throws CommandFailure {
     output.rejectXml();
     try {
       ServerCertificate certificate = ServerCertificate.read(file());
@@ -98,22 +88,10 @@ public final class CertificateCommand {
       String pem = certificate.certificateChainPem();
       output.show(
           Map.of("expires", expires, "sha256", fingerprint, "pem", pem),
-          () ->
-              console.line(
-                  "# Expires "
-                      + expires
-                      + "\n# SHA-256 "
-                      + fingerprint
-                      + "\n"
-                      + pem.stripTrailing()));
-      return ExitCodes.OK;
+          List.of("# Expires " + expires, "# SHA-256 " + fingerprint, pem.stripTrailing()));
     } catch (IOException | GeneralSecurityException e) {
-      throw new CommandFailure(ExitCodes.BAD_INPUT, e.getMessage(), e);
+      throw INVALID_INPUT.exception(e);
     }
-  }
-
-  private String trustName() throws CommandFailure {
-    return cluster.config().node() + ".pem";
   }
 
   private Path file() throws CommandFailure {
@@ -122,14 +100,14 @@ public final class CertificateCommand {
   }
 
   /** Returns the names and addresses of this host, and the node's name. */
-  private Set<String> localHostNames() throws CommandFailure {
+  private Set<String> localHostNames(Output output) throws CommandFailure {
     NodeConfig config = cluster.config();
     Set<String> names = new LinkedHashSet<>(List.of(config.node()));
     try {
       names.add(InetAddress.getLocalHost().getHostName());
       names.add(InetAddress.getLocalHost().getCanonicalHostName());
     } catch (UnknownHostException e) {
-      console.error("Cannot resolve this host's name; add names with --name if needed");
+      output.console.error("Cannot resolve this host's name; add names with --name if needed");
     }
     List<String> addresses = new ArrayList<>(config.addresses());
     if (config.http() != null) {

@@ -1,27 +1,26 @@
 package io.rulemaker.cli.cluster;
 
+import static io.rulemaker.admin.common.AdminException.Kind.CANNOT_WRITE;
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
+import static io.rulemaker.admin.common.AdminException.Kind.UNCONFIRMED;
+
 import io.rulemaker.admin.Admin;
 import io.rulemaker.admin.MemberChanges;
 import io.rulemaker.admin.change.Caller;
 import io.rulemaker.admin.change.ChangeOptions;
 import io.rulemaker.admin.change.ChangeResult;
 import io.rulemaker.admin.connection.LiveConnection;
-import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.Output;
 import io.rulemaker.cli.live.ClusterWitnessCommand;
-import io.rulemaker.cli.live.LinksCommand;
-import io.rulemaker.cli.live.MemberRemovalCommand;
-import io.rulemaker.cli.live.RecoverCommand;
+import io.rulemaker.cli.node.NodeConfigOption;
 import io.rulemaker.common.PrivateFiles;
 import io.rulemaker.common.command.CommandFailure;
-import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.controller.port.ClusterLink.LinkException;
 import io.rulemaker.controller.port.MemberDocument;
 import io.rulemaker.node.channel.LiveClient;
 import io.rulemaker.node.channel.SocketConnection;
 import io.rulemaker.node.config.ClusterFiles;
 import io.rulemaker.node.config.NodeConfig;
-import io.rulemaker.node.config.NodeConfigReader;
 import io.rulemaker.node.https.HttpsSettings;
 import io.rulemaker.transport.ClusterKey;
 import java.io.IOException;
@@ -40,23 +39,18 @@ import picocli.CommandLine.Option;
 /** Commands that add this host to a cluster and remove it again. */
 @Command(
     name = "cluster",
-    mixinStandardHelpOptions = true,
     subcommands = {
       InitCommand.class,
       InviteCommand.class,
       JoinCommand.class,
       AddMemberCommand.class,
-      MemberRemovalCommand.class,
       AdoptCommand.class,
       BackupCommand.class,
       RestoreCommand.class,
-      RecoverCommand.class,
-      LinksCommand.class,
       ClusterWitnessCommand.class,
       UserCommand.class,
       CertificateCommand.class
     },
-    synopsisSubcommandLabel = "COMMAND",
     description = {
       "Add this host to a cluster, or remove it. To create a cluster:",
       "  on the first host:  rulemaker cluster init demo s1=10.0.0.1 s2=10.0.0.2 --now",
@@ -68,8 +62,8 @@ import picocli.CommandLine.Option;
       "64:invalid option or argument",
       "65:the inviting host's data or a required file cannot be read",
       "69:cannot listen for joining hosts, or the service failed to start",
-      "77:the join code was already used or has expired",
       "74:a file cannot be written",
+      "77:the join code was already used or has expired",
       "78:node.yaml is invalid",
       "102:cannot connect to the node service",
       "105:user not found",
@@ -80,21 +74,7 @@ import picocli.CommandLine.Option;
 public final class ClusterCommand {
   static final String KEY = "cluster.key";
 
-  private static final Path DEFAULT_CONFIG_FILE = Path.of("/etc/rulemaker/node.yaml");
-
-  private final Console console;
-
-  @Option(
-      names = "--config",
-      paramLabel = "FILE",
-      defaultValue = "/etc/rulemaker/node.yaml",
-      scope = picocli.CommandLine.ScopeType.INHERIT,
-      description = "Configuration file of this node (default: ${DEFAULT-VALUE}).")
-  private Path file;
-
-  public ClusterCommand(Console console) {
-    this.console = console;
-  }
+  @Mixin private NodeConfigOption nodeConfig;
 
   /** Generates the key of a new cluster and stores the initial CIB of its first member. */
   void begin(Path data, MemberDocument first) throws CommandFailure {
@@ -107,23 +87,17 @@ public final class ClusterCommand {
       throw e;
     } catch (LinkException e) {
       undo();
-      throw new CommandFailure(ExitCodes.CANNOT_WRITE, e.getMessage(), e);
+      throw CANNOT_WRITE.exception(e);
     }
   }
 
   /** Removes node.yaml after the cluster setup has failed. */
-  void undo() throws CommandFailure {
-    try {
-      Files.deleteIfExists(file);
-    } catch (IOException e) {
-      throw new CommandFailure(
-          ExitCodes.CANNOT_WRITE, "cannot remove [" + file + "]: " + e.getMessage(), e);
-    }
+  void undo() {
+    remove(file());
   }
 
   @Command(
       name = "leave",
-      mixinStandardHelpOptions = true,
       description = {
         "Move all resources off this host and stop its node service. The host remains a"
             + " member and rejoins as soon as the service is started."
@@ -135,13 +109,12 @@ public final class ClusterCommand {
       ChangeResult result =
           new Admin(member, Caller.local())
               .apply(MemberChanges.leave(config.node()), ChangeOptions.DEFAULT);
-      output.show(result, () -> result.messages().forEach(output::progress));
+      output.show(result, result.messages());
     }
   }
 
   @Command(
       name = "destroy",
-      mixinStandardHelpOptions = true,
       description = {
         "Delete this host's cluster key, configuration and data. The other members are"
             + " not notified: run 'rulemaker cluster remove' on one of them."
@@ -153,24 +126,22 @@ public final class ClusterCommand {
     output.rejectXml();
     NodeConfig config = config();
     if (!confirmed) {
-      throw new CommandFailure(
-          ExitCodes.UNSAFE,
-          "this would remove [%s], [%s] and [%s]; use --yes to confirm"
-              .formatted(config.data(), config.key(), file));
+      throw UNCONFIRMED.exception(
+          "This would remove '%s', '%s' and '%s'. Use --yes to confirm.",
+          config.data(), config.key(), file());
     }
     if (Files.exists(config.socket())) {
       try (LiveClient running = LiveClient.connect(config.socket())) {
-        throw new CommandFailure(
-            ExitCodes.UNSAFE,
-            "the node service is running; stop it first: systemctl stop rulemaker");
+        throw UNCONFIRMED.exception(
+            "The node service is running. Stop it first: systemctl stop rulemaker");
       } catch (IOException e) {
         output.progress(
             "The node service is not running: " + config.socket() + " is a stale socket.");
       }
     }
-    Path users = config.http() == null ? beside(HttpsSettings.USERS) : config.http().users();
+
     List<String> removed = new ArrayList<>();
-    for (Path path : List.of(config.data(), config.key(), users, file)) {
+    for (Path path : List.of(config.data(), config.key(), usersFile(), file())) {
       if (Files.exists(path)) {
         remove(path);
         removed.add(path.toString());
@@ -180,23 +151,28 @@ public final class ClusterCommand {
     output.show(Map.of("removed", removed));
   }
 
-  private static void remove(Path path) throws CommandFailure {
+  private static void remove(Path path) {
     try {
       PrivateFiles.delete(path);
     } catch (IOException e) {
-      throw new CommandFailure(
-          ExitCodes.CANNOT_WRITE, "cannot remove [" + path + "]: " + e.getMessage(), e);
+      throw CANNOT_WRITE.exception(e, "Cannot remove '%s': %s", path, e.getMessage());
     }
   }
 
   /** Returns the configuration of this node. */
   NodeConfig config() throws CommandFailure {
-    return NodeConfigReader.read(file);
+    return nodeConfig.read();
+  }
+
+  /** Returns the file of HTTPS users, which may exist before node.yaml enables HTTPS. */
+  Path usersFile() throws CommandFailure {
+    HttpsSettings http = config().http();
+    return http == null ? beside(HttpsSettings.USERS) : http.users();
   }
 
   /** Returns the path of node.yaml. */
   Path file() {
-    return file;
+    return nodeConfig.file;
   }
 
   /** Returns the command with which this program was invoked. */
@@ -211,29 +187,23 @@ public final class ClusterCommand {
         : launcher() + " node run" + option();
   }
 
-  /**
-   * Returns the option that other commands need to find node.yaml; empty if it is at the default
-   * path.
-   */
+  /** Returns the --config option for suggested commands; empty for the default path. */
   String option() {
-    return file.equals(DEFAULT_CONFIG_FILE) ? "" : " --config " + file;
+    return file().equals(NodeConfig.FILE) ? "" : " --config " + file();
   }
 
   /** Returns the path of a file in the same directory as node.yaml. */
   Path beside(String name) {
-    return file.toAbsolutePath().resolveSibling(name);
+    return file().toAbsolutePath().resolveSibling(name);
   }
 
-  static String member(String named, Set<String> members) throws CommandFailure {
+  /** Returns the name of this node, by default the host name, and fails unless it is a member. */
+  static String member(String named, Set<String> members) {
     String self = named == null ? hostName() : named;
     if (!members.contains(self)) {
-      throw new CommandFailure(
-          ExitCodes.USAGE,
-          "["
-              + self
-              + "] is not one of the members "
-              + members
-              + "; specify this node's name with --node");
+      throw INVALID_ARGUMENT.exception(
+          "'%s' is not one of the members %s. Specify this node's name with --node.",
+          self, members);
     }
     return self;
   }

@@ -1,12 +1,12 @@
 package io.rulemaker.cli.cluster;
 
-import io.rulemaker.cli.console.Console;
-import io.rulemaker.common.command.CommandFailure;
-import io.rulemaker.common.command.ExitCodes;
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
+import static io.rulemaker.admin.common.AdminException.Kind.UNAVAILABLE;
+
+import io.rulemaker.cli.console.Output;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Runs local programs on behalf of a command and shows their output to the operator. */
@@ -23,52 +23,37 @@ final class HostProgram {
   }
 
   /** Fails if the service is not installed or the command uses a non-default node.yaml. */
-  static void requireService(ClusterCommand cluster) throws CommandFailure {
+  static void requireService(ClusterCommand cluster) {
     if (!hasUnit()) {
-      throw new CommandFailure(
-          ExitCodes.USAGE,
-          "--now requires the packaged systemd service, which is not installed; omit"
-              + " --now to see how to start the node");
+      throw INVALID_ARGUMENT.exception(
+          "--now requires the packaged systemd service. Omit it to see how to start the node.");
     }
     if (!cluster.option().isEmpty()) {
-      throw new CommandFailure(
-          ExitCodes.USAGE,
-          "--now starts the service with the default node.yaml, not ["
-              + cluster.file()
-              + "]; omit --now");
+      throw INVALID_ARGUMENT.exception(
+          "--now starts the service with the default node.yaml, not '%s'. Omit it.",
+          cluster.file());
     }
   }
 
-  /** Enables the service at boot, and starts it. */
-  static void startService(Console console) throws CommandFailure {
-    run(
-        text -> {
-          console.line(text);
-          console.flush(); // earlier lines must appear before the program's output
-        },
-        START.split(" "));
+  static void startService(Output output) {
+    run(output, START.split(" "));
   }
 
-  /**
-   * Runs a program and fails unless it exits with 0. Arguments are never parsed by a shell.
-   *
-   * @param console receives the command line before it is run
-   */
-  static void run(Consumer<String> console, String... arguments) throws CommandFailure {
+  /** Runs a program without a shell, and fails unless it exits with 0. */
+  static void run(Output output, String... arguments) {
     String command = String.join(" ", arguments);
-    console.accept("+ " + command);
+    output.progress("+ " + command);
+    ProcessBuilder builder = new ProcessBuilder(arguments).inheritIO();
+    if (!output.isText()) {
+      builder.redirectOutput(ProcessBuilder.Redirect.DISCARD); // it would corrupt the JSON document
+    }
     try {
-      Process process = new ProcessBuilder(arguments).inheritIO().start();
-      int code = process.waitFor();
+      int code = builder.start().onExit().join().exitValue();
       if (code != 0) {
-        throw new CommandFailure(
-            ExitCodes.UNAVAILABLE, "[" + command + "] failed with exit code [" + code + "]");
+        throw UNAVAILABLE.exception("'%s' failed with exit code %s.", command, code);
       }
     } catch (IOException e) {
-      throw new CommandFailure(ExitCodes.UNAVAILABLE, "[" + command + "]: " + e.getMessage(), e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new CommandFailure(ExitCodes.TIMEOUT, "interrupted", e);
+      throw UNAVAILABLE.exception(e, "Cannot run '%s': %s", command, e.getMessage());
     }
   }
 }

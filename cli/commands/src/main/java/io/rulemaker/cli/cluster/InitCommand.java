@@ -1,14 +1,15 @@
 package io.rulemaker.cli.cluster;
 
-import io.rulemaker.cli.console.Console;
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
+
+import io.rulemaker.cli.console.Output;
 import io.rulemaker.cli.live.ClusterWitnessCommand;
 import io.rulemaker.common.command.CommandFailure;
-import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.node.config.Bus;
 import io.rulemaker.node.config.ClusterFiles;
-import io.rulemaker.node.config.NodeConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -22,7 +23,6 @@ import picocli.CommandLine.Spec;
 /** Creates a cluster with this host as its first member. */
 @Command(
     name = "init",
-    mixinStandardHelpOptions = true,
     description = {
       "Create a cluster with this host as its first member. Writes the cluster key"
           + " (readable only by root), node.yaml, and an initial configuration that lists"
@@ -32,6 +32,7 @@ public final class InitCommand extends InvitationCommand {
   private static final Path WATCHDOG = Path.of("/dev/watchdog");
 
   @Spec private CommandSpec spec;
+  @Mixin private Output output;
 
   @Parameters(index = "0", paramLabel = "CLUSTER", description = "Name of the cluster.")
   private String name;
@@ -41,19 +42,14 @@ public final class InitCommand extends InvitationCommand {
       arity = "1..*",
       paramLabel = "NODE[=HOST[:PORT][,HOST[:PORT]...]]",
       mapFallbackValue = "",
-      description = {
-        "All members and their listen addresses. Separate the addresses of multiple"
-            + " networks with commas. If the address is omitted, the name is resolved and"
-            + " port "
-            + AddressArgumentParser.PORT
-            + " is used. With --bootstrap, specify only the names."
-      })
+      description =
+          "All members and their listen addresses, one per link (default: the resolved name, port 7800). With --bootstrap, specify only the names.")
   private Map<String, String> members;
 
   @Option(
       names = "--node",
       paramLabel = "NODE",
-      description = "Name of this node (default: host name).")
+      description = "Name of this node (default: the host name).")
   private String node;
 
   @Option(
@@ -74,70 +70,64 @@ public final class InitCommand extends InvitationCommand {
 
   @Mixin private BrokerOptions brokers;
 
-  public InitCommand(Console console) {
-    super(console);
-  }
-
   @Override
-  int execute() throws CommandFailure {
+  void execute() throws CommandFailure {
+    output.rejectXml();
     for (String option : List.of("--for", "--listen")) {
-      if (!startsAtOnce() && spec.commandLine().getParseResult().hasMatchedOption(option)) {
-        throw new CommandFailure(
-            ExitCodes.USAGE,
-            option + " requires --now; otherwise pass it to 'rulemaker cluster invite'");
+      if (!now && spec.commandLine().getParseResult().hasMatchedOption(option)) {
+        throw INVALID_ARGUMENT.exception(
+            "%s requires --now; otherwise pass it to 'rulemaker cluster invite'.", option);
       }
     }
     int port = brokers.bus() instanceof Bus.Kafka ? 0 : AddressArgumentParser.PORT;
     Map<String, String> sorted = new TreeMap<>();
-    for (Map.Entry<String, String> memberEntry : members.entrySet()) {
-      sorted.put(
-          memberEntry.getKey(),
-          String.join(
-              ",", AddressArgumentParser.read(memberEntry.getKey(), memberEntry.getValue(), port)));
-    }
+    members.forEach(
+        (member, typed) ->
+            sorted.put(member, String.join(",", AddressArgumentParser.read(member, typed, port))));
     String self = ClusterCommand.member(node, sorted.keySet());
     boolean watchdog = witness != null && Files.exists(WATCHDOG);
     write(self, sorted, watchdog);
-    line("This host is " + self + ", the first member of cluster " + name + ".");
+    List<String> advice = advice(sorted.size(), watchdog);
+    output.progress("This host is " + self + ", the first member of cluster " + name + ".");
+    advice.forEach(output::progress);
+    String start = cluster.startCommand();
+    Object result = Map.of("cluster", name, "node", self, "advice", advice, "startCommand", start);
+    if (now) {
+      invite(output, others(cluster.config()), result);
+    } else {
+      String invite = ClusterCommand.launcher() + " cluster invite" + cluster.option();
+      output.show(
+          result, List.of("Start it:              " + start, "Let other hosts join:  " + invite));
+    }
+  }
+
+  /** Returns what the operator must still do so that the cluster can fence. */
+  private List<String> advice(int memberCount, boolean watchdog) {
     if (witness != null && !watchdog) {
-      line(
-          ("Enable a watchdog on both: modprobe softdog soft_margin=5, and 'watchdog:"
-                  + " %s' in %s")
-              .formatted(WATCHDOG, cluster().file()));
-    } else if (witness == null && sorted.size() == 2) {
-      line(
-          "A two-node cluster needs fence devices or a witness: run '"
-              + ClusterCommand.launcher()
-              + " witness run' on a third machine, then '"
-              + ClusterCommand.launcher()
-              + " cluster witness add HOST' on this host");
+      return List.of(
+          "Enable a watchdog on both: modprobe softdog soft_margin=5, and 'watchdog: %s' in %s"
+              .formatted(WATCHDOG, cluster.file()));
+    } else if (witness == null && memberCount == 2) {
+      return List.of(
+          ("A two-node cluster needs fence devices or a witness: run '%1$s witness run' on a third"
+                  + " machine, then '%1$s cluster witness add HOST' on this host")
+              .formatted(ClusterCommand.launcher()));
     }
-    if (startsAtOnce()) {
-      NodeConfig config = cluster().config();
-      return invite(config, others(config));
-    }
-    line("Start it:              " + cluster().startCommand());
-    line(
-        "Let other hosts join:  %s cluster invite%s"
-            .formatted(ClusterCommand.launcher(), cluster().option()));
-    return ExitCodes.OK;
+    return List.of();
   }
 
   private void write(String self, Map<String, String> sorted, boolean watchdog)
       throws CommandFailure {
-    Map<String, String> options =
-        witness == null
-            ? Map.of()
-            : Map.of(
-                "witness",
-                ClusterWitnessCommand.lookUp(witness, sorted.size()).toString(),
-                "stonith-watchdog-timeout",
-                "-1");
+    Map<String, String> options = new LinkedHashMap<>();
+    if (witness != null) {
+      options.put("witness", ClusterWitnessCommand.lookUp(witness, sorted.size()).toString());
+      options.put("stonith-watchdog-timeout", "-1");
+    }
     ClusterFiles.write(
-        cluster().file(),
+        cluster.file(),
         ClusterFiles.nodeYaml(self, name, sorted, data.toAbsolutePath(), brokers.bus())
             + (watchdog ? "watchdog: " + WATCHDOG + "\n" : ""),
-        brokers.holdSecrets());
-    cluster().begin(data, ClusterFiles.initialDocument(name, sorted.keySet(), options));
+        brokers.containSecrets());
+    cluster.begin(data, ClusterFiles.initialDocument(name, sorted.keySet(), options));
   }
 }

@@ -1,5 +1,7 @@
 package io.rulemaker.cli.cluster;
 
+import static io.rulemaker.admin.common.AdminException.Kind.TRY_AGAIN;
+
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rulemaker.common.DaemonThread;
@@ -41,13 +43,7 @@ final class Invitation implements AutoCloseable {
    * @param addresses its addresses if it is a member being added to a running cluster; otherwise
    *     empty
    */
-  record Guest(String node, String role, List<String> addresses) {
-    Guest {
-      addresses =
-          // older versions do not send this field
-          addresses == null ? List.of() : List.copyOf(addresses);
-    }
-  }
+  record Guest(String node, String role, List<String> addresses) {}
 
   /**
    * The response to a join request.
@@ -61,17 +57,25 @@ final class Invitation implements AutoCloseable {
   @JsonIgnoreProperties(ignoreUnknown = true)
   record Welcome(Guest guest, long timeMs, int port, Map<String, byte[]> files, String refused) {}
 
+  private static final Welcome REJECTION =
+      new Welcome(
+          null,
+          0,
+          0,
+          Map.of(),
+          "the code was already used or has expired; request a new invitation");
+
   static final ObjectMapper JSON = new ObjectMapper();
 
   private static final Logger LOG = LoggerFactory.getLogger(Invitation.class);
 
-  /** The timeout for the handshake and the request, in ms. */
-  private static final int LIMIT_MS = 10_000;
+  /** Covers the TLS handshake and the join request. */
+  private static final int HANDSHAKE_TIMEOUT_MS = 10_000;
 
   private final ServerCertificate certificate;
   private final SSLContext context;
-  private final ServerSocket door;
-  private final HandshakeLimiter handshakes = new HandshakeLimiter(Set.of(), LIMIT_MS);
+  private final ServerSocket server;
+  private final HandshakeLimiter handshakes = new HandshakeLimiter(Set.of(), HANDSHAKE_TIMEOUT_MS);
   private final Map<JoinCode, Offer> codes = new LinkedHashMap<>();
   private final BlockingQueue<Guest> joined = new LinkedBlockingQueue<>();
   private final int nodePort;
@@ -92,36 +96,28 @@ final class Invitation implements AutoCloseable {
       Certificate[] chain = certificate.chain().toArray(Certificate[]::new);
       this.context = PeerTls.context(certificate.key(), chain, guests -> {});
     } catch (GeneralSecurityException e) {
-      throw new IOException("cannot initialize TLS: " + e.getMessage(), e);
+      throw new IOException("Cannot initialize TLS: " + e.getMessage(), e);
     }
-    this.door = new ServerSocket();
+    this.server = new ServerSocket();
     try {
-      door.setReuseAddress(true);
-      door.bind(listen);
+      server.setReuseAddress(true);
+      server.bind(listen);
     } catch (IOException e) {
-      door.close();
+      server.close();
       throw new IOException(
-          "cannot listen on ["
-              + listen
-              + "]: "
-              + e.getMessage()
-              + "; stop any other running 'cluster invite', or specify another address with"
-              + " --listen",
+          "Cannot listen on '%s': %s. Stop any other 'cluster invite', or use --listen."
+              .formatted(listen, e.getMessage()),
           e);
     }
-    DaemonThread.begin(() -> AcceptLoop.run(door, this::admit), "invitation");
+    DaemonThread.begin(() -> AcceptLoop.run(server, this::admit), "invitation");
   }
 
   /** Returns the port on which join requests are accepted. */
   int port() {
-    return door.getLocalPort();
+    return server.getLocalPort();
   }
 
-  /**
-   * Creates a join code for one host.
-   *
-   * @param files the files to send to the host, by name
-   */
+  /** Creates a join code for one host, which will receive the given files by name. */
   synchronized JoinCode invite(Guest guest, Map<String, byte[]> files)
       throws GeneralSecurityException {
     JoinCode code = JoinCode.make(certificate.chain().get(0));
@@ -129,13 +125,14 @@ final class Invitation implements AutoCloseable {
     return code;
   }
 
-  /**
-   * Waits until a host has joined.
-   *
-   * @return the host, or null on timeout
-   */
-  Guest await(long ms) throws InterruptedException {
-    return joined.poll(ms, TimeUnit.MILLISECONDS);
+  /** Returns the next host that joins, or null once {@link System#nanoTime} passes the deadline. */
+  Guest await(long deadlineNanos) {
+    try {
+      return joined.poll(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw TRY_AGAIN.exception(e, "Interrupted while waiting for hosts to join.");
+    }
   }
 
   private void admit(Socket raw) {
@@ -153,17 +150,12 @@ final class Invitation implements AutoCloseable {
       offer = redeem(in.readNBytes(JoinCode.SECRET_BYTES));
       Welcome welcome =
           offer == null
-              ? new Welcome(
-                  null,
-                  0,
-                  0,
-                  Map.of(),
-                  "the code was already used or has expired; request a new invitation")
+              ? REJECTION
               : new Welcome(offer.guest(), System.currentTimeMillis(), nodePort, offer.files(), "");
       socket.getOutputStream().write(JSON.writeValueAsBytes(welcome));
       socket.getOutputStream().flush();
     } catch (IOException e) {
-      LOG.debug("Join connection from [{}] failed: {}", raw.getInetAddress(), e.getMessage());
+      LOG.debug("Join connection from {} failed: {}", raw.getInetAddress(), e.getMessage());
       return;
     }
     if (offer != null) {
@@ -183,6 +175,6 @@ final class Invitation implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    door.close();
+    server.close();
   }
 }

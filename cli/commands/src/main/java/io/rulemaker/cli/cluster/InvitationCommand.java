@@ -1,7 +1,14 @@
 package io.rulemaker.cli.cluster;
 
-import io.rulemaker.cib.value.Durations;
-import io.rulemaker.cli.console.Console;
+import static io.rulemaker.admin.common.AdminException.Kind.DENIED;
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
+import static io.rulemaker.admin.common.AdminException.Kind.TIMEOUT;
+import static io.rulemaker.admin.common.AdminException.Kind.UNAVAILABLE;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.rulemaker.cli.console.Output;
+import io.rulemaker.cli.live.Arguments;
 import io.rulemaker.common.TemporaryDirectory;
 import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
@@ -25,112 +32,84 @@ import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
-/**
- * Base class for commands that print join codes and wait until the invited hosts have used them.
- */
+/** Base class for commands that print join codes and wait until the invited hosts use them. */
 abstract class InvitationCommand implements Callable<Integer> {
   private static final int PORT = 7810;
 
-  private final Console console;
 
-  @ParentCommand private ClusterCommand cluster;
+  @ParentCommand ClusterCommand cluster;
 
   @Option(
       names = "--for",
       paramLabel = "TIME",
       defaultValue = "15min",
-      description = "How long the join codes are valid (default: ${DEFAULT-VALUE}).")
+      description = "Validity period of the join codes (default: ${DEFAULT-VALUE}).")
   private String time;
 
   @Option(
-      names = "--listen",
+      names = 
       paramLabel = "HOST:PORT",
       description =
-          "Address on which to listen for joining hosts (default: this host's first"
-              + " address, port "
-              + PORT
-              + ").")
+          "Listen for joining hosts here (default: this host's first address, port " + PORT + ").")
   private String listen;
 
   @Option(
       names = "--now",
       description =
-          "Start the service immediately on this host, and on each host that joins with"
-              + " the printed command.")
-  private boolean now;
+          "Start the service now, here and on each host that joins.")
+  boolean now;
 
-  InvitationCommand(Console console) {
-    this.console = console;
-  }
+private long validityMs;
+
+
 
   /** Validates the common options before running the command. */
   @Override
   public final Integer call() throws CommandFailure {
-    validityMs();
+validityMs = Arguments.durationMs("--for", time);
     if (listen != null) {
-      AddressArgumentParser.socket("--listen ", listen);
+      AddressArgumentParser.socket( listen);
     }
     if (now) {
       HostProgram.requireService(cluster);
     }
-    return execute();
-  }
+    execute();
+return ExitCodes.OK;
+}
 
-  abstract int execute() throws CommandFailure;
+  abstract void execute() throws CommandFailure;
 
-  private long validityMs() throws CommandFailure {
-    long ms = Durations.interval(time).orElse(0);
-    if (ms <= 0) {
-      throw new CommandFailure(
-          ExitCodes.USAGE, "invalid --for [" + time + "]; expected a duration such as 15min");
-    }
-    return ms;
-  }
-
-  /** Prints a join command for each host and waits until all have joined. */
-  int invite(NodeConfig config, List<Invitation.Guest> guests) throws CommandFailure {
-    if (now) {
-      HostProgram.startService(console);
-    }
-    if (guests.isEmpty()) {
-      return ExitCodes.OK;
-    }
-    String where = listen == null ? host(config) + ":" + PORT : listen;
-    try (Invitation invitation =
-        new Invitation(AddressArgumentParser.socket("--listen ", where), port(config))) {
-      // port 0 means any free port, so print the port that was bound
-      String here = where.replaceFirst("\\d+$", "") + invitation.port();
-      for (Invitation.Guest guest : guests) {
-        String join =
-            "rulemaker cluster join "
-                + here
-                + " "
-                + invitation.invite(guest, files(config, guest))
-                + (now ? " --now" : "");
-        line("On " + guest.node() + ":  " + join);
-      }
-      line(
-          "Each code can be used once and is valid for "
-              + time
-              + ". Waiting for the hosts to join; press Ctrl-C to cancel.");
-      console.flush();
-      return await(invitation, guests, validityMs());
-    } catch (IOException | GeneralSecurityException e) {
-      throw new CommandFailure(ExitCodes.UNAVAILABLE, e.getMessage(), e);
-    }
-  }
-
-  ClusterCommand cluster() {
-    return cluster;
-  }
-
-  boolean startsAtOnce() {
-    return now;
-  }
-
-  void line(String text) {
-    console.line(text);
-  }
+/**
+ * Prints a join command for each host, and waits until all have joined. The result, with these
+ * commands added as {@code invitations}, is printed before the wait, because the hosts need them.
+ */
+void invite(Output output, List<Invitation.Guest> guests, Object result) throws CommandFailure {
+if (now) {
+HostProgram.startService(output);
+}
+if (guests.isEmpty()) {
+output.show(result);
+return;
+}
+NodeConfig config = cluster.config();
+String address = listen == null ? host(config) + ":" + PORT : listen;
+try (Invitation invitation = new Invitation(AddressArgumentParser.socket(address), port(config))) {
+// Port 0 means any free port, so print the port that was bound.
+String bound = address.replaceFirst("\\d+$", "") + invitation.port();
+ObjectNode json = new ObjectMapper().valueToTree(result);
+for (Invitation.Guest guest : guests) {
+JoinCode code = invitation.invite(guest, files(config, guest));
+String join = "rulemaker cluster join " + bound + " " + code + (now ? " --now" : "");
+json.withArray("invitations").addObject().put("node", guest.node()).put("command", join);
+output.progress("On " + guest.node() + ":  " + join);
+}
+output.progress("Each code can be used once and is valid for " + time + ". Waiting for the hosts to join; press Ctrl-C to cancel.");
+output.show(json);
+await(output, invitation, guests);
+} catch (IOException | GeneralSecurityException e) {
+throw UNAVAILABLE.exception(e);
+}
+}
 
   /** Returns a guest entry for every other member in this host's configuration. */
   static List<Invitation.Guest> others(NodeConfig config) {
@@ -140,31 +119,18 @@ abstract class InvitationCommand implements Callable<Integer> {
         .toList();
   }
 
-  private int await(Invitation invitation, List<Invitation.Guest> guests, long ms)
-      throws CommandFailure {
-    long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ms);
-    List<Invitation.Guest> missing = new ArrayList<>(guests);
-    try {
-      while (!missing.isEmpty()) {
-        long left = TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime());
-        Invitation.Guest joined = left <= 0 ? null : invitation.await(left);
-        if (joined == null) {
-          throw new CommandFailure(
-              ExitCodes.TIMEOUT,
-              "the invitation expired before these hosts joined: "
-                  + missing.stream().map(Invitation.Guest::node).toList()
-                  + "; invite them again");
-        }
-        missing.remove(joined);
-        line(joined.node() + " has joined.");
-        console.flush();
-      }
-      return ExitCodes.OK;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new CommandFailure(ExitCodes.TEMPORARY, "interrupted", e);
-    }
-  }
+  private void await(Output output, Invitation invitation, List<Invitation.Guest> guests) {
+long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(validityMs);
+List<String> missing = new ArrayList<>(guests.stream().map(Invitation.Guest::node).toList());
+while (!missing.isEmpty()) {
+Invitation.Guest joined = invitation.await(deadline);
+if (joined == null) {
+throw TIMEOUT.exception("The invitation expired before %s joined. Invite them again.", missing);
+}
+missing.remove(joined.node());
+output.progress(joined.node() + " has joined.");
+}
+}
 
   private static String host(NodeConfig config) {
     return config.addresses().isEmpty()
@@ -180,13 +146,11 @@ abstract class InvitationCommand implements Callable<Integer> {
   }
 
   /** Returns the key for a joining host. Members share one key; each executor is issued its own. */
-  private static byte[] key(NodeConfig config, Invitation.Guest guest)
-      throws IOException, CommandFailure {
-    try (TemporaryDirectory directory = new TemporaryDirectory()) {
+  private static byte[] key(NodeConfig config, Invitation.Guest guest) throws IOException {
+try (TemporaryDirectory directory = new TemporaryDirectory()) {
       ClusterKey shared = ClusterKey.read(config.key());
       if (!shared.isMemberKey()) {
-        throw new CommandFailure(
-            ExitCodes.DENIED, "this host is an executor; run this command on a member");
+        throw DENIED.exception("This host is an executor. Run the command on a member.");
       }
       if (!guest.role().equals(NodeRole.EXECUTOR_NAME)) {
         return Files.readAllBytes(config.key());
@@ -195,7 +159,7 @@ abstract class InvitationCommand implements Callable<Integer> {
       shared.issue(guest.node(), own);
       return Files.readAllBytes(own);
     } catch (LinkException e) {
-      throw new CommandFailure(ExitCodes.BAD_INPUT, e.getMessage(), e);
+      throw INVALID_INPUT.exception(e);
     }
   }
 
@@ -213,7 +177,7 @@ abstract class InvitationCommand implements Callable<Integer> {
     files.put(NodeConfig.FILE.getFileName().toString(), own.getBytes(StandardCharsets.UTF_8));
     files.put(ClusterCommand.KEY, key(config, guest));
     Path users =
-        config.http() == null ? cluster.beside(HttpsSettings.USERS) : config.http().users();
+        cluster.usersFile();
     if (Files.isRegularFile(users)) {
       files.put(HttpsSettings.USERS, Files.readAllBytes(users));
     }

@@ -1,33 +1,34 @@
 package io.rulemaker.cli.cluster;
 
-import io.rulemaker.cli.console.Console;
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
+
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.admin.connection.LiveConnection;
+import io.rulemaker.cli.console.Output;
 import io.rulemaker.common.command.CommandFailure;
-import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.controller.Members;
-import io.rulemaker.membership.Command.Query;
-import io.rulemaker.membership.Reply;
-import io.rulemaker.node.channel.LiveClient;
+import io.rulemaker.node.channel.SocketConnection;
 import io.rulemaker.node.config.NodeConfig;
 import io.rulemaker.node.config.NodeConfigReader;
 import io.rulemaker.node.config.NodeRole;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Invites other hosts to join: prints a join code for each and waits until all have been used. */
 @Command(
     name = "invite",
-    mixinStandardHelpOptions = true,
     description = {
       "Invite other hosts to join the cluster. Prints a command with a single-use"
           + " code for each host and waits until all have joined."
     })
 public final class InviteCommand extends InvitationCommand {
+  @Mixin private Output output;
+
   @Parameters(
       paramLabel = "NODE",
       arity = "0..*",
@@ -36,61 +37,45 @@ public final class InviteCommand extends InvitationCommand {
               + " joins as an executor.")
   private List<String> names;
 
-  public InviteCommand(Console console) {
-    super(console);
-  }
-
   @Override
-  int execute() throws CommandFailure {
-    NodeConfig config = cluster().config();
-    return invite(config, guests(config));
+  void execute() throws CommandFailure {
+    output.rejectXml();
+    NodeConfig config = cluster.config();
+    invite(output, guests(config), Map.of("cluster", config.cluster()));
   }
 
-  private List<Invitation.Guest> guests(NodeConfig config) throws CommandFailure {
+  private List<Invitation.Guest> guests(NodeConfig config) {
     List<String> wanted =
         names == null ? others(config).stream().map(Invitation.Guest::node).toList() : names;
     if (wanted.isEmpty()) {
-      throw new CommandFailure(
-          ExitCodes.USAGE,
-          "this cluster has no other members; to invite an executor, specify its name");
+      throw INVALID_ARGUMENT.exception(
+          "This cluster has no other members. To invite an executor, specify its name.");
     }
-    Map<String, List<String>> fresh = newMembers(config);
+    Map<String, List<String>> added = newMembers(config);
     List<Invitation.Guest> guests = new ArrayList<>();
     for (String name : wanted) {
       if (!name.matches(NodeConfigReader.NAME)) {
-        throw new CommandFailure(ExitCodes.USAGE, "invalid node name [" + name + "]");
+        throw INVALID_ARGUMENT.exception("Invalid node name '" + name + "'.");
       }
-      boolean member = config.members().containsKey(name) || fresh.containsKey(name);
-      guests.add(
-          new Invitation.Guest(
-              name,
-              member ? NodeRole.MEMBER_NAME : NodeRole.EXECUTOR_NAME,
-              fresh.getOrDefault(name, List.of())));
+      boolean member = config.members().containsKey(name) || added.containsKey(name);
+      String role = member ? NodeRole.MEMBER_NAME : NodeRole.EXECUTOR_NAME;
+      guests.add(new Invitation.Guest(name, role, added.getOrDefault(name, List.of())));
     }
     return guests;
   }
 
-  /**
-   * Returns the addresses of members that were added to the running cluster but have not joined
-   * yet.
-   */
+  /** Returns the addresses of members that were added to the cluster but have not joined yet. */
   private static Map<String, List<String>> newMembers(NodeConfig config) {
-    if (!Files.exists(config.socket())) {
-      return Map.of(); // this host is creating the cluster
-    }
-    Map<String, List<String>> all = new HashMap<>();
-    try (LiveClient client = LiveClient.connect(config.socket())) {
-      if (client.ask(new Query()) instanceof Reply.State state) {
-        Members.of(state.cib())
-            .ifPresent(
-                members ->
-                    members
-                        .names(Members.State.NEW)
-                        .forEach(name -> all.put(name, members.all().get(name).addresses())));
+    Map<String, List<String>> addresses = new HashMap<>();
+    try (LiveConnection local = new SocketConnection(config.socket())) {
+      for (Members members : Members.of(local.state().cib()).stream().toList()) {
+        members
+            .names(Members.State.NEW)
+            .forEach(name -> addresses.put(name, members.all().get(name).addresses()));
       }
-    } catch (IOException e) {
-      return Map.of(); // likewise: the service is not running yet
+      return addresses;
+    } catch (AdminException e) {
+      return Map.of(); // the service is not running yet, because this host is creating the cluster
     }
-    return all;
   }
 }

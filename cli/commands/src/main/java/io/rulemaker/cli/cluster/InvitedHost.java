@@ -1,7 +1,9 @@
 package io.rulemaker.cli.cluster;
 
-import io.rulemaker.common.command.CommandFailure;
-import io.rulemaker.common.command.ExitCodes;
+import static io.rulemaker.admin.common.AdminException.Kind.DENIED;
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
+
+import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.transport.PeerTls;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -9,6 +11,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NoRouteToHostException;
 import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
@@ -31,11 +34,11 @@ record InvitedHost(Invitation.Welcome welcome, InetAddress address) {
    * Sends a join code to the host that issued it.
    *
    * @param host {@code HOST:PORT}, as printed by 'cluster invite'
-   * @throws CommandFailure if that host is unreachable, presents a different certificate, or
+   * @throws AdminException if that host is unreachable, presents a different certificate, or
    *     rejects the code
    */
-  static InvitedHost ask(String host, JoinCode code) throws CommandFailure {
-    InetSocketAddress where = AddressArgumentParser.socket("", host);
+  static InvitedHost ask(String host, JoinCode code) {
+    InetSocketAddress where = AddressArgumentParser.socket(host);
     try (SSLSocket socket =
         (SSLSocket)
             PeerTls.context(chain -> check(chain[0], code)).getSocketFactory().createSocket()) {
@@ -46,25 +49,22 @@ record InvitedHost(Invitation.Welcome welcome, InetAddress address) {
       byte[] answer = socket.getInputStream().readNBytes(LIMIT_BYTES);
       Invitation.Welcome welcome = Invitation.JSON.readValue(answer, Invitation.Welcome.class);
       if (welcome.guest() == null) {
-        throw new CommandFailure(
-            ExitCodes.DENIED, "[" + host + "] rejected the request: " + welcome.refused());
+        throw DENIED.exception("'%s' rejected the request: %s", host, welcome.refused());
       }
       return new InvitedHost(welcome, socket.getLocalAddress());
     } catch (IOException | GeneralSecurityException e) {
-      throw new CommandFailure(ExitCodes.BAD_INPUT, "[" + host + "] " + what(e), e);
+      throw INVALID_INPUT.exception(e, "'%s' %s", host, describe(e));
     }
   }
 
-  private static String what(Exception e) {
+  private static String describe(Exception e) {
     if (e instanceof ConnectException) {
-      return "refused the connection: check that 'rulemaker cluster invite' is still running"
-          + " there";
+      return "refused the connection: check that 'rulemaker cluster invite' is still running there";
     }
     if (e instanceof SocketTimeoutException || e instanceof NoRouteToHostException) {
-      return "did not respond: open this port in its firewall, or invite with another"
-          + " --listen address";
+      return "did not respond: open this port in its firewall, or invite with another --listen address";
     }
-    if (e instanceof java.net.UnknownHostException) {
+    if (e instanceof UnknownHostException) {
       return "cannot be resolved";
     }
     if (e instanceof SSLException) {

@@ -1,5 +1,7 @@
 package io.rulemaker.cli.cluster;
 
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
+
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -32,19 +34,13 @@ record JoinCode(byte[] certificate, byte[] secret) {
     return new JoinCode(digest(shown), secret);
   }
 
-  /**
-   * Parses a code entered by the user, ignoring case, whitespace and hyphens.
-   *
-   * @throws IllegalArgumentException if the code is invalid; the one-line message is meant for the
-   *     operator
-   */
+  /** Parses a code entered by the user, ignoring case, whitespace and hyphens. */
   static JoinCode parse(String text) {
     String digits = text.replaceAll("[\\s-]", "").toLowerCase(Locale.ROOT);
     if (!digits.matches("[0-9a-v]{" + CHARACTERS + "}")) {
-      throw new IllegalArgumentException(
-          "invalid join code ["
-              + text
-              + "]; copy the whole line printed by 'rulemaker cluster invite'");
+      throw INVALID_ARGUMENT.exception(
+          "Invalid join code '%s': copy the whole line that 'rulemaker cluster invite' prints.",
+          text);
     }
     byte[] all = new BigInteger(digits, RADIX).toByteArray();
     byte[] bytes = new byte[2 * HALF_BYTES];

@@ -1,9 +1,14 @@
 package io.rulemaker.cli.cluster;
 
-import io.rulemaker.cli.console.Console;
+import static io.rulemaker.admin.common.AdminException.Kind.DENIED;
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
+
+import io.rulemaker.admin.common.AdminException;
+import io.rulemaker.cli.console.Output;
 import io.rulemaker.common.DurableFile;
 import io.rulemaker.common.DurableFile.Access;
-import io.rulemaker.common.PrivateFiles;
+import io.rulemaker.common.TemporaryDirectory;
 import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.controller.port.ClusterLink.LinkException;
@@ -31,6 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
@@ -38,21 +44,16 @@ import picocli.CommandLine.ParentCommand;
 /** Joins this host to a cluster that was created on another host. */
 @Command(
     name = "join",
-    mixinStandardHelpOptions = true,
     description = {
       "Join this host to an existing cluster. Use the address and code printed by"
           + " 'rulemaker cluster invite' on another host, or a copy of that host's"
           + " configuration directory."
     })
 public final class JoinCommand implements Callable<Integer> {
-  /**
-   * The clock skew, in ms, above which a warning is printed because the hosts' logs and timeouts no
-   * longer line up.
-   */
+  /** Above this clock skew, the logs of the hosts no longer line up, so a warning is printed. */
   private static final long CLOCK_SKEW_WARNING_MS = 5_000;
 
-  private final Console console;
-
+  @Mixin private Output output;
   @ParentCommand private ClusterCommand cluster;
 
   @Parameters(
@@ -66,9 +67,7 @@ public final class JoinCommand implements Callable<Integer> {
       index = "1",
       arity = "0..1",
       paramLabel = "CODE",
-      description =
-          "Single-use join code (default: read from standard input, which keeps it hidden"
-              + " from other users).")
+      description = "Single-use join code (default: standard input, which other users cannot see).")
   private String code;
 
   @Option(
@@ -82,7 +81,7 @@ public final class JoinCommand implements Callable<Integer> {
   @Option(
       names = "--node",
       paramLabel = "NODE",
-      description = "Name of this node (default: host name).")
+      description = "Name of this node (default: the host name).")
   private String node;
 
   @Option(
@@ -106,21 +105,15 @@ public final class JoinCommand implements Callable<Integer> {
   @Option(names = "--now", description = "Start the service immediately.")
   private boolean now;
 
-  /**
-   * Whether this host joins with a code, in which case the inviting host determines its name and
-   * role.
-   */
+  /** Whether this host joins with a code, so that the inviting host sets its name and role. */
   private boolean byCode;
 
-  public JoinCommand(Console console) {
-    this.console = console;
-  }
-
   @Override
-  public Integer call() throws CommandFailure {
+  public Integer call() throws CommandFailure, IOException {
+    output.rejectXml();
     if ((host == null) == (from == null)) {
-      throw new CommandFailure(
-          ExitCodes.USAGE, "specify HOST:PORT and CODE, as printed by 'rulemaker cluster invite'");
+      throw INVALID_ARGUMENT.exception(
+          "Specify HOST:PORT and CODE, as printed by 'rulemaker cluster invite'.");
     }
     if (Files.exists(cluster.file())) {
       throw ClusterFiles.exists(cluster.file()); // check before the single-use code is redeemed
@@ -129,9 +122,9 @@ public final class JoinCommand implements Callable<Integer> {
       HostProgram.requireService(cluster);
     }
     if (host == null) {
-      requireOwn(from);
+      requireOwnedByUser(from);
       for (String name : List.of(NodeConfig.FILE.getFileName().toString(), ClusterCommand.KEY)) {
-        requireOwn(from.resolve(name));
+        requireOwnedByUser(from.resolve(name));
       }
       join();
     } else {
@@ -140,14 +133,8 @@ public final class JoinCommand implements Callable<Integer> {
     return ExitCodes.OK;
   }
 
-  private void joinByCode() throws CommandFailure {
-    JoinCode read;
-    try {
-      read = JoinCode.parse(code == null ? firstLine() : code);
-    } catch (IllegalArgumentException e) {
-      throw new CommandFailure(ExitCodes.USAGE, e.getMessage(), e);
-    }
-    InvitedHost invited = InvitedHost.ask(host, read);
+  private void joinByCode() throws CommandFailure, IOException {
+    InvitedHost invited = InvitedHost.ask(host, JoinCode.parse(code == null ? firstLine() : code));
     Invitation.Welcome welcome = invited.welcome();
     byCode = true;
     node = welcome.guest().node();
@@ -157,47 +144,40 @@ public final class JoinCommand implements Callable<Integer> {
     } else if (role.equals(NodeRole.EXECUTOR_NAME) && addresses == null && welcome.port() > 0) {
       addresses = List.of(invited.address().getHostAddress() + ":" + welcome.port());
     }
-    long apartMs = Math.abs(System.currentTimeMillis() - welcome.timeMs());
-    if (apartMs > CLOCK_SKEW_WARNING_MS) {
-      console.error(
-          "The clocks of the two hosts differ by " + apartMs / 1_000 + " s: run NTP on both.");
+    long skewMs = Math.abs(System.currentTimeMillis() - welcome.timeMs());
+    if (skewMs > CLOCK_SKEW_WARNING_MS) {
+      output.console.error(
+          "The clocks of the two hosts differ by " + skewMs / 1_000 + " s: run NTP on both.");
     }
-    try {
-      from = Files.createTempDirectory("invitation"); // accessible to this user only
-      try {
-        for (Map.Entry<String, byte[]> file : welcome.files().entrySet()) {
-          Path target = from.resolve(Path.of(file.getKey()).getFileName());
-          DurableFile.create(target, file.getValue(), Access.PRIVATE);
-        }
-        join();
-      } finally {
-        PrivateFiles.delete(from);
+    try (TemporaryDirectory directory = new TemporaryDirectory()) {
+      from = directory.path();
+      for (Map.Entry<String, byte[]> file : welcome.files().entrySet()) {
+        Path target = from.resolve(Path.of(file.getKey()).getFileName());
+        DurableFile.create(target, file.getValue(), Access.PRIVATE);
       }
-    } catch (IOException e) {
-      throw new CommandFailure(ExitCodes.CANNOT_WRITE, "cannot write: " + e, e);
+      join();
     }
   }
 
-  private static String firstLine() throws CommandFailure {
+  private static String firstLine() {
     try {
       String line =
           new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).readLine();
       return line == null ? "" : line;
     } catch (IOException e) {
-      throw new CommandFailure(
-          ExitCodes.USAGE, "cannot read CODE from standard input: " + e.getMessage(), e);
+      throw INVALID_ARGUMENT.exception(
+          e, "Cannot read CODE from standard input: %s", e.getMessage());
     }
   }
 
-  private static void requireOwn(Path path) throws CommandFailure {
+  private static void requireOwnedByUser(Path path) {
     try {
       Optional<String> problem = FileOwnershipCheck.problem(path);
       if (problem.isPresent()) {
-        throw new CommandFailure(
-            ExitCodes.DENIED, problem.get() + ", so it cannot be trusted; use 'cluster invite'");
+        throw DENIED.exception(problem.get() + ", so it cannot be trusted; use 'cluster invite'");
       }
     } catch (IOException e) {
-      throw new CommandFailure(ExitCodes.BAD_INPUT, "cannot read [" + path + "]: " + e, e);
+      throw AdminException.cannotRead(path, e);
     }
   }
 
@@ -207,7 +187,7 @@ public final class JoinCommand implements Callable<Integer> {
     try {
       other = NodeConfigReader.read(theirs);
     } catch (ConfigException e) {
-      throw new CommandFailure(ExitCodes.BAD_INPUT, e.getMessage(), e);
+      throw INVALID_INPUT.exception(e);
     }
     boolean executor = role.equals(NodeRole.EXECUTOR_NAME);
     boolean fresh = !other.members().containsKey(node);
@@ -225,8 +205,7 @@ public final class JoinCommand implements Callable<Integer> {
           "\nrole: executor"
               + (addresses == null ? "" : "\naddress: " + ClusterFiles.addresses(addresses));
     } else if (!role.equals(NodeRole.MEMBER_NAME)) {
-      throw new CommandFailure(
-          ExitCodes.USAGE, "invalid --role [" + role + "]; expected member or executor");
+      throw INVALID_ARGUMENT.exception("Invalid --role '%s': expected member or executor.", role);
     }
     String text = text(theirs).replaceAll("(?m)^(role|address):.*\\R", "");
     boolean secret = other.bus() instanceof Bus.Kafka && ClusterFiles.isSecret(theirs);
@@ -242,87 +221,68 @@ public final class JoinCommand implements Callable<Integer> {
         DurableFile.write(key, Files.readAllBytes(own), Access.PRIVATE);
         Files.delete(own);
       }
-      copyUsers(cluster.config());
-    } catch (IOException e) {
+      copyUsers();
+    } catch (IOException | LinkException e) {
       cluster.undo();
-      throw new CommandFailure(
-          ExitCodes.BAD_INPUT,
-          "cannot copy the key or users from [" + from + "]: " + e.getMessage(),
-          e);
-    } catch (LinkException e) {
-      cluster.undo();
-      throw new CommandFailure(ExitCodes.BAD_INPUT, e.getMessage(), e);
+      throw INVALID_INPUT.exception(
+          e, "Cannot copy the key or users from '%s': %s", from, e.getMessage());
     }
     warnIfAddressesNotLocal(cluster.config());
-    console.line(
-        "This host is "
-            + (executor ? "executor " : "")
-            + self
-            + " of cluster "
-            + other.cluster()
-            + ".");
+    String title = executor ? "executor " + self : self;
+    output.progress("This host is " + title + " of cluster " + other.cluster() + ".");
+    String start = cluster.startCommand();
     if (now) {
-      HostProgram.startService(console);
+      HostProgram.startService(output);
     } else {
-      console.line("Start it: " + cluster.startCommand());
+      output.progress("Start it: " + start);
     }
+    output.show(
+        Map.of("cluster", other.cluster(), "node", self, "role", role, "startCommand", start));
   }
 
-  /**
-   * Warns about configured addresses that are not local to this host, because the service would
-   * fail to start.
-   */
+  /** Warns about addresses that are not local to this host, because the service cannot start. */
   private void warnIfAddressesNotLocal(NodeConfig config) {
     for (String address : config.addresses()) {
       String name = address.substring(0, address.lastIndexOf(':'));
       try {
         InetAddress resolved = InetAddress.getByName(name);
         if (!resolved.isAnyLocalAddress() && NetworkInterface.getByInetAddress(resolved) == null) {
-          console.error(
-              "["
-                  + name
-                  + "] is not an address of this host: correct it in node.yaml on all"
-                  + " members.");
+          output.console.error(
+              "'" + name + "' is not an address of this host: correct node.yaml on all members.");
         }
       } catch (UnknownHostException e) {
-        console.error("Cannot resolve [" + name + "]: add it to /etc/hosts.");
+        output.console.error("Cannot resolve '" + name + "': add it to /etc/hosts.");
       } catch (IOException e) {
-        console.error("[" + name + "] could not be checked: " + e.getMessage());
+        output.console.error("Cannot check the address '" + name + "': " + e.getMessage());
       }
     }
   }
 
-  /**
-   * Copies the other host's HTTPS users. The certificate is not copied, because each host has its
-   * own.
-   */
-  private void copyUsers(NodeConfig config) throws IOException {
-    HttpsSettings http = config.http();
-    Path theirs = from.resolve(HttpsSettings.USERS);
-    Path ours = http == null ? cluster.beside(HttpsSettings.USERS) : http.users();
-    if (Files.isRegularFile(theirs) && !Files.exists(ours)) {
-      UsersFile.write(ours, UsersFile.read(theirs).values());
+  /** Copies the other host's HTTPS users, but not its certificate: each host has its own. */
+  private void copyUsers() throws IOException, CommandFailure {
+    Path target = cluster.usersFile();
+    Path source = from.resolve(HttpsSettings.USERS);
+    if (Files.isRegularFile(source) && !Files.exists(target)) {
+      UsersFile.write(target, UsersFile.read(source).values());
     }
   }
 
-  private static String text(Path file) throws CommandFailure {
+  private static String text(Path file) {
     try {
       return Files.readString(file);
     } catch (IOException e) {
-      throw new CommandFailure(ExitCodes.BAD_INPUT, "cannot read [" + file + "]: " + e, e);
+      throw AdminException.cannotRead(file, e);
     }
   }
 
-  private String executor(NodeConfig other) throws CommandFailure {
+  private String executor(NodeConfig other) {
     String self = node == null ? ClusterCommand.hostName() : node;
     if (other.members().containsKey(self)) {
-      throw new CommandFailure(
-          ExitCodes.USAGE,
-          "[" + self + "] is already a member; specify another name for the executor with --node");
+      throw INVALID_ARGUMENT.exception(
+          "'%s' is already a member. Specify another name for the executor with --node.", self);
     }
     if (addresses == null && other.bus() instanceof Bus.JGroups) {
-      throw new CommandFailure(
-          ExitCodes.USAGE, "specify the executor's listen address with --address HOST:PORT");
+      throw INVALID_ARGUMENT.exception("Specify the executor's address with --address HOST:PORT.");
     }
     return self;
   }

@@ -1,5 +1,9 @@
 package io.rulemaker.cli.cluster;
 
+import static io.rulemaker.admin.common.AdminException.Kind.CANNOT_WRITE;
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
+
+import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.cli.console.Output;
 import io.rulemaker.common.DurableFile;
 import io.rulemaker.common.DurableFile.Access;
@@ -25,7 +29,6 @@ import picocli.CommandLine.Parameters;
 /** Restores this host as a member from an archive written by {@link BackupCommand}. */
 @Command(
     name = "restore",
-    mixinStandardHelpOptions = true,
     description = {
       "Restore this host as a cluster member from an archive that 'cluster backup'"
           + " wrote on any host. Use it to replace one permanently lost host, or all hosts.",
@@ -38,8 +41,7 @@ public final class RestoreCommand implements Callable<Integer> {
   @Option(
       names = "--node",
       paramLabel = "NODE",
-      description =
-          "Member to restore this host as (default: the one on which the backup was made).")
+      description = "Name of this member (default: the member that wrote the backup).")
   private String node;
 
   @Parameters(paramLabel = "ARCHIVE")
@@ -53,12 +55,10 @@ public final class RestoreCommand implements Callable<Integer> {
       ArchiveReader.read(
           archive, (name, size, changedMs, content) -> parts.put(name, content.readAllBytes()));
     } catch (IOException e) {
-      throw new CommandFailure(
-          ExitCodes.BAD_INPUT, "cannot read [" + archive + "]: " + e.getMessage(), e);
+      throw AdminException.cannotRead(archive, e);
     }
     if (!parts.containsKey(BackupCommand.CONFIG)) {
-      throw new CommandFailure(
-          ExitCodes.BAD_INPUT, "[" + archive + "] was not created by 'rulemaker cluster backup'");
+      throw INVALID_INPUT.exception("'%s' was not created by 'rulemaker cluster backup'.", archive);
     }
     Path file = Path.of(text(parts, BackupCommand.CONFIG));
     if (Files.exists(file)) {
@@ -88,10 +88,9 @@ public final class RestoreCommand implements Callable<Integer> {
       output.show(Map.of("node", config.node(), "cluster", config.cluster()));
       return ExitCodes.OK;
     } catch (IOException e) {
-      throw new CommandFailure(ExitCodes.CANNOT_WRITE, "cannot restore the backup: " + e, e);
+      throw CANNOT_WRITE.exception(e, "Cannot restore the backup: " + e);
     } catch (DocumentFile.CorruptFileException e) {
-      throw new CommandFailure(
-          ExitCodes.BAD_INPUT, "[" + archive + "] is corrupt: " + e.getMessage(), e);
+      throw INVALID_INPUT.exception(e, "'%s' is corrupt: %s", archive, e.getMessage());
     }
   }
 
@@ -110,7 +109,7 @@ public final class RestoreCommand implements Callable<Integer> {
 
   private static void write(Path file, byte[] content) throws IOException {
     if (!file.normalize().equals(file)) {
-      throw new IOException("unsafe path [" + file + "] in the archive");
+      throw new IOException("unsafe path '" + file + "' in the archive");
     }
     DurableFile.createDirectories(file.getParent());
     DurableFile.write(file, content, Access.PRIVATE);

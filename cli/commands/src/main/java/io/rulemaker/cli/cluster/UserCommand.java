@@ -1,43 +1,34 @@
 package io.rulemaker.cli.cluster;
 
-import io.rulemaker.cli.console.Console;
+import static io.rulemaker.admin.common.AdminException.Kind.ALREADY_EXISTS;
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
+import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
+
 import io.rulemaker.cli.console.Output;
 import io.rulemaker.common.command.CommandFailure;
-import io.rulemaker.common.command.ExitCodes;
-import io.rulemaker.node.https.HttpsSettings;
 import io.rulemaker.node.https.User;
 import io.rulemaker.node.https.UserRole;
 import io.rulemaker.node.https.UsersFile;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.util.Collection;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
-import picocli.CommandLine.ScopeType;
 
 /** Manages this node's HTTPS users. The service picks up changes automatically. */
 @Command(
     name = "user",
-    scope = ScopeType.INHERIT,
-    mixinStandardHelpOptions = true,
-    synopsisSubcommandLabel = "COMMAND",
     description = {
       "Manage this node's HTTPS users (see http: in node.yaml). The service picks up"
           + " changes automatically.",
       "Each node has its own users file; copy it to the other nodes with mode 0600."
     })
 public final class UserCommand {
-  private final Console console;
 
   @ParentCommand private ClusterCommand cluster;
-
-  public UserCommand(Console console) {
-    this.console = console;
-  }
 
   @Command(name = "add", description = "Add a user and print its token, which is not stored.")
   void add(
@@ -54,30 +45,26 @@ public final class UserCommand {
                     + " through an integration."
               })
           String role)
-      throws CommandFailure {
+      throws CommandFailure, IOException {
     output.rejectXml();
-    UserRole granted =
-        UserRole.of(role)
-            .orElseThrow(
-                () ->
-                    new CommandFailure(
-                        ExitCodes.USAGE,
-                        "invalid --role [" + role + "]; expected viewer, operator or sender"));
+    UserRole granted = UserRole.of(role).orElse(null);
+    if (granted == null) {
+      throw INVALID_ARGUMENT.exception(
+          "Invalid --role '%s': expected viewer, operator or sender.", role);
+    }
     if (!name.matches(User.NAME)) {
-      throw new CommandFailure(
-          ExitCodes.USAGE, "invalid user name [" + name + "]; use letters, digits, '.', '_', '-'");
+      throw INVALID_ARGUMENT.exception(
+          "Invalid user name '%s': expected letters, digits, '.', '_' or '-'.", name);
     }
     Map<String, User> users = read();
     if (users.containsKey(name)) {
-      throw new CommandFailure(
-          ExitCodes.EXISTS,
-          "user [" + name + "] already exists; to issue a new token, remove the user first");
+      throw ALREADY_EXISTS.exception(
+          "User '%s' already exists. To issue a new token, remove the user first.", name);
     }
     String token = User.newToken();
     users.put(name, User.make(name, granted, token));
-    write(users.values());
-    output.show(
-        Map.of("name", name, "role", granted.text(), "token", token), () -> console.line(token));
+    UsersFile.write(cluster.usersFile(), users.values());
+    output.show(Map.of("name", name, "role", granted.text(), "token", token), token);
   }
 
   @Command(name = "list", description = "List the users and their roles.")
@@ -91,15 +78,14 @@ public final class UserCommand {
   void remove(
       @Mixin Output output,
       @Parameters(paramLabel = "NAME", description = "Name of the user to remove.") String name)
-      throws CommandFailure {
+      throws CommandFailure, IOException {
     output.rejectXml();
     Map<String, User> users = read();
     User removed = users.remove(name);
     if (removed == null) {
-      throw new CommandFailure(
-          ExitCodes.NO_SUCH_THING, "user [" + name + "] not found in [" + file() + "]");
+      throw NOT_FOUND.exception("User '%s' not found in '%s'.", name, cluster.usersFile());
     }
-    write(users.values());
+    UsersFile.write(cluster.usersFile(), users.values());
     output.show(new Entry(removed));
   }
 
@@ -112,23 +98,9 @@ public final class UserCommand {
 
   private Map<String, User> read() throws CommandFailure {
     try {
-      return UsersFile.read(file());
+      return UsersFile.read(cluster.usersFile());
     } catch (IOException e) {
-      throw new CommandFailure(ExitCodes.BAD_INPUT, e.getMessage(), e);
+      throw INVALID_INPUT.exception(e);
     }
-  }
-
-  private void write(Collection<User> users) throws CommandFailure {
-    try {
-      UsersFile.write(file(), users);
-    } catch (IOException e) {
-      throw new CommandFailure(ExitCodes.CANNOT_WRITE, e.getMessage(), e);
-    }
-  }
-
-  /** Returns the users file, which may exist before node.yaml enables HTTPS. */
-  private Path file() throws CommandFailure {
-    HttpsSettings http = cluster.config().http();
-    return http == null ? cluster.beside(HttpsSettings.USERS) : http.users();
   }
 }

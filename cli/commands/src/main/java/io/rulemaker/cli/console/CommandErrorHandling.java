@@ -6,10 +6,10 @@ import io.rulemaker.cib.value.Require;
 import io.rulemaker.common.Version;
 import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
+import io.rulemaker.common.yaml.YamlException;
 import io.rulemaker.rules.PolicyFailure;
+import io.rulemaker.scenarios.ScenarioException;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
@@ -19,10 +19,7 @@ import picocli.CommandLine.ParameterException;
 public final class CommandErrorHandling {
   private CommandErrorHandling() {}
 
-  /**
-   * Configures a command line to write to the console and to exit with the codes in {@link
-   * ExitCodes}, and returns it.
-   */
+  /** Makes a command line write to the console and exit with the codes in {@link ExitCodes}. */
   public static CommandLine prepare(CommandLine commandLine, Console console) {
     describe(commandLine);
     commandLine.setOut(console.out());
@@ -38,7 +35,7 @@ public final class CommandErrorHandling {
           if (!result.hasSubcommand()
               && !result.isUsageHelpRequested()
               && !result.isVersionHelpRequested()) {
-            throw new ParameterException(result.commandSpec().commandLine(), "no command given");
+            throw new ParameterException(result.commandSpec().commandLine(), "Missing command");
           }
           return new CommandLine.RunLast().execute(result);
         });
@@ -57,31 +54,32 @@ public final class CommandErrorHandling {
   }
 
   private static int usageError(ParameterException exception, Console console) {
-    CommandLine command = exception.getCommandLine();
-    String help =
-        Program.isEmulating("crm_simulate")
-            ? Program.name()
-            : command.getCommandSpec().qualifiedName();
-    console.error(
-        Program.name() + ": " + firstLine(exception.getMessage()) + " (see '" + help + " --help')");
+    CommandSpec command = exception.getCommandLine().getCommandSpec();
+    String name = Program.isEmulating("crm_simulate") ? Program.name() : command.qualifiedName();
+    String problem = firstLine(exception.getMessage());
+    if (problem.matches("Unknown options?: '--(json|output-as).*")
+        && command.subcommands().isEmpty()) {
+      problem = "This command has no result to format, so --output-as and --json do not apply";
+    }
+    console.warn(problem + " (see '" + name + " --help')");
     return ExitCodes.USAGE;
   }
 
   private static int failure(Exception exception, Console console) {
     int exitCode = exitCode(exception);
-    boolean defect =
-        exitCode == ExitCodes.INTERNAL
-            && !(exception instanceof CommandFailure || exception instanceof AdminException);
-    console.error(
-        Program.name()
-            + ": "
-            + (defect
-                ? "internal error: %s: %s (set RULEMAKER_DEBUG=1 for a stack trace)"
-                    .formatted(
-                        exception.getClass().getSimpleName(),
-                        firstLine(String.valueOf(exception.getMessage())))
-                : exception.getMessage()));
-    printDetails(exception, console);
+    boolean expected = exception instanceof CommandFailure || exception instanceof AdminException;
+    if (exitCode == ExitCodes.INTERNAL && !expected) {
+      console.warn(
+          "internal error: %s: %s (set RULEMAKER_DEBUG=1 for a stack trace)"
+              .formatted(
+                  exception.getClass().getSimpleName(),
+                  firstLine(String.valueOf(exception.getMessage()))));
+    } else {
+      console.warn(exception.getMessage());
+    }
+    if (Program.debugging()) {
+      exception.printStackTrace(console.err());
+    }
     return exitCode;
   }
 
@@ -94,18 +92,12 @@ public final class CommandErrorHandling {
       return ExitCodes.BAD_CONFIGURATION;
     } else if (exception instanceof Require.InvalidFieldException) {
       return ExitCodes.USAGE;
-    } else if (exception instanceof CibException) {
+    } else if (exception instanceof CibException
+        || exception instanceof YamlException
+        || exception instanceof ScenarioException) {
       return ExitCodes.BAD_INPUT;
     }
     return exception instanceof IOException ? ExitCodes.CANNOT_WRITE : ExitCodes.INTERNAL;
-  }
-
-  private static void printDetails(Exception exception, Console console) {
-    if (Program.debugging()) {
-      StringWriter trace = new StringWriter();
-      exception.printStackTrace(new PrintWriter(trace));
-      console.error(trace.toString());
-    }
   }
 
   private static String firstLine(String text) {

@@ -1,18 +1,14 @@
 package io.rulemaker.cli.console;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import io.rulemaker.common.command.CommandFailure;
-import io.rulemaker.common.command.ExitCodes;
-import java.io.BufferedWriter;
+import static io.rulemaker.admin.common.AdminException.Kind.UNCONFIRMED;
+
+import io.rulemaker.admin.common.AdminException;
+import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
-import java.io.OutputStreamWriter;
+import java.io.OutputStream;
 import java.io.PrintWriter;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.Locale;
 
 /**
  * Line-oriented UTF-8 standard output and standard error. Output is buffered and is flushed before
@@ -33,26 +29,14 @@ public final class Console {
   }
 
   private static PrintWriter writer(FileDescriptor descriptor) {
-    return new PrintWriter(
-        new BufferedWriter(
-            new OutputStreamWriter(new FileOutputStream(descriptor), StandardCharsets.UTF_8),
-            1 << 16),
-        false);
+    OutputStream buffered = new BufferedOutputStream(new FileOutputStream(descriptor), 1 << 16);
+    return new PrintWriter(buffered, false, StandardCharsets.UTF_8);
   }
 
   /** Writes a line to standard output. */
   public void line(String text) {
     out.print(text);
     out.print('\n');
-  }
-
-  /** Writes a value as pretty-printed JSON. */
-  public void json(Object value) {
-    try {
-      line(new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT).writeValueAsString(value));
-    } catch (JsonProcessingException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   /** Writes a line to standard error. */
@@ -63,26 +47,28 @@ public final class Console {
     err.flush();
   }
 
+  /** Writes a line to standard error, prefixed with the program name. */
+  public void warn(String text) {
+    error(Program.name() + ": " + text);
+  }
+
   /**
    * Asks the user for a confirmation.
    *
-   * @throws CommandFailure if the answer is not yes, or there is no terminal
+   * @throws AdminException if the answer is not yes, or there is no terminal
    */
-  public void confirm(String question) throws CommandFailure {
+  public void confirm(String question) {
     flush();
-    java.io.Console terminal = System.console();
-    String answer = terminal == null ? null : terminal.readLine("%s [y/N] ", question);
-    if (answer == null || !answer.strip().toLowerCase(Locale.ROOT).matches("y|yes")) {
-      throw new CommandFailure(
-          ExitCodes.UNSAFE,
-          "nothing was changed"
-              + (terminal == null
-                  ? ": confirmation requires a terminal; use --yes to confirm"
-                  : ""));
+    if (System.console() == null) {
+      throw UNCONFIRMED.exception(
+          "Nothing was changed: confirmation requires a terminal. Use --yes.");
+    }
+    String answer = System.console().readLine("%s [y/N] ", question);
+    if (answer == null || !answer.strip().matches("(?i)y|yes")) {
+      throw UNCONFIRMED.exception("Nothing was changed.");
     }
   }
 
-  /** Flushes both streams. */
   public void flush() {
     out.flush();
     err.flush();

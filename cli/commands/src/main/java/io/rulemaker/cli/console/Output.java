@@ -2,11 +2,13 @@ package io.rulemaker.cli.console;
 
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 
-import io.rulemaker.admin.common.AdminException;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rulemaker.cib.CibWriter;
 import io.rulemaker.cib.Element;
+import java.io.UncheckedIOException;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -20,7 +22,8 @@ public final class Output {
     XML
   }
 
-  private final Console console;
+  /** The console, for errors and for the text form of a result. */
+  public final Console console;
 
   @Option(
       names = "--output-as",
@@ -31,7 +34,6 @@ public final class Output {
   @Option(names = "--json", description = "Same as --output-as=json.")
   private boolean json;
 
-  /** Called by the command factory. */
   public Output(Console console) {
     this.console = console;
   }
@@ -42,8 +44,19 @@ public final class Output {
     if (isText()) {
       text.run();
     } else {
-      console.json(result);
+      console.line(toJson(result));
+      console.flush();
     }
+  }
+
+  /** Prints a result whose text form is the given lines. */
+  public void show(Object result, List<String> lines) {
+    show(result, () -> lines.forEach(console::line));
+  }
+
+  /** Prints a result whose text form is a single line. */
+  public void show(Object result, String line) {
+    show(result, List.of(line));
   }
 
   /** Prints a result. Only the requested form is computed. */
@@ -73,41 +86,54 @@ public final class Output {
     }
   }
 
+  /** Prints a list of strings, one per line in the text form. */
+  public void list(List<String> lines) {
+    show(lines, lines);
+  }
+
   /** Prints a list, one line per item in the text form. */
   public <T> void list(List<T> items, Function<T, String> line) {
-    show(items, () -> items.forEach(item -> console.line(line.apply(item))));
+    show(items, items.stream().map(line).toList());
+  }
+
+  /** Prints a list of records. In the XML form, each is an element with an attribute per field. */
+  public <T extends Record> void list(
+      List<T> items, Function<T, String> line, String listTag, String itemTag) {
+    show(items, () -> list(items, line), () -> toXml(items, listTag, itemTag));
+  }
+
+  private static Element toXml(List<? extends Record> items, String listTag, String itemTag) {
+    Element list = new Element(listTag);
+    for (Record item : items) {
+      Element element = list.add(new Element(itemTag));
+      Map<?, ?> fields = new ObjectMapper().convertValue(item, Map.class);
+      fields.forEach((name, value) -> element.set(name.toString(), Objects.toString(value, null)));
+    }
+    return list;
+  }
+
+  private static String toJson(Object result) {
+    try {
+      return new ObjectMapper().writerWithDefaultPrettyPrinter().writeValueAsString(result);
+    } catch (JsonProcessingException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Rejects XML. A command calls this before any work that has effects or takes time. */
   public void rejectXml() {
     if (format() == Format.XML) {
-      throw unsupported("text or json");
+      throw INVALID_ARGUMENT.exception("This command has no XML output: expected text or json.");
     }
   }
 
-  /** Rejects every format except text. */
-  public void requireText() {
-    if (!isText()) {
-      throw unsupported("text");
-    }
-  }
-
-  /** Returns whether the format is text. */
   public boolean isText() {
     return format() == Format.TEXT;
   }
 
-  private AdminException unsupported(String expected) {
-    return new AdminException(
-        INVALID_ARGUMENT,
-        "Unsupported output format '%s' for this command: expected %s.",
-        format().name().toLowerCase(Locale.ROOT),
-        expected);
-  }
-
   private Format format() {
     if (json && requested != null && requested != Format.JSON) {
-      throw new AdminException(INVALID_ARGUMENT, "Specify either --json or --output-as, not both.");
+      throw INVALID_ARGUMENT.exception("Specify either --json or --output-as, not both.");
     }
     return json ? Format.JSON : Objects.requireNonNullElse(requested, Format.TEXT);
   }

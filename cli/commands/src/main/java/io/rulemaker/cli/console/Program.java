@@ -2,10 +2,7 @@ package io.rulemaker.cli.console;
 
 /** The program name and debug setting of this process. */
 public final class Program {
-  /**
-   * Environment variable set by the compatibility wrappers for other programs; its value prefixes
-   * error messages.
-   */
+  /** Set by the compatibility scripts to the name of the program that they emulate. */
   private static final String NAME_VARIABLE = "RULEMAKER_PROGRAM";
 
   private static boolean verbose;
@@ -14,19 +11,11 @@ public final class Program {
 
   /** Returns the program name that prefixes error messages. */
   public static String name() {
-    return isEmulatingTool() ? System.getenv(NAME_VARIABLE) : "rulemaker";
-  }
-
-  /** Returns whether this process is emulating another program. */
-  public static boolean isEmulatingTool() {
     String name = System.getenv(NAME_VARIABLE);
-    return name != null && !name.isEmpty();
+    return name == null || name.isEmpty() ? "rulemaker" : name;
   }
 
-  /**
-   * Returns whether this process is emulating the given program, in which case it uses that
-   * program's messages.
-   */
+  /** Returns whether this process emulates the given program, and must use its messages. */
   public static boolean isEmulating(String program) {
     return program.equals(System.getenv(NAME_VARIABLE));
   }

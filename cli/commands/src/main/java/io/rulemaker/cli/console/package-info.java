@@ -1,2 +1,2 @@
-/** Infrastructure shared by all commands: console output, failures, exit codes and the version. */
+/** Infrastructure shared by all commands: the console, output formats and error reporting. */
 package io.rulemaker.cli.console;

@@ -5,7 +5,6 @@ import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
 import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
 
 import io.rulemaker.admin.agent.InstalledAgents;
-import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.agents.metadata.AgentMetadata;
 import io.rulemaker.agents.metadata.MetadataException;
 import io.rulemaker.cib.value.AgentId;
@@ -16,6 +15,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -25,16 +26,9 @@ import picocli.CommandLine.ScopeType;
 @Command(
     name = "agent",
     scope = ScopeType.INHERIT,
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     description = "Show the agents installed on this machine and their parameters.",
     exitCodeList = {LiveExitCodes.DONE, LiveExitCodes.USAGE, LiveExitCodes.NO_SUCH_THING})
 public final class AgentsCommand {
-  private final Console console;
-
-  public AgentsCommand(Console console) {
-    this.console = console;
-  }
 
   @Command(name = "classes", description = "List the agent classes and OCF providers.")
   void classes(@Mixin Output output) {
@@ -54,8 +48,7 @@ public final class AgentsCommand {
       output.list(
           agents.providers().stream()
               .filter(each -> type == null || agents.list("ocf", each).contains(type))
-              .toList(),
-          name -> name);
+              .toList());
     }
   }
 
@@ -72,28 +65,19 @@ public final class AgentsCommand {
     String provider = parts.length > 1 ? parts[1] : of;
     try (InstalledAgents agents = InstalledAgents.standard()) {
       if (InstalledAgents.STANDARDS.contains(parts[0])) {
-        List<String> providers =
-            provider == null && parts[0].equals("ocf")
-                ? agents.providers()
-                : List.of(Objects.requireNonNullElse(provider, ""));
-        output.list(
-            providers.stream()
-                .flatMap(each -> agents.list(parts[0], each).stream())
-                .distinct()
-                .sorted()
-                .toList(),
-            name -> name);
-        return;
-      }
+        boolean allProviders = provider == null && parts[0].equals("ocf");
+Set<String> names = new TreeSet<>();
+for (String each : allProviders ? agents.providers() : List.of(Objects.toString(provider, ""))) {
+names.addAll(agents.list(parts[0], each));
+}
+output.list(List.copyOf(names));
+return;
+}
       List<String> found = find(agents, parts[0]);
       if (found.isEmpty()) {
-        throw new AdminException(
-            INVALID_ARGUMENT,
-            "No agent class or OCF agent matches '%s'. The classes are %s.",
-            parts[0],
-            InstalledAgents.STANDARDS);
+        throw INVALID_ARGUMENT.exception("No agent class or OCF agent matches '%s'. The classes are %s.", parts[0], InstalledAgents.STANDARDS);
       }
-      output.list(found, name -> name);
+      output.list(found);
     }
   }
 
@@ -113,35 +97,35 @@ public final class AgentsCommand {
       aliases = {"meta", "describe"},
       description = "Show an agent's description, parameters and defaults.")
   void info(@Mixin Output output, @Parameters(paramLabel = "AGENT") String name) {
-    AgentId agent;
-    try {
-      boolean device = name.startsWith("fence_");
-      agent =
-          AgentId.parse(
-              name.contains(":") ? name : (device ? "stonith:" : "ocf:heartbeat:") + name);
-    } catch (IllegalArgumentException e) {
-      throw new AdminException(INVALID_ARGUMENT, e.getMessage(), e);
+    AgentId agent = parse(name); catch (IllegalArgumentException e) {
+      throw INVALID_ARGUMENT.exception(e);
     }
     try (InstalledAgents agents = InstalledAgents.standard()) {
       if (agents.lacks(agent)) {
-        throw new AdminException(
-            NOT_FOUND,
-            "Agent '%s' is not installed on this machine. See 'rulemaker agent list'.",
-            agent);
+        throw NOT_FOUND.exception("Agent '%s' is not installed on this machine. See 'rulemaker agent list'.", agent);
       }
       if (!agents.hasParameterMetadata(agent)) {
         output.show(
-            Map.of("parameters", List.of()), () -> console.line(agent + " takes no parameters"));
+            Map.of("parameters", List.of()), agent + " takes no parameters");
         return;
       }
       AgentMetadata metadata = agents.metadata(agent);
-      output.show(metadata, () -> print(agent, metadata));
+      output.show(metadata, () -> print(output.console, agent, metadata));
     } catch (MetadataException e) {
-      throw new AdminException(INVALID_INPUT, e.getMessage(), e);
+      throw INVALID_INPUT.exception(e);
     }
   }
 
-  private void print(AgentId agent, AgentMetadata metadata) {
+  private static AgentId parse(String name) {
+String defaultPrefix = name.startsWith("fence_") ? "stonith:" : "ocf:heartbeat:";
+try {
+return AgentId.parse(name.contains(":") ? name : defaultPrefix + name);
+} catch (IllegalArgumentException e) {
+throw INVALID_ARGUMENT.exception(e);
+}
+}
+
+private static void print(Console console, AgentId agent, AgentMetadata metadata) {
     console.line(agent + (metadata.summary().isEmpty() ? "" : ": " + metadata.summary()));
     console.line("");
     console.line("Parameters (*: required, []: default):");

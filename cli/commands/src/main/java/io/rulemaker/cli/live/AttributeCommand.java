@@ -35,11 +35,11 @@ public final class AttributeCommand extends ClusterChangeCommand implements Runn
   @Override
   public void run() {
     if (permanent) {
-      NameValueArguments.showOrSet(session, ValueSet.NODE_ATTRIBUTES, node, pairs);
-    } else if (NameValueArguments.assigns(pairs)) {
-      session.apply(NodeChanges.setTransientAttributes(node, NameValueArguments.parse(pairs)));
+      Arguments.showOrSet(session, ValueSet.NODE_ATTRIBUTES, node, pairs);
+    } else if (Arguments.assigns(pairs)) {
+      session.apply(NodeChanges.setTransientAttributes(node, Arguments.parse(pairs)));
     } else {
-      NameValueArguments.show(
+      Arguments.show(
           session,
           pairs,
           names -> session.admin().configuration().transientAttributes(node, names));

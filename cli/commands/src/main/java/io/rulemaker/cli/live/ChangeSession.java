@@ -1,10 +1,6 @@
 package io.rulemaker.cli.live;
 
-import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
-
 import io.rulemaker.admin.change.ChangeOptions;
-import io.rulemaker.admin.common.AdminException;
-import io.rulemaker.cib.value.Durations;
 import io.rulemaker.cli.console.Console;
 import picocli.CommandLine.Option;
 
@@ -19,8 +15,7 @@ final class ChangeSession extends WaitingSession {
       names = "--undo-after",
       paramLabel = "TIME",
       description =
-          "Revert the change after this duration (10m, 90s) unless it is confirmed with"
-              + " 'configure confirm'.")
+          "Revert the change after this duration, such as 10m, unless 'configure confirm' is run.")
   private String undoAfter;
 
   ChangeSession(Console console, LiveConnector connector) {
@@ -30,13 +25,7 @@ final class ChangeSession extends WaitingSession {
   @Override
   public ChangeOptions options() {
     ChangeOptions base = super.options();
-    long undoAfterMs = undoAfter == null ? 0 : Durations.interval(undoAfter).orElse(0);
-    if (undoAfter != null && undoAfterMs <= 0) {
-      throw new AdminException(
-          INVALID_ARGUMENT,
-          "Invalid --undo-after '%s': expected a duration such as 10m or 90s.",
-          undoAfter);
-    }
+    long undoAfterMs = undoAfter == null ? 0 : Arguments.durationMs("--undo-after", undoAfter);
     return new ChangeOptions(
         base.dryRun(), force, base.await(), base.timeoutSeconds(), undoAfterMs);
   }

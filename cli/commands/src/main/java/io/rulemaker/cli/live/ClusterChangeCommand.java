@@ -3,14 +3,9 @@ package io.rulemaker.cli.live;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ScopeType;
 
-/**
- * Base class with the shared help settings of commands that change the configuration, and of their
- * subcommands.
- */
+/** The exit codes of commands that change the cluster, and of their subcommands. */
 @Command(
     scope = ScopeType.INHERIT,
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     exitCodeList = {
       LiveExitCodes.DONE,
       LiveExitCodes.CONDITION_NOT_MET,
@@ -22,6 +17,7 @@ import picocli.CommandLine.ScopeType;
       LiveExitCodes.NOT_CONNECTED,
       LiveExitCodes.NO_SUCH_THING,
       LiveExitCodes.NO_QUORUM,
+      LiveExitCodes.UNSAFE,
       LiveExitCodes.EXISTS,
       LiveExitCodes.TIMEOUT
     })

@@ -6,7 +6,6 @@ import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
 import io.rulemaker.admin.PolicyChanges;
 import io.rulemaker.admin.PolicyQueries;
 import io.rulemaker.admin.analysis.PolicyComparison;
-import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.status.ShadowReport;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.rules.PolicyException;
@@ -15,35 +14,17 @@ import io.rulemaker.scheduler.policy.ConfiguredPolicies;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ScopeType;
 
-/**
- * Manages the user policies of the running cluster, which are part of its replicated configuration.
- */
-@Command(
-    name = "policy",
-    scope = ScopeType.INHERIT,
-    mixinStandardHelpOptions = true,
-    exitCodeList = {
-      LiveExitCodes.DONE,
-      LiveExitCodes.CONDITION_NOT_MET,
-      LiveExitCodes.USAGE,
-      LiveExitCodes.TEMPORARY,
-      LiveExitCodes.DENIED,
-      "78:a policy is invalid",
-      LiveExitCodes.NOT_CONNECTED,
-      LiveExitCodes.NO_SUCH_THING,
-      LiveExitCodes.NO_QUORUM
-    })
-final class ClusterPolicies {
+/** Manages the custom policies in the replicated configuration of the running cluster. */
+@Command(name = "policy")
+public final class ClusterPolicies extends ClusterChangeCommand {
 
   @Command(
       name = "load",
@@ -57,43 +38,10 @@ final class ClusterPolicies {
       })
   static void load(
       @Mixin ChangeSession session,
-      @Option(
-              names = "--shadow",
-              description =
-                  "Load in shadow mode: evaluate the policies without applying their decisions.")
+      @Option(names = "--shadow", description = "Evaluate the policies without acting on them.")
           boolean shadow,
-      @Parameters(arity = "1..*", paramLabel = "FILE|DIR") List<Path> files) {
-    session.apply(PolicyChanges.load(read(files), shadow));
-  }
-
-  /**
-   * Reads policy files and names each policy by its file name alone, because directories differ
-   * between hosts.
-   */
-  private static List<PolicySource> read(List<Path> files) {
-    try {
-      List<PolicySource> sources =
-          PolicySource.read(files).stream().map(ClusterPolicies::withoutDirectory).toList();
-      if (sources.isEmpty()) {
-        throw new AdminException(NOT_FOUND, "No policy files (.drl) found in %s.", files);
-      }
-      Set<String> names = new HashSet<>();
-      for (PolicySource source : sources) {
-        if (!names.add(source.file())) {
-          throw new AdminException(
-              INVALID_CONFIGURATION,
-              "Duplicate policy name '%s': policies are identified by file name. Rename one file.",
-              source.file());
-        }
-      }
-      return sources;
-    } catch (PolicyException e) {
-      throw new AdminException(INVALID_CONFIGURATION, String.join("\n", e.problems()), e);
-    }
-  }
-
-  private static PolicySource withoutDirectory(PolicySource policy) {
-    return new PolicySource(Path.of(policy.file()).getFileName().toString(), policy.text());
+      @Mixin PolicyFiles files) {
+    session.apply(PolicyChanges.load(files.read(), shadow));
   }
 
   @Command(
@@ -110,12 +58,11 @@ final class ClusterPolicies {
               names = "--inputs",
               paramLabel = "DIR",
               description =
-                  "Also evaluate the saved scheduler inputs in this directory, such as"
-                      + " /var/lib/rulemaker/pengine on the node that was the leader.")
+                  "Also evaluate the scheduler inputs in this directory, such as /var/lib/rulemaker/pengine on the leader.")
           Path inputs,
-      @Parameters(arity = "1..*", paramLabel = "FILE|DIR") List<Path> files) {
-    PolicyComparison comparison = session.admin().policies().compare(read(files), inputs);
-    session.output.show(comparison, () -> comparison.lines().forEach(session::line));
+      @Mixin PolicyFiles files) {
+    PolicyComparison comparison = session.admin().policies().compare(files.read(), inputs);
+    session.output.show(comparison, comparison.lines());
   }
 
   @Command(
@@ -131,11 +78,8 @@ final class ClusterPolicies {
             session.line("No custom policies.");
           }
           for (PolicyQueries.PolicySummary summary : policies) {
-            session.line(
-                summary.name()
-                    + ": "
-                    + summary.rules()
-                    + (summary.rules() == 1 ? " rule" : " rules"));
+            String unit = summary.rules() == 1 ? " rule" : " rules";
+            session.line(summary.name() + ": " + summary.rules() + unit);
             summary.changes().forEach(change -> session.line("  " + change));
           }
           queries.shadow().summary().ifPresent(text -> session.line("In shadow mode: " + text));
@@ -147,8 +91,7 @@ final class ClusterPolicies {
   static void show(
       @Mixin LiveSession session,
       @Parameters(arity = "0..*", paramLabel = "NAME") List<String> names) {
-    List<PolicySource> sources =
-        session.admin().policies().sources(NameValueArguments.orEmpty(names));
+    List<PolicySource> sources = session.admin().policies().sources(Arguments.orEmpty(names));
     session.output.list(sources, source -> source.text().stripTrailing());
   }
 
@@ -161,17 +104,13 @@ final class ClusterPolicies {
         LiveExitCodes.NOT_CONNECTED,
         "105:file not found"
       })
-  static int diff(
-      @Mixin LiveSession session,
-      @Parameters(arity = "1..*", paramLabel = "FILE|DIR") List<Path> files) {
+  static int diff(@Mixin LiveSession session, @Mixin PolicyFiles files) {
     Map<String, String> active = new HashMap<>();
-    session
-        .admin()
-        .policies()
-        .sources(List.of())
-        .forEach(summary -> active.put(summary.file(), summary.text()));
+    for (PolicySource policy : session.admin().policies().sources(List.of())) {
+      active.put(policy.file(), policy.text());
+    }
     List<String> diffs = new ArrayList<>();
-    for (PolicySource file : read(files)) {
+    for (PolicySource file : files.read()) {
       String name = file.file();
       diffs.add(
           TextDifference.between(
@@ -191,14 +130,14 @@ final class ClusterPolicies {
       })
   static void shadow(@Mixin LiveSession session) {
     ShadowReport report = session.admin().policies().shadow();
-    session.output.show(report, () -> report.lines().forEach(session::line));
+    session.output.show(report, report.lines());
   }
 
   @Command(name = "promote", description = "Activate the named shadow policies (default: all).")
   static void promote(
       @Mixin ChangeSession session,
       @Parameters(arity = "0..*", paramLabel = "NAME") List<String> names) {
-    session.apply(PolicyChanges.promote(NameValueArguments.orEmpty(names)));
+    session.apply(PolicyChanges.promote(Arguments.orEmpty(names)));
   }
 
   @Command(
@@ -231,5 +170,35 @@ final class ClusterPolicies {
       @Mixin ChangeSession session,
       @Parameters(arity = "0..1", paramLabel = "VERSION") String version) {
     session.apply(PolicyChanges.rollback(version));
+  }
+
+  /** The policy files that a command reads. */
+  static final class PolicyFiles {
+    @Parameters(
+        arity = "1..*",
+        paramLabel = "FILE|DIR",
+        description = "Policy files (.drl), or directories of them.")
+    private List<Path> paths;
+
+    /** Names each policy by its file name alone, because directories differ between hosts. */
+    List<PolicySource> read() {
+      Map<String, PolicySource> policies = new LinkedHashMap<>();
+      try {
+        for (PolicySource source : PolicySource.read(paths)) {
+          String name = Path.of(source.file()).getFileName().toString();
+          if (policies.put(name, new PolicySource(name, source.text())) != null) {
+            throw INVALID_CONFIGURATION.exception(
+                "Duplicate policy name '%s': policies are identified by file name. Rename one file.",
+                name);
+          }
+        }
+      } catch (PolicyException e) {
+        throw INVALID_CONFIGURATION.exception(e, String.join("\n", e.problems()));
+      }
+      if (policies.isEmpty()) {
+        throw NOT_FOUND.exception("No policy files (.drl) found in %s.", paths);
+      }
+      return List.copyOf(policies.values());
+    }
   }
 }

@@ -3,14 +3,9 @@ package io.rulemaker.cli.live;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ScopeType;
 
-/**
- * Base class with the shared help settings of commands that query a member without changing the
- * configuration.
- */
+/** The exit codes of commands that query the cluster, and of their subcommands. */
 @Command(
     scope = ScopeType.INHERIT,
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     exitCodeList = {
       LiveExitCodes.DONE,
       LiveExitCodes.USAGE,

@@ -4,7 +4,6 @@ import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
 
 import io.rulemaker.admin.MemberChanges;
-import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.transport.witness.WitnessAddress;
 import java.io.IOException;
 import picocli.CommandLine.Command;
@@ -14,7 +13,6 @@ import picocli.CommandLine.Parameters;
 /** Manages the witness, which provides the third vote in a two-member cluster. */
 @Command(
     name = "witness",
-    synopsisSubcommandLabel = "COMMAND",
     description =
         "Manage the witness, the third vote in a two-node cluster. It runs on a third"
             + " machine ('rulemaker witness run'). If the two nodes are partitioned, one of"
@@ -43,23 +41,20 @@ public final class ClusterWitnessCommand extends ClusterChangeCommand {
     session.apply(MemberChanges.removeWitness());
   }
 
-  /** Connects to a witness to get its certificate; fails if the number of members needs none. */
+  /** Connects to a witness to get its certificate; fails for an odd number of members. */
   public static WitnessAddress lookUp(String host, int members) {
     if (members % 2 == 1) {
-      throw new AdminException(
-          INVALID_INPUT,
+      throw INVALID_INPUT.exception(
           "A cluster of %s members does not need a witness: an odd number of votes cannot tie.",
           members);
     }
     try {
       return WitnessAddress.parse(host).lookUp(CONNECT_TIMEOUT_MS);
     } catch (IllegalArgumentException e) {
-      throw new AdminException(INVALID_ARGUMENT, e.getMessage(), e);
+      throw INVALID_ARGUMENT.exception(e);
     } catch (IOException e) {
-      throw new AdminException(
-          INVALID_INPUT,
-          "Cannot reach the witness at '" + host + "': " + WitnessAddress.obstacle(e),
-          e);
+      throw INVALID_INPUT.exception(
+          e, "Cannot reach the witness at '%s': %s", host, WitnessAddress.obstacle(e));
     }
   }
 }

@@ -4,7 +4,7 @@ import io.rulemaker.cli.console.Console;
 import java.lang.reflect.Constructor;
 import picocli.CommandLine;
 
-/** Creates command objects, injecting the console and the cluster source. */
+/** Creates command objects, injecting the console and the connector to the cluster. */
 public record CommandFactory(Console console, LiveConnector live) implements CommandLine.IFactory {
   @Override
   public <K> K create(Class<K> type) throws Exception {

@@ -3,7 +3,6 @@ package io.rulemaker.cli.live;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
 
-import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.cib.pcs.PcsPrinter;
 import java.util.List;
@@ -42,21 +41,16 @@ public final class ConfigCommand extends ClusterQueryCommand implements Runnable
 
   @Override
   public void run() {
-    if (!session.output.isText()) {
-      throw new AdminException(
-          INVALID_ARGUMENT,
-          "This command prints only text. For JSON or XML, use 'rulemaker configure show'.");
-    }
+
     PcsPrinter printer = new PcsPrinter(Cibs.configuration(session.admin().state().cib()));
     String text = section == null ? printer.all() : printer.section(section, names, ids);
     if (text == null) {
-      throw new AdminException(
-          INVALID_ARGUMENT, "Unknown section '%s'. See 'rulemaker config --help'.", section);
+      throw INVALID_ARGUMENT.exception(
+          "Unknown section '%s'. See 'rulemaker config --help'.", section);
     }
     if (text.isEmpty() && !names.isEmpty()) {
-      throw new AdminException(
-          NOT_FOUND, "No %s matches %s. See 'rulemaker config'.", section, names);
+      throw NOT_FOUND.exception("No %s matches %s. See 'rulemaker config'.", section, names);
     }
-    text.stripTrailing().lines().forEach(session::line);
+    session.output.list(text.stripTrailing().lines().toList());
   }
 }

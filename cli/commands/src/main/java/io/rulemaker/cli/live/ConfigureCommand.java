@@ -1,6 +1,5 @@
 package io.rulemaker.cli.live;
 
-import static io.rulemaker.admin.common.AdminException.Kind.CANNOT_WRITE;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 import static io.rulemaker.admin.common.AdminException.Kind.TRY_AGAIN;
 
@@ -29,7 +28,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "configure",
     description = "Show and change the configuration, as XML or in crmsh syntax.")
-final class ConfigureCommand extends ClusterChangeCommand {
+public final class ConfigureCommand extends ClusterChangeCommand {
 
   @Command(
       name = "show",
@@ -42,8 +41,7 @@ final class ConfigureCommand extends ClusterChangeCommand {
       })
   static void show(
       @Mixin LiveSession session, @Parameters(arity = "0..*", paramLabel = "ID") List<String> ids) {
-    ConfigurationView view =
-        session.admin().configuration().select(NameValueArguments.orEmpty(ids));
+    ConfigurationView view = session.admin().configuration().select(Arguments.orEmpty(ids));
     session.output.showAll(view, () -> view.statements().forEach(session::line), view::elements);
   }
 
@@ -57,11 +55,7 @@ final class ConfigureCommand extends ClusterChangeCommand {
       })
   static void load(
       @Mixin ChangeSession session,
-      @Option(
-              names = "--merge",
-              description =
-                  "For XML, change only the specified attributes instead of replacing objects"
-                      + " with the same ID.")
+      @Option(names = "--merge", description = "For XML, change only the given attributes.")
           boolean merge,
       @Parameters(paramLabel = "FILE") String file) {
     ConfigurationSource source = ConfigurationSource.read(file);
@@ -81,8 +75,7 @@ final class ConfigureCommand extends ClusterChangeCommand {
       @Option(
               names = "--base",
               paramLabel = "FILE",
-              description =
-                  "Apply only the differences from this CIB, from which the file was derived.")
+              description = "Apply only the differences from this original CIB.")
           String base,
       @Option(
               names = "--scope",
@@ -107,9 +100,7 @@ final class ConfigureCommand extends ClusterChangeCommand {
       })
   static void patch(
       @Mixin ChangeSession session,
-      @Option(
-              names = "--any-version",
-              description = "Apply the patch without checking the CIB version.")
+      @Option(names = "--any-version", description = "Skip the check of the CIB version.")
           boolean anyVersion,
       @Parameters(paramLabel = "FILE") String file) {
     session.apply(DocumentChanges.patch(ConfigurationSource.read(file), anyVersion));
@@ -126,8 +117,7 @@ final class ConfigureCommand extends ClusterChangeCommand {
       @Parameters(index = "0", paramLabel = "crmsh|xml") String form,
       @Parameters(index = "1", paramLabel = "FILE") String file) {
     if (!form.equals("xml") && !form.equals("crmsh")) {
-      throw new AdminException(
-          INVALID_ARGUMENT,
+      throw INVALID_ARGUMENT.exception(
           "Invalid format '%s': expected xml or crmsh. To print one object, use 'rulemaker configure show ID'.",
           form);
     }
@@ -135,14 +125,14 @@ final class ConfigureCommand extends ClusterChangeCommand {
     String text =
         form.equals("xml") ? CibWriter.write(cib) : new CrmshPrinter(Cibs.configuration(cib)).all();
     if (file.equals("-")) {
-      session.output.show(Map.of("text", text), () -> session.line(text.stripTrailing()));
+      session.output.show(Map.of("text", text), text.stripTrailing());
       return;
     }
     session.output.rejectXml();
     try {
       OutputFile.write(Path.of(file), text);
     } catch (IOException e) {
-      throw new AdminException(CANNOT_WRITE, "Cannot write '" + file + "': " + e.getMessage(), e);
+      throw AdminException.cannotWrite(file, e);
     }
     session.output.show(Map.of("file", file));
   }
@@ -160,7 +150,7 @@ final class ConfigureCommand extends ClusterChangeCommand {
       @Parameters(arity = "0..*", paramLabel = "ID") List<String> ids) {
     session.output.rejectXml();
     ConfigurationView view = session.admin().configuration().select(List.of());
-    List<String> selected = NameValueArguments.orEmpty(ids);
+    List<String> selected = Arguments.orEmpty(ids);
     List<Element> objects = selected.stream().map(view::find).toList();
     boolean asXml = xml && selected.isEmpty();
     String text =
@@ -182,10 +172,8 @@ final class ConfigureCommand extends ClusterChangeCommand {
       if (e.kind() != TRY_AGAIN) {
         throw e;
       }
-      throw new AdminException(
-          TRY_AGAIN,
-          e.getMessage() + " Your text is saved in " + Editor.keep(edited.text(), suffix),
-          e);
+      Path saved = Editor.keep(edited.text(), suffix);
+      throw TRY_AGAIN.exception(e, "%s Your text is saved in %s", e.getMessage(), saved);
     }
   }
 

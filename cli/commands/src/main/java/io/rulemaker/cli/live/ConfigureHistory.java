@@ -2,7 +2,6 @@ package io.rulemaker.cli.live;
 
 import io.rulemaker.admin.ConfigurationChanges;
 import io.rulemaker.admin.HistoryQueries;
-import io.rulemaker.cib.Element;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -11,7 +10,7 @@ import picocli.CommandLine.Parameters;
 
 /** Commands for earlier configuration versions, as stored on the disk of the contacted member. */
 @Command(name = "configure")
-final class ConfigureHistory extends ClusterChangeCommand {
+public final class ConfigureHistory extends ClusterChangeCommand {
 
   @Command(
       name = "history",
@@ -19,28 +18,13 @@ final class ConfigureHistory extends ClusterChangeCommand {
           "List configuration changes, newest first. Shows the version, time, description"
               + " and author.")
   static void history(@Mixin LiveSession session) {
-    List<HistoryQueries.Revision> versions = session.admin().history().versions();
-    session.output.show(
-        versions,
-        () -> versions.forEach(revision -> session.line(line(revision))),
-        () -> xml(versions));
+    session.output.list(
+        session.admin().history().versions(), ConfigureHistory::line, "history", "change");
   }
 
   static String line(HistoryQueries.Revision revision) {
     return "%s  %s  %s (%s)"
         .formatted(revision.version(), revision.written(), revision.what(), revision.origin());
-  }
-
-  private static Element xml(List<HistoryQueries.Revision> versions) {
-    Element list = new Element("history");
-    for (HistoryQueries.Revision revision : versions) {
-      list.add(new Element("change"))
-          .set("version", revision.version())
-          .set("written", revision.written())
-          .set("what", revision.what())
-          .set("origin", revision.origin());
-    }
-    return list;
   }
 
   @Command(
@@ -54,7 +38,7 @@ final class ConfigureHistory extends ClusterChangeCommand {
       @Mixin LiveSession session,
       @Parameters(arity = "0..2", paramLabel = "VERSION") List<String> arguments) {
     HistoryQueries history = session.admin().history();
-    List<String> versions = NameValueArguments.orEmpty(arguments);
+    List<String> versions = Arguments.orEmpty(arguments);
     String from = versions.isEmpty() ? history.previousVersion() : versions.get(0);
     String to = versions.size() < 2 ? history.versions().get(0).version() : versions.get(1);
     printDiff(
@@ -65,7 +49,7 @@ final class ConfigureHistory extends ClusterChangeCommand {
 
   /** Prints a unified diff, which is empty if there are no differences. */
   static void printDiff(LiveSession session, String diff) {
-    session.output.show(Map.of("diff", diff), () -> diff.lines().forEach(session::line));
+    session.output.show(Map.of("diff", diff), diff.lines().toList());
   }
 
   @Command(

@@ -9,7 +9,7 @@ import picocli.CommandLine.Parameters;
 
 /** Configuration commands that address objects by ID alone. */
 @Command(name = "configure")
-final class ConfigureIds extends ClusterChangeCommand {
+public final class ConfigureIds extends ClusterChangeCommand {
 
   @Command(
       name = "delete",

@@ -10,7 +10,7 @@ import picocli.CommandLine.Parameters;
 
 /** Commands that change individual XML objects, as {@code cibadmin} does. */
 @Command(name = "configure")
-final class ConfigureObjects extends ClusterChangeCommand {
+public final class ConfigureObjects extends ClusterChangeCommand {
 
   @Command(
       name = "create-object",

@@ -1,6 +1,7 @@
 package io.rulemaker.cli.live;
 
 import io.rulemaker.admin.ConfigurationChanges;
+import io.rulemaker.cib.crmsh.CrmshLoader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -53,15 +54,15 @@ public final class DefineCommand extends ClusterChangeCommand implements Runnabl
   @Parameters(arity = "1..*", paramLabel = "WORD")
   private List<String> words;
 
-  /** Creates the command for a crmsh verb. */
-  static CommandLine make(String verb, IFactory factory) {
-    CommandLine command = new CommandLine(DefineCommand.class, factory);
-    // Scores such as -inf: look like options.
-    command.setUnmatchedOptionsArePositionalParams(true);
-    CommandSpec spec = command.getCommandSpec();
-    spec.name(verb);
-    spec.usageMessage().description(FORMS.get(verb).replace("%", "%%"));
-    return command;
+  /** Adds a subcommand for each crmsh statement to {@code configure}. */
+  public static void addTo(CommandLine configure, IFactory factory) {
+    for (String verb : CrmshLoader.VERBS) {
+      CommandLine command = new CommandLine(DefineCommand.class, factory);
+      command.setUnmatchedOptionsArePositionalParams(
+          true); // scores such as -inf: look like options
+      command.getCommandSpec().name(verb).usageMessage().description(FORMS.get(verb));
+      configure.addSubcommand(verb, command);
+    }
   }
 
   @Override

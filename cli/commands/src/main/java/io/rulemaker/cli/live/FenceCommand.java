@@ -2,6 +2,8 @@ package io.rulemaker.cli.live;
 
 import io.rulemaker.admin.FenceCheck;
 import io.rulemaker.admin.FencingChanges;
+import io.rulemaker.admin.change.ChangeListener;
+import io.rulemaker.admin.status.SafetyWarning;
 import io.rulemaker.admin.status.StatusDocuments;
 import io.rulemaker.admin.status.StatusText;
 import io.rulemaker.common.command.ExitCodes;
@@ -11,35 +13,17 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ScopeType;
 
 /** Commands for manual fencing and the fencing history. */
 @Command(
     name = "fence",
-    scope = ScopeType.INHERIT,
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
-    description = "Show the fencing history, fence nodes, or confirm a node is down.",
-    exitCodeList = {
-      LiveExitCodes.DONE,
-      LiveExitCodes.CONDITION_NOT_MET,
-      LiveExitCodes.USAGE,
-      LiveExitCodes.BAD_INPUT,
-      LiveExitCodes.TEMPORARY,
-      LiveExitCodes.DENIED,
-      LiveExitCodes.NOT_CONNECTED,
-      LiveExitCodes.NO_SUCH_THING,
-      LiveExitCodes.UNSAFE
-    })
-final class FenceCommand {
+    description = "Show the fencing history, fence nodes, or confirm a node is down.")
+public final class FenceCommand extends ClusterChangeCommand {
 
   @Command(name = "history", description = "Show recent fencing operations.")
   static void history(
       @Mixin LiveSession session,
-      @Parameters(
-              arity = "0..1",
-              paramLabel = "NODE",
-              description = "Show only operations on this node.")
+      @Parameters(arity = "0..1", paramLabel = "NODE", description = "Show only this target node.")
           String node) {
     List<Reply.Fencing> fencings = session.admin().cluster().fencings(node);
     session.output.show(
@@ -63,19 +47,14 @@ final class FenceCommand {
       })
   static int check(@Mixin LiveSession session) {
     session.output.rejectXml();
-    FenceCheck check =
-        session
-            .admin()
-            .checkFencing(
-                result ->
-                    result
-                        .findings()
-                        .forEach(
-                            finding -> session.output.progress(result.node() + ": " + finding)),
-                ChangePrinter.warnings(session.console()));
-    session.output.show(
-        check, () -> check.warnings().forEach(warning -> session.line(warning.line())));
+    ChangeListener warnings = ChangeListener.warnings(session.output.console::warn);
+    FenceCheck check = session.admin().checkFencing(result -> print(session, result), warnings);
+    session.output.show(check, check.warnings().stream().map(SafetyWarning::line).toList());
     return check.passed() ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
+  }
+
+  private static void print(LiveSession session, FenceCheck.NodeResult result) {
+    result.findings().forEach(finding -> session.output.progress(result.node() + ": " + finding));
   }
 
   @Command(
@@ -88,9 +67,7 @@ final class FenceCommand {
   static void confirm(
       @Mixin MutatingSession session,
       @Parameters(paramLabel = "NODE") String node,
-      @Option(
-              names = "--force",
-              description = "Confirm that you have verified that the node is powered off.")
+      @Option(names = "--force", description = "Confirm that the node is powered off.")
           boolean force) {
     session.apply(FencingChanges.confirmDown(node), session.options().withForce(force));
   }

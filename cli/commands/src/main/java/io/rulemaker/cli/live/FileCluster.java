@@ -1,6 +1,5 @@
 package io.rulemaker.cli.live;
 
-import static io.rulemaker.admin.common.AdminException.Kind.CANNOT_WRITE;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
 
 import io.rulemaker.admin.common.AdminException;
@@ -21,14 +20,13 @@ import java.nio.file.Path;
 public final class FileCluster extends CibBackedCluster {
   private final Path file;
 
-  /** Reads the file. */
   public FileCluster(Path file) {
     super(file.toString());
     this.file = file;
     try {
       this.cib = ClusterReader.read(file, ClusterReader.Status.NONE);
     } catch (CibException e) {
-      throw new AdminException(INVALID_INPUT, e.getMessage(), e);
+      throw INVALID_INPUT.exception(e);
     }
   }
 
@@ -41,15 +39,14 @@ public final class FileCluster extends CibBackedCluster {
   protected void store() {
     try {
       if (ClusterReader.isText(file)) {
-        throw new AdminException(
-            INVALID_INPUT,
+        throw INVALID_INPUT.exception(
             "Cannot modify '%1$s': it is not XML. Convert it with 'rulemaker -f %1$s configure save xml CIB.xml'.",
             file);
       }
       DurableFile.write(
           file, CibWriter.write(cib).getBytes(StandardCharsets.UTF_8), Access.PRESERVED);
     } catch (IOException e) {
-      throw new AdminException(CANNOT_WRITE, "Cannot write '" + file + "': " + e.getMessage(), e);
+      throw AdminException.cannotWrite(file, e);
     }
   }
 }

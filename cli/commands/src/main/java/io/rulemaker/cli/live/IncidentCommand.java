@@ -3,7 +3,6 @@ package io.rulemaker.cli.live;
 import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
 import static io.rulemaker.controller.report.Incident.seconds;
 
-import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.cib.Element;
 import io.rulemaker.controller.report.Incident;
 import io.rulemaker.membership.Reply;
@@ -20,21 +19,21 @@ import picocli.CommandLine.Parameters;
       "Show recent incidents: failures, downtime and the cluster's response. Each"
           + " member keeps the last 100 incidents."
     })
-final class IncidentCommand extends ClusterQueryCommand {
+public final class IncidentCommand extends ClusterQueryCommand {
 
   @Command(
       name = "list",
       description = "List incidents: ongoing ones first, then the newest first.")
   static void list(@Mixin LiveSession session) {
-    Reply.Incidents account = session.admin().history().incidents(null);
-    List<Incident> incidents = account.incidents();
+    Reply.Incidents reply = session.admin().history().incidents(null);
+    List<Incident> incidents = reply.incidents();
     session.output.show(
         incidents,
         () -> {
           if (incidents.isEmpty()) {
-            session.line(noIncidents(account));
+            session.line(noIncidents(reply));
           } else {
-            warnIfIncomplete(session, account);
+            warnIfIncomplete(session, reply);
           }
           incidents.forEach(incident -> session.line(incident.id() + "  " + incident.account()));
         },
@@ -50,76 +49,62 @@ final class IncidentCommand extends ClusterQueryCommand {
       description = "Show an incident (default: an ongoing one, or else the newest).")
   static void show(
       @Mixin LiveSession session,
-      @Parameters(
-              arity = "0..1",
-              paramLabel = "INCIDENT",
-              description = "Incident ID, as shown by 'list'.")
+      @Parameters(arity = "0..1", paramLabel = "INCIDENT", description = "ID from 'incident list'.")
           String id) {
-    Reply.Incidents account = session.admin().history().incidents(id);
-    List<Incident> incidents = account.incidents();
+    Reply.Incidents reply = session.admin().history().incidents(id);
+    List<Incident> incidents = reply.incidents();
     if (incidents.isEmpty()) {
-      throw new AdminException(NOT_FOUND, noIncidents(account));
+      throw NOT_FOUND.exception(noIncidents(reply));
     }
     Incident incident = incidents.get(0);
     session.output.show(
         incident,
         () -> {
-          warnIfIncomplete(session, account);
+          warnIfIncomplete(session, reply);
           print(session, incident);
         },
         () -> xml(incident));
   }
 
   /** Warns that this member may have missed the newest incident because it was down itself. */
-  private static void warnIfIncomplete(LiveSession session, Reply.Incidents account) {
-    boolean knows = account.incidents().stream().anyMatch(each -> each.toMs() >= account.sinceMs());
-    if (!knows) {
+  private static void warnIfIncomplete(LiveSession session, Reply.Incidents reply) {
+    boolean upToDate = reply.incidents().stream().anyMatch(each -> each.toMs() >= reply.sinceMs());
+    if (!upToDate) {
       session.line(
           "This member was down until "
-              + Instant.ofEpochSecond(account.sinceMs() / 1000)
+              + Instant.ofEpochSecond(reply.sinceMs() / 1000)
               + ". Run 'rulemaker incident show' on another member for newer incidents.");
     }
   }
 
-  private static String noIncidents(Reply.Incidents account) {
-    return account.sinceMs() == 0
+  private static String noIncidents(Reply.Incidents reply) {
+    return reply.sinceMs() == 0
         ? "No incidents: this member has not joined the cluster yet."
         : "No incidents since this member joined at "
-            + Instant.ofEpochSecond(account.sinceMs() / 1000)
+            + Instant.ofEpochSecond(reply.sinceMs() / 1000)
             + ". Other members may have earlier ones.";
   }
 
   private static void print(LiveSession session, Incident incident) {
-    session.line(
-        "%s  %s; %s"
-            .formatted(
-                incident.id(),
-                incident.summary(),
-                incident.ongoing()
-                    ? incident.describeOngoingOutages()
-                    : "resolved after " + seconds(incident.toMs() - incident.fromMs())));
+    String state =
+        incident.ongoing()
+            ? incident.describeOngoingOutages()
+            : "resolved after " + seconds(incident.toMs() - incident.fromMs());
+    session.line(incident.id() + "  " + incident.summary() + "; " + state);
     incident.failures().stream()
         .filter(failure -> !failure.equals(incident.summary()))
         .forEach(failure -> session.line("  then: " + failure));
     for (Incident.Outage outage : incident.outages()) {
-      session.line(
-          "  downtime: "
-              + outage.service()
-              + " for "
-              + seconds(outage.durationMs())
-              + ", "
-              + outage.from()
-              + (outage.to().isEmpty() ? ", still down" : " -> " + outage.to()));
+      String route =
+          outage.from() + (outage.to().isEmpty() ? ", still down" : " -> " + outage.to());
+      String duration = seconds(outage.durationMs());
+      session.line("  downtime: " + outage.service() + " for " + duration + ", " + route);
     }
-    incident
-        .decisions()
-        .forEach(
-            decision -> {
-              session.line(
-                  "  decision after %s (%s):"
-                      .formatted(seconds(decision.atMs() - incident.fromMs()), decision.text()));
-              decision.details().forEach(line -> session.line("    " + line));
-            });
+    for (var decision : incident.decisions()) {
+      String delay = seconds(decision.atMs() - incident.fromMs());
+      session.line("  decision after " + delay + " (" + decision.text() + "):");
+      decision.details().forEach(line -> session.line("    " + line));
+    }
     if (!incident.longestStep().isEmpty()) {
       session.line("  longest step: " + incident.longestStep());
     }

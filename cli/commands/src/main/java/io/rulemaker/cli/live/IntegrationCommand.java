@@ -6,8 +6,6 @@ import static io.rulemaker.admin.common.AdminException.Kind.UNAVAILABLE;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rulemaker.admin.ConfigurationChanges;
 import io.rulemaker.admin.ConfigurationQueries.IntegrationState;
-import io.rulemaker.admin.common.AdminException;
-import io.rulemaker.cib.Element;
 import io.rulemaker.cib.integration.Integration;
 import io.rulemaker.transport.integration.CamelComponentLoader;
 import io.rulemaker.transport.integration.IntegrationLink;
@@ -21,17 +19,14 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * Manages integrations: external systems that receive cluster events or send messages to the
- * cluster.
- */
+/** Manages integrations: external systems that receive events or send messages. */
 @Command(
     name = "integration",
     description = {
       "Manage integrations with external systems. They receive failures, decisions"
           + " and incidents, or send messages that become node attributes."
     })
-final class IntegrationCommand extends ClusterChangeCommand {
+public final class IntegrationCommand extends ClusterChangeCommand {
 
   @Command(
       name = "add",
@@ -55,7 +50,7 @@ final class IntegrationCommand extends ClusterChangeCommand {
       @Parameters(index = "0", paramLabel = "NAME") String id,
       @Parameters(index = "1", paramLabel = "KIND") String kind,
       @Parameters(index = "2..*", arity = "0..*", paramLabel = "NAME=VALUE") List<String> pairs) {
-    Map<String, String> parameters = NameValueArguments.parse(pairs);
+    Map<String, String> parameters = Arguments.parse(pairs);
     parameters.values().removeIf(Objects::isNull);
     session.apply(ConfigurationChanges.addIntegration(id, kind, receive, parameters));
   }
@@ -65,29 +60,13 @@ final class IntegrationCommand extends ClusterChangeCommand {
       description = "List the integrations and their problems, with secrets hidden.")
   static void list(@Mixin LiveSession session) {
     List<IntegrationState> all = session.admin().configuration().integrations();
-    session.output.show(all, () -> all.forEach(state -> session.line(line(state))), () -> xml(all));
+    session.output.list(all, IntegrationCommand::line, "integrations", "integration");
   }
 
   private static String line(IntegrationState state) {
-    return state.id()
-        + ": "
-        + state.kind()
-        + (state.receives() ? ", receives " : " ")
-        + state.parameters()
-        + (state.problem().isEmpty() ? "" : " FAILING: " + state.problem());
-  }
-
-  private static Element xml(List<IntegrationState> all) {
-    Element list = new Element("integrations");
-    for (IntegrationState state : all) {
-      list.add(new Element("integration"))
-          .set("id", state.id())
-          .set("kind", state.kind())
-          .set("receives", String.valueOf(state.receives()))
-          .set("parameters", state.parameters().toString())
-          .set("problem", state.problem());
-    }
-    return list;
+    String direction = state.receives() ? ", receives " : " ";
+    String problem = state.problem().isEmpty() ? "" : " FAILING: " + state.problem();
+    return state.id() + ": " + state.kind() + direction + state.parameters() + problem;
   }
 
   @Command(name = "remove", description = "Remove an integration.")
@@ -102,8 +81,7 @@ final class IntegrationCommand extends ClusterChangeCommand {
     session.output.rejectXml();
     Integration integration = session.admin().configuration().integration(id);
     if (integration.receives()) {
-      throw new AdminException(
-          INVALID_ARGUMENT,
+      throw INVALID_ARGUMENT.exception(
           "Integration '%s' only receives messages. To test it, send one from the external system.",
           id);
     }
@@ -114,9 +92,9 @@ final class IntegrationCommand extends ClusterChangeCommand {
       link.open();
       link.send(text, new ObjectMapper().writeValueAsString(event));
     } catch (IOException e) {
-      throw new AdminException(
-          UNAVAILABLE, "Failed to send to integration '" + id + "': " + e.getMessage(), e);
+      throw UNAVAILABLE.exception(
+          e, "Failed to send to integration '" + id + "': " + e.getMessage());
     }
-    session.output.show(event, () -> session.line("Sent a test event to integration " + id));
+    session.output.show(event, "Sent a test event to integration " + id);
   }
 }

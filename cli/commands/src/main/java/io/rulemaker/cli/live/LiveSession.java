@@ -5,29 +5,25 @@ import static io.rulemaker.admin.common.AdminException.Kind.UNCONFIRMED;
 import io.rulemaker.admin.Admin;
 import io.rulemaker.admin.change.Caller;
 import io.rulemaker.admin.change.Change;
+import io.rulemaker.admin.change.ChangeListener;
 import io.rulemaker.admin.change.ChangeOptions;
 import io.rulemaker.admin.change.ChangeResult;
-import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.Output;
-import io.rulemaker.common.command.CommandFailure;
 import java.util.List;
 import picocli.CommandLine.Mixin;
 
-/**
- * The options that every command for a running cluster inherits: the member and the output format.
- */
+/** The options of every command for a running cluster: the member and the output format. */
 public class LiveSession {
-  private final Console console;
+
   private final LiveConnection connection;
 
   @Mixin public final Output output;
   @Mixin private final MemberOptions member = new MemberOptions();
 
-  /** Called by the command factory. */
   public LiveSession(Console console, LiveConnector connector) {
-    this.console = console;
+
     this.output = new Output(console);
     this.connection = new ReconnectingConnection(() -> connector.open(member));
   }
@@ -37,44 +33,43 @@ public class LiveSession {
     return new Admin(connection, Caller.local());
   }
 
-  /** Applies a change and prints its result. Text is printed step by step, before any wait. */
+  /** Applies a change and prints its result. */
   public void apply(Change change, ChangeOptions options) {
+    output.show(execute(change, options));
+  }
+
+  /** Applies a change and prints only its text form: step by step, before any wait. */
+  public ChangeResult execute(Change change, ChangeOptions options) {
     output.rejectXml();
-    ChangeResult result =
-        admin()
-            .apply(change, options, new ChangePrinter(console, output.isText(), options.dryRun()));
-    output.show(result, () -> printPrediction(result));
+    String prefix = options.dryRun() ? "[dry run] " : "";
+    ChangeListener printer =
+        new ChangeListener(message -> output.progress(prefix + message), output.console::warn);
+    ChangeResult result = admin().apply(change, options, printer);
+    if (result.dryRun() && result.changed()) {
+      output.progress("The cluster would:");
+      List<String> actions = result.prediction().actions();
+      for (String action : actions.isEmpty() ? List.of("do nothing") : actions) {
+        output.progress("  * " + action);
+      }
+      result.prediction().reasons().forEach(reason -> output.progress("    " + reason));
+    }
+    return result;
   }
 
   /** Shows what a change would do, and asks the user to confirm it. */
-  void confirm(Change change, boolean force, String question) throws CommandFailure {
+  void confirm(Change change, boolean force, String question) {
     if (!output.isText()) {
-      throw new AdminException(
-          UNCONFIRMED, "Only text output can ask for confirmation. Use --yes or --dry-run.");
+      throw UNCONFIRMED.exception("Cannot prompt with this output format. Use --yes or --dry-run.");
     }
     apply(change, ChangeOptions.DEFAULT.withDryRun(true).withForce(force));
-    console.confirm(question);
-  }
-
-  private void printPrediction(ChangeResult result) {
-    if (result.dryRun() && result.changed()) {
-      line("The cluster would:");
-      List<String> actions = result.prediction().actions();
-      (actions.isEmpty() ? List.of("do nothing") : actions)
-          .forEach(action -> line("  * " + action));
-      result.prediction().reasons().forEach(reason -> line("    " + reason));
-    }
+    output.console.confirm(question);
   }
 
   boolean isDraft() {
     return connection.isDraft();
   }
 
-  Console console() {
-    return console;
-  }
-
   void line(String text) {
-    console.line(text);
+    output.console.line(text);
   }
 }

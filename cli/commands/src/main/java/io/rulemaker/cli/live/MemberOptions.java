@@ -1,76 +1,84 @@
 package io.rulemaker.cli.live;
 
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
+
+import io.rulemaker.admin.connection.LiveConnection;
+import io.rulemaker.node.channel.LiveClient;
+import io.rulemaker.node.channel.SocketConnection;
+import io.rulemaker.node.https.RemoteMember;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 import picocli.CommandLine.Option;
 
-/**
- * Options that select the member to connect to. The default is the local member, over its socket.
- */
+/** Options that select the member to connect to; by default, the local node service. */
 public final class MemberOptions {
   @Option(
       names = "--socket",
       paramLabel = "PATH",
-      description = {
-        "Connect to the member at this socket (default: RULEMAKER_SOCKET, or else the"
-            + " socket of the local node service)."
-      })
+      description = "Socket of the node service (default: $RULEMAKER_SOCKET, or the local one).")
   private Path socket;
 
   @Option(
       names = "--server",
       paramLabel = "URL",
-      description = {
-        "Connect to a member over HTTPS, such as https://s1:7801 (default:"
-            + " RULEMAKER_SERVER, if set)."
-      })
+      description = "HTTPS URL of a member, such as https://s1:7801 (default: $RULEMAKER_SERVER).")
   private String server;
 
   @Option(
       names = "--trust",
       paramLabel = "FILE",
-      description = {
-        "Trust these PEM certificates for --server (default: RULEMAKER_TRUST, or else"
-            + " the certificates that this machine trusts)."
-      })
+      description =
+          "PEM certificates to trust for --server (default: $RULEMAKER_TRUST, or the system's).")
   private Path trust;
 
   @Option(
       names = "--user",
       paramLabel = "NAME",
-      description = "User name for --server (default: RULEMAKER_USER).")
+      description = "User name for --server (default: $RULEMAKER_USER).")
   private String user;
 
   @Option(
       names = "--token-file",
       paramLabel = "FILE",
-      description = {
-        "File containing the token printed by 'rulemaker cluster user add' (default:"
-            + " RULEMAKER_TOKEN_FILE)."
-      })
+      description = "File with the user's token for --server (default: $RULEMAKER_TOKEN_FILE).")
   private Path tokenFile;
 
-  /** Returns the socket path, or null if not specified. */
-  public Path socket() {
-    return socket;
+  /**
+   * Connects to the member that the options or, failing that, the environment specify. As in
+   * Pacemaker's tools, {@code CIB_file} names a CIB file to use instead of the running cluster.
+   */
+  public LiveConnection connect() {
+    if (socket != null && server != null) {
+      throw INVALID_ARGUMENT.exception("Specify either --socket or --server, not both.");
+    }
+    String file = orVariable(null, "CIB_file");
+    if (file != null && socket == null && server == null) {
+      return new FileCluster(Path.of(file));
+    }
+    String url = orVariable(server, "RULEMAKER_SERVER");
+    if (url != null && socket == null) {
+      return new RemoteMember(
+          url,
+          orPathVariable(trust, "RULEMAKER_TRUST"),
+          orVariable(user, "RULEMAKER_USER"),
+          orPathVariable(tokenFile, "RULEMAKER_TOKEN_FILE"));
+    }
+    Path path =
+        Objects.requireNonNullElse(orPathVariable(socket, "RULEMAKER_SOCKET"), LiveClient.SOCKET);
+    boolean noService = path.equals(LiveClient.SOCKET) && !Files.exists(path);
+    return noService && PacemakerCluster.isInstalled()
+        ? PacemakerCluster.read()
+        : new SocketConnection(path);
   }
 
-  /** Returns the server URL, or null if not specified. */
-  public String server() {
-    return server;
+  private static String orVariable(String option, String variable) {
+    String value = System.getenv(variable);
+    return option != null || value == null || value.isEmpty() ? option : value;
   }
 
-  /** Returns the file of trusted certificates, or null if not specified. */
-  public Path trust() {
-    return trust;
-  }
-
-  /** Returns the user name, or null if not specified. */
-  public String user() {
-    return user;
-  }
-
-  /** Returns the token file, or null if not specified. */
-  public Path tokenFile() {
-    return tokenFile;
+  private static Path orPathVariable(Path option, String variable) {
+    String value = orVariable(null, variable);
+    return option != null || value == null ? option : Path.of(value);
   }
 }

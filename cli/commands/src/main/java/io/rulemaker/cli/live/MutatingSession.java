@@ -12,7 +12,6 @@ public class MutatingSession extends LiveSession {
       description = "Show what the cluster would do without changing anything.")
   private boolean dryRun;
 
-  /** Called by the command factory. */
   public MutatingSession(Console console, LiveConnector connector) {
     super(console, connector);
   }

@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 
 /** Commands that show and change the state and attributes of nodes in the running cluster. */
 @Command(name = "node", description = "Show cluster nodes and manage their state and attributes.")
-final class NodeCommand extends ClusterChangeCommand {
+public final class NodeCommand extends ClusterChangeCommand {
 
   @Command(name = "list", description = "List all nodes with their state.")
   static void list(
@@ -27,19 +27,15 @@ final class NodeCommand extends ClusterChangeCommand {
     ClusterQueries.NodeList all = session.admin().cluster().nodes();
     Cluster cluster = all.cluster();
     if (names) {
-      session.output.list(cluster.nodes.stream().map(node -> node.name).toList(), name -> name);
+      session.output.list(cluster.nodes.stream().map(node -> node.name).toList());
       return;
     }
     session.output.show(
         all,
         () -> {
           if (byState) {
-            printByState(
-                "Pacemaker Nodes", session, cluster.nodes.stream().filter(n -> !n.remote).toList());
-            printByState(
-                "Pacemaker Remote Nodes",
-                session,
-                cluster.nodes.stream().filter(n -> n.remote).toList());
+            printByState(session, cluster, false);
+            printByState(session, cluster, true);
           } else {
             cluster.nodes.forEach(
                 node -> session.line(node.name + ": " + NodeListFormatter.state(node)));
@@ -48,14 +44,14 @@ final class NodeCommand extends ClusterChangeCommand {
         () -> StatusXml.nodes(cluster));
   }
 
-  private static void printByState(String heading, LiveSession session, List<Node> nodes) {
-    session.line(heading + ":");
+  private static void printByState(LiveSession session, Cluster cluster, boolean remote) {
+    session.line(remote ? "Pacemaker Remote Nodes:" : "Pacemaker Nodes:");
     for (String state :
         List.of(
             "Online", "Standby", "Standby with resource(s) running", "Maintenance", "Offline")) {
       session.line(
-          nodes.stream()
-              .filter(node -> pcsState(node).equals(state))
+          cluster.nodes.stream()
+              .filter(node -> node.remote == remote && pcsState(node).equals(state))
               .map(node -> " " + node.name)
               .collect(Collectors.joining("", " " + state + ":", "")));
     }
@@ -74,9 +70,7 @@ final class NodeCommand extends ClusterChangeCommand {
   static void standby(
       @Mixin ChangeSession session,
       @Mixin NodeNames nodes,
-      @Option(
-              names = "--until-restart",
-              description = "Keep the standby only until the node restarts.")
+      @Option(names = "--until-restart", description = "End the standby when the node restarts.")
           boolean untilRestart) {
     session.apply(NodeChanges.standby(nodes.resolve(session), untilRestart));
   }
@@ -108,21 +102,15 @@ final class NodeCommand extends ClusterChangeCommand {
         "Show or set a node's permanent attributes; NAME= removes one.",
         "For transient attributes, use 'rulemaker attribute'."
       })
-  static void attribute(
-      @Mixin ChangeSession session,
-      @Parameters(index = "0", paramLabel = "NODE") String node,
-      @Parameters(index = "1..*", paramLabel = "NAME[=VALUE]") List<String> pairs) {
-    NameValueArguments.showOrSet(session, ValueSet.NODE_ATTRIBUTES, node, pairs);
+  static void attribute(@Mixin ChangeSession session, @Mixin Values values) {
+    Arguments.showOrSet(session, ValueSet.NODE_ATTRIBUTES, values.node, values.pairs);
   }
 
   @Command(
       name = "utilization",
       description = "Show or set a node's utilization capacities; NAME= removes one.")
-  static void utilization(
-      @Mixin ChangeSession session,
-      @Parameters(index = "0", paramLabel = "NODE") String node,
-      @Parameters(index = "1..*", paramLabel = "NAME[=VALUE]") List<String> pairs) {
-    NameValueArguments.showOrSet(session, ValueSet.NODE_UTILIZATION, node, pairs);
+  static void utilization(@Mixin ChangeSession session, @Mixin Values values) {
+    Arguments.showOrSet(session, ValueSet.NODE_UTILIZATION, values.node, values.pairs);
   }
 
   @Command(
@@ -137,5 +125,14 @@ final class NodeCommand extends ClusterChangeCommand {
   @Command(name = "fence", description = "Fence a node immediately, regardless of the policies.")
   static void fence(@Mixin MutatingSession session, @Mixin FenceCommand.Target target) {
     FenceCommand.node(session, target);
+  }
+
+  /** A node and the values to show or set. */
+  static final class Values {
+    @Parameters(index = "0", paramLabel = "NODE")
+    private String node;
+
+    @Parameters(index = "1..*", paramLabel = "NAME[=VALUE]")
+    private List<String> pairs;
   }
 }

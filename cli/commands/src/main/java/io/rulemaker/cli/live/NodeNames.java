@@ -2,7 +2,6 @@ package io.rulemaker.cli.live;
 
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 
-import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.membership.Reply;
 import java.util.List;
@@ -26,7 +25,7 @@ final class NodeNames {
       return all ? Cibs.nodeNames(state.cib()) : List.of(state.node());
     }
     if (all) {
-      throw new AdminException(INVALID_ARGUMENT, "Specify either node names or --all, not both.");
+      throw INVALID_ARGUMENT.exception("Specify either node names or --all, not both.");
     }
     return names;
   }

@@ -2,7 +2,6 @@ package io.rulemaker.cli.live;
 
 import static io.rulemaker.admin.common.AdminException.Kind.DENIED;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
-import static io.rulemaker.admin.common.AdminException.Kind.TIMEOUT;
 import static io.rulemaker.admin.common.AdminException.Kind.UNREACHABLE;
 
 import io.rulemaker.admin.common.AdminException;
@@ -15,7 +14,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.Arrays;
 
 /**
  * The Pacemaker cluster running on this host. It is read-only: Rulemaker can analyze it, but
@@ -34,9 +33,9 @@ public final class PacemakerCluster extends CibBackedCluster {
    * Returns whether Pacemaker is installed. Only a binary counts, because a script of the same name
    * may be our own wrapper, which calls Rulemaker.
    */
-  public static boolean possible() {
+  public static boolean isInstalled() {
     try (InputStream program = Files.newInputStream(PROGRAM)) {
-      return java.util.Arrays.equals(program.readNBytes(ELF.length), ELF);
+      return Arrays.equals(program.readNBytes(ELF.length), ELF);
     } catch (IOException e) {
       return false;
     }
@@ -50,21 +49,17 @@ public final class PacemakerCluster extends CibBackedCluster {
   public static PacemakerCluster read() {
     try {
       Process process =
-          new ProcessBuilder(List.of(PROGRAM.toString(), "--query"))
+          new ProcessBuilder(PROGRAM.toString(), "--query")
               .redirectError(ProcessBuilder.Redirect.DISCARD)
               .start();
       String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      if (process.waitFor() != 0) {
-        throw new AdminException(
-            UNREACHABLE,
+      if (process.onExit().join().exitValue() != 0) {
+        throw UNREACHABLE.exception(
             "Neither Rulemaker nor Pacemaker is running on this host. See 'systemctl status rulemaker pacemaker'.");
       }
       return new PacemakerCluster(CibReader.parse(text, "the output of cibadmin --query"));
     } catch (IOException | CibException e) {
-      throw new AdminException(INVALID_INPUT, e.getMessage(), e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new AdminException(TIMEOUT, "interrupted", e);
+      throw INVALID_INPUT.exception(e);
     }
   }
 
@@ -75,8 +70,7 @@ public final class PacemakerCluster extends CibBackedCluster {
 
   @Override
   protected void store() {
-    throw new AdminException(
-        DENIED,
+    throw DENIED.exception(
         "Pacemaker manages this cluster. Use its tools, or migrate with 'rulemaker cluster adopt'.");
   }
 }

@@ -65,12 +65,12 @@ public final class PcsCommand extends ClusterChangeCommand implements Runnable {
   private List<String> words = List.of();
 
   /** Creates a top-level pcs-style command, such as {@code constraint} or {@code stonith}. */
-  static CommandLine subject(String name, IFactory factory) {
+  public static CommandLine subject(String name, IFactory factory) {
     return make(name, SUBJECTS.get(name), factory);
   }
 
   /** Adds the pcs-style subcommands to {@code resource}. */
-  static void addTo(CommandLine resource, IFactory factory) {
+  public static void addTo(CommandLine resource, IFactory factory) {
     RESOURCE.forEach((verb, form) -> resource.addSubcommand(verb, make(verb, form, factory)));
   }
 

@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "property",
     description = "Show and set cluster properties, such as stonith-enabled.")
-final class PropertyCommand extends ClusterChangeCommand {
+public final class PropertyCommand extends ClusterChangeCommand {
 
   @Command(
       name = "list",
@@ -23,14 +23,14 @@ final class PropertyCommand extends ClusterChangeCommand {
   static void list(
       @Mixin LiveSession session,
       @Parameters(arity = "0..*", paramLabel = "NAME") List<String> names) {
-    NameValueArguments.show(session, names, session.admin().configuration()::properties);
+    Arguments.show(session, names, session.admin().configuration()::properties);
   }
 
   @Command(name = "set", description = "Set cluster properties.")
   static void set(
       @Mixin ChangeSession session,
       @Parameters(arity = "1..*", paramLabel = "NAME=VALUE") List<String> pairs) {
-    session.apply(ConfigurationChanges.setProperties(NameValueArguments.parse(pairs)));
+    session.apply(ConfigurationChanges.setProperties(Arguments.parse(pairs)));
   }
 
   @Command(name = "unset", description = "Remove cluster properties, restoring their defaults.")

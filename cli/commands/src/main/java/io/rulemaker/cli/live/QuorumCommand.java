@@ -1,6 +1,7 @@
 package io.rulemaker.cli.live;
 
 import io.rulemaker.admin.status.QuorumStatus;
+import java.util.Map;
 import java.util.Objects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,12 +32,9 @@ public final class QuorumCommand extends ClusterQueryCommand implements Runnable
     session.line("Quorum:           " + status.quorum());
     session.line(("Flags:            " + flags).stripTrailing());
     session.line("\nMembership information\n----------------------\n    Nodeid      Name");
-    status
-        .members()
-        .forEach(
-            (name, id) ->
-                session.line(
-                    "%10s      %s%s"
-                        .formatted(id, name, name.equals(status.node()) ? " (local)" : "")));
+    for (Map.Entry<String, String> member : status.members().entrySet()) {
+      String local = member.getKey().equals(status.node()) ? " (local)" : "";
+      session.line("%10s      %s%s".formatted(member.getValue(), member.getKey(), local));
+    }
   }
 }

@@ -10,7 +10,6 @@ import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.recipe.Recipe;
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.console.Output;
-import io.rulemaker.common.command.CommandFailure;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,50 +18,28 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ScopeType;
 
 /** Lists, shows and applies recipes: configuration templates for common applications. */
 @Command(
     name = "recipe",
-    scope = ScopeType.INHERIT,
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
-    description = "Configure a common application from a recipe and its parameters.",
-    exitCodeList = {
-      LiveExitCodes.DONE,
-      LiveExitCodes.CONDITION_NOT_MET,
-      "64:unknown recipe, or a missing, unknown or invalid value",
-      LiveExitCodes.TEMPORARY,
-      LiveExitCodes.DENIED,
-      LiveExitCodes.CONFIGURATION,
-      LiveExitCodes.NOT_CONNECTED,
-      LiveExitCodes.NO_QUORUM,
-      "107:not confirmed; use --yes",
-      LiveExitCodes.EXISTS,
-      LiveExitCodes.TIMEOUT
-    })
-public final class RecipeCommand {
-  private final Console console;
-
-  public RecipeCommand(Console console) {
-    this.console = console;
-  }
+    description = "Configure a common application from a recipe and its parameters.")
+public final class RecipeCommand extends ClusterChangeCommand {
 
   @Command(name = "list", description = "List the recipes and their required parameters.")
   void list(@Mixin Output output) {
     Map<String, Recipe> recipes = new LinkedHashMap<>();
     Recipe.NAMES.forEach(name -> recipes.put(name, Recipe.read(name)));
-    output.show(recipes, () -> recipes.forEach(this::printSummary));
+    output.show(recipes, () -> recipes.forEach((name, recipe) -> summarize(output, name, recipe)));
   }
 
-  private void printSummary(String name, Recipe recipe) {
+  private static void summarize(Output output, String name, Recipe recipe) {
     List<String> needed =
         recipe.parameters().entrySet().stream()
             .filter(each -> each.getValue().required())
             .map(each -> each.getKey() + "=…")
             .toList();
-    console.line("%-20s%s".formatted(name, recipe.title()));
-    console.line("%-20s%s".formatted("", String.join(" ", needed)));
+    output.console.line("%-20s%s".formatted(name, recipe.title()));
+    output.console.line("%-20s%s".formatted("", String.join(" ", needed)));
   }
 
   @Command(
@@ -74,26 +51,21 @@ public final class RecipeCommand {
       @Parameters(paramLabel = "RECIPE", description = "Recipe name, or a file NAME.yml.")
           String name) {
     Recipe recipe = Recipe.read(name);
-    output.show(recipe, () -> print(recipe));
+    output.show(recipe, () -> print(output.console, recipe));
   }
 
-  private void print(Recipe recipe) {
+  private static void print(Console console, Recipe recipe) {
     console.line(recipe.title());
     if (recipe.prepare() != null) {
       console.line("Requires " + recipe.prepare());
     }
     console.line("");
     console.line("Parameters (*: required, []: default):");
-    recipe
-        .parameters()
-        .forEach(
-            (key, parameter) ->
-                console.line(
-                    "  %s%s: %s"
-                        .formatted(
-                            key,
-                            parameter.required() ? "*" : " [" + parameter.value() + "]",
-                            parameter.about())));
+    for (Map.Entry<String, Recipe.Parameter> entry : recipe.parameters().entrySet()) {
+      Recipe.Parameter parameter = entry.getValue();
+      String marker = parameter.required() ? "*" : " [" + parameter.value() + "]";
+      console.line("  " + entry.getKey() + marker + ": " + parameter.about());
+    }
     console.line("");
     console.line(recipe.configuration().stripTrailing());
   }
@@ -114,19 +86,18 @@ public final class RecipeCommand {
       @Parameters(
               index = "0",
               paramLabel = "RECIPE",
-              description = "Recipe name as shown by 'recipe list', or a file NAME.yml.")
+              description = "Recipe name, or a file NAME.yml.")
           String name,
-      @Parameters(index = "1..*", paramLabel = "NAME=VALUE") List<String> given)
-      throws CommandFailure {
+      @Parameters(index = "1..*", paramLabel = "NAME=VALUE") List<String> given) {
     Recipe recipe = Recipe.read(name);
-    Map<String, String> values = NameValueArguments.parse(given);
+    Map<String, String> values = Arguments.parse(given);
     values.replaceAll((key, value) -> Objects.requireNonNullElse(value, ""));
     Change change;
     try {
       change = ConfigurationChanges.applyRecipe(recipe, values);
     } catch (AdminException e) {
-      throw new AdminException(
-          INVALID_ARGUMENT, e.getMessage() + " (see 'rulemaker recipe show " + name + "')", e);
+      throw INVALID_ARGUMENT.exception(
+          e, e.getMessage() + " (see 'rulemaker recipe show " + name + "')");
     }
     List<String> nodes = Cibs.nodeNames(session.admin().state().cib());
     session.output.progress(

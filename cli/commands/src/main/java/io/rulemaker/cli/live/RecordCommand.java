@@ -1,14 +1,10 @@
 package io.rulemaker.cli.live;
 
-import static io.rulemaker.admin.common.AdminException.Kind.ALREADY_EXISTS;
-import static io.rulemaker.admin.common.AdminException.Kind.CANNOT_WRITE;
-import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 import static io.rulemaker.admin.common.AdminException.Kind.TRY_AGAIN;
 import static io.rulemaker.admin.common.AdminException.Kind.UNREACHABLE;
 
 import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
-import io.rulemaker.cib.value.Durations;
 import io.rulemaker.common.Version;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.controller.Recording;
@@ -18,9 +14,6 @@ import io.rulemaker.membership.Reply;
 import io.rulemaker.scenarios.recording.RecordingHeader;
 import io.rulemaker.scenarios.recording.RecordingWriter;
 import java.io.IOException;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.concurrent.Callable;
@@ -33,8 +26,6 @@ import picocli.CommandLine.Option;
 /** Records the events and decisions of the running cluster for {@code replay}. */
 @Command(
     name = "record",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     description = {
       "Record the cluster's events and decisions until interrupted. Recording"
           + " continues across leader changes. 'rulemaker replay FILE' replays the"
@@ -51,14 +42,11 @@ import picocli.CommandLine.Option;
       LiveExitCodes.EXISTS,
       "124:the duration ended before recording could start"
     })
-final class RecordCommand implements Callable<Integer> {
-  /**
-   * The polling interval in milliseconds when there are no new events; the member retains lines for
-   * much longer.
-   */
-  private static final long PAUSE_MS = 250;
+public final class RecordCommand implements Callable<Integer> {
+  /** The delay between polls without new events; the member retains events for much longer. */
+  private static final long POLL_INTERVAL_MS = 250;
 
-  private static final long END_MS = 5_000;
+  private static final long CLOSE_TIMEOUT_MS = 5_000;
 
   @Mixin private LiveSession session;
 
@@ -72,7 +60,7 @@ final class RecordCommand implements Callable<Integer> {
   @Option(
       names = "--for",
       paramLabel = "DURATION",
-      description = "Stop recording after this duration, such as 90s, 10m or PT1H.")
+      description = "Stop recording after this duration, such as 10m (default: no limit).")
   private String duration;
 
   @Option(names = "--until-idle", description = "Stop recording when the cluster is idle.")
@@ -85,38 +73,34 @@ final class RecordCommand implements Callable<Integer> {
   private int segments;
   private int steps;
   private int decisions;
-  private boolean silent;
+  private boolean paused;
 
   private record Summary(String file, int decisions, int steps, int terms) {}
 
   @Override
   public Integer call() {
-    long limitMs = limit();
+    long limitMs =
+        duration == null ? TimeUnit.DAYS.toMillis(36_500) : Arguments.durationMs("--for", duration);
     session.output.rejectXml();
     Reply.State state = session.admin().state();
-    Thread ending = new Thread(this::end, "ending");
+    Thread hook = new Thread(this::onShutdown, "record-shutdown");
     try (RecordingWriter writer = RecordingWriter.create(file, header(state))) {
-      Runtime.getRuntime().addShutdownHook(ending);
+      Runtime.getRuntime().addShutdownHook(hook);
       session.output.progress("Recording to " + file + ". Press Ctrl-C to stop.");
       record(writer, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(limitMs));
-    } catch (FileAlreadyExistsException e) {
-      throw new AdminException(
-          ALREADY_EXISTS, "File '" + file + "' already exists. Specify a new file.", e);
     } catch (IOException e) {
-      throw new AdminException(CANNOT_WRITE, "Cannot write '" + file + "': " + why(e), e);
+      throw AdminException.cannotWrite(file, e);
     } finally {
       closed.countDown();
     }
     session.output.show(
         new Summary(file.toString(), decisions, steps, segments),
-        () ->
-            session.line(
-                "Recorded %s decisions in %s steps and %s leader terms to %s"
-                    .formatted(decisions, steps, segments, file)));
-    session.console().flush();
+        "Recorded %s decisions in %s steps and %s leader terms to %s"
+            .formatted(decisions, steps, segments, file));
+    session.output.console.flush();
     if (!interrupted) {
       try {
-        Runtime.getRuntime().removeShutdownHook(ending);
+        Runtime.getRuntime().removeShutdownHook(hook);
       } catch (IllegalStateException e) {
         return ExitCodes.OK; // shutdown has just begun: the hook will exit the process
       }
@@ -133,34 +117,17 @@ final class RecordCommand implements Callable<Integer> {
         Version.text());
   }
 
-  /**
-   * The shutdown hook. An interrupt is the normal way to stop recording, so it exits with code 0
-   * instead of a signal status.
-   */
-  private void end() {
+  /** Exits with 0 instead of a signal status, because Ctrl-C is the normal way to stop. */
+  private void onShutdown() {
     interrupted = true;
     try {
-      if (closed.await(END_MS, TimeUnit.MILLISECONDS)) {
-        TimeUnit.MILLISECONDS.sleep(PAUSE_MS); // let the summary line be printed
+      if (closed.await(CLOSE_TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
+        TimeUnit.MILLISECONDS.sleep(POLL_INTERVAL_MS); // let the summary line be printed
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
     Runtime.getRuntime().halt(ExitCodes.OK);
-  }
-
-  private long limit() {
-    if (duration == null) {
-      return TimeUnit.DAYS.toMillis(36_500);
-    }
-    long ms = Durations.interval(duration).orElse(0);
-    if (ms == 0) {
-      throw new AdminException(
-          INVALID_ARGUMENT,
-          "Invalid --for '%s': expected a duration such as 90s, 10m or PT1H.",
-          duration);
-    }
-    return ms;
   }
 
   private void record(RecordingWriter writer, long deadlineNanos) throws IOException {
@@ -189,7 +156,7 @@ final class RecordCommand implements Callable<Integer> {
   private Reply.Recorded next() {
     try {
       Reply.Recorded page = session.admin().history().recording(term, last);
-      silent = false;
+      paused = false;
       term = page.term();
       last = page.last();
       return page;
@@ -197,11 +164,10 @@ final class RecordCommand implements Callable<Integer> {
       if (e.kind() != UNREACHABLE && e.kind() != TRY_AGAIN) {
         throw e;
       }
-      if (!silent) {
-        silent = true;
-        session
-            .console()
-            .error("rulemaker: recording paused until a leader is reachable: " + e.getMessage());
+      if (!paused) {
+        paused = true;
+        session.output.console.warn(
+            "recording paused until a leader is reachable: " + e.getMessage());
       }
       return null;
     }
@@ -218,17 +184,10 @@ final class RecordCommand implements Callable<Integer> {
 
   private void pause() {
     try {
-      TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
+      TimeUnit.MILLISECONDS.sleep(POLL_INTERVAL_MS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       interrupted = true;
     }
-  }
-
-  private static String why(IOException e) {
-    if (e instanceof NoSuchFileException) {
-      return "the directory does not exist";
-    }
-    return e instanceof AccessDeniedException ? "permission denied" : e.toString();
   }
 }

@@ -1,7 +1,5 @@
 package io.rulemaker.cli.live;
 
-import static io.rulemaker.admin.common.AdminException.Kind.ALREADY_EXISTS;
-import static io.rulemaker.admin.common.AdminException.Kind.CANNOT_WRITE;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 
 import io.rulemaker.admin.common.AdminException;
@@ -13,7 +11,6 @@ import io.rulemaker.node.archive.ArchiveWriter;
 import io.rulemaker.scheduler.model.Node;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DateTimeException;
@@ -24,7 +21,6 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -34,8 +30,6 @@ import picocli.CommandLine.Parameters;
 /** Collects diagnostic data for a time range from all hosts into one archive. */
 @Command(
     name = "report",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     description = {
       "Collect diagnostic data from all hosts into one archive. Includes logs,"
           + " scheduler inputs, agent output and host state. Passwords, keys and private"
@@ -51,7 +45,7 @@ import picocli.CommandLine.Parameters;
       LiveExitCodes.DENIED,
       LiveExitCodes.NOT_CONNECTED
     })
-final class ReportCommand implements Callable<Integer> {
+public final class ReportCommand implements Callable<Integer> {
   private static final DateTimeFormatter STAMP = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss");
 
   @Mixin private LiveSession session;
@@ -85,8 +79,8 @@ final class ReportCommand implements Callable<Integer> {
     long fromMs = time(from, now);
     long toMs = time(to, now);
     if (fromMs >= toMs) {
-      throw new AdminException(
-          INVALID_ARGUMENT, "Invalid time range: --from '%s' must be before --to '%s'.", from, to);
+      throw INVALID_ARGUMENT.exception(
+          "Invalid time range: --from '%s' must be before --to '%s'.", from, to);
     }
     String name = "rulemaker-report-" + STAMP.format(now);
     Path archive = file == null ? Path.of(name + ".tar.gz") : file;
@@ -102,22 +96,17 @@ final class ReportCommand implements Callable<Integer> {
           } else {
             missing.add(host);
             out.add(name + "/" + host + "/missing.txt", problem + "\n");
-            session
-                .console()
-                .error("rulemaker: " + host + " is missing from the report: " + problem);
+            session.output.console.warn(host + " is missing from the report: " + problem);
           }
         }
         out.complete();
       } finally {
         Files.deleteIfExists(part);
       }
-    } catch (FileAlreadyExistsException e) {
-      throw new AdminException(ALREADY_EXISTS, "File '" + archive + "' already exists.", e);
     } catch (IOException e) {
-      throw new AdminException(CANNOT_WRITE, "Cannot write '" + archive + "': " + e, e);
+      throw AdminException.cannotWrite(archive, e);
     }
-    session.output.show(
-        new Summary(archive.toString(), hosts, missing), () -> session.line("Wrote " + archive));
+    session.output.show(new Summary(archive.toString(), hosts, missing), "Wrote " + archive);
     return missing.isEmpty() ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
   }
 
@@ -142,26 +131,23 @@ final class ReportCommand implements Callable<Integer> {
 
   /** Parses a relative or absolute time to milliseconds since the Unix epoch. */
   static long time(String text, LocalDateTime now) {
-    OptionalLong ago =
-        text.matches("\\d+(ms|s|m|min|h|d)?")
-            ? Durations.interval(text.replaceFirst("^(\\d+)d$", "P$1D"))
-            : OptionalLong.empty();
     try {
-      LocalDateTime time =
-          ago.isPresent()
-              ? now.minusNanos(ago.getAsLong() * 1_000_000)
-              : text.matches("\\d{1,2}:\\d.*")
-                  ? LocalDate.from(now)
-                      .atTime(LocalTime.parse(text.length() < 5 ? "0" + text : text))
-                  : text.matches("\\d{4}-\\d{2}-\\d{2}")
-                      ? LocalDate.parse(text).atStartOfDay()
-                      : LocalDateTime.parse(text.replace(' ', 'T'));
-      return time.atZone(ZoneId.systemDefault()).toInstant().toEpochMilli();
+      return localTime(text, now).atZone(ZoneId.systemDefault()).toInstant().toEpochMilli();
     } catch (DateTimeException e) {
-      throw new AdminException(
-          INVALID_ARGUMENT,
-          "Invalid time '" + text + "': expected a value such as 2h, 14:30 or '2026-11-21 14:30'.",
-          e);
+      throw INVALID_ARGUMENT.exception(
+          e, "Invalid time '%s': expected a value such as 2h, 14:30 or '2026-11-21 14:30'.", text);
     }
+  }
+
+  private static LocalDateTime localTime(String text, LocalDateTime now) {
+    if (text.matches("\\d+(ms|s|m|min|h|d)?")) {
+      return now.minusNanos(
+          Durations.intervalMs(text.replaceFirst("^(\\d+)d$", "P$1D")) * 1_000_000);
+    } else if (text.matches("\\d{1,2}:\\d.*")) {
+      return now.with(LocalTime.parse(text.length() < 5 ? "0" + text : text));
+    } else if (text.matches("\\d{4}-\\d{2}-\\d{2}")) {
+      return LocalDate.parse(text).atStartOfDay();
+    }
+    return LocalDateTime.parse(text.replace(' ', 'T'));
   }
 }

@@ -11,6 +11,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Role;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,7 +24,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "resource",
     description = "Show, move, start, stop and configure cluster resources.")
-final class ResourceCommand extends ClusterChangeCommand {
+public final class ResourceCommand extends ClusterChangeCommand {
 
   @Command(name = "list", description = "List all resources with their state.")
   static void list(
@@ -46,8 +47,7 @@ final class ResourceCommand extends ClusterChangeCommand {
           cluster.resources.stream()
               .flatMap(top -> top.primitives().stream())
               .map(primitive -> primitive.id)
-              .toList(),
-          id -> id);
+              .toList());
     } else {
       session.output.show(
           all, () -> report.writeResources(text), () -> StatusXml.resources(cluster));
@@ -66,14 +66,12 @@ final class ResourceCommand extends ClusterChangeCommand {
   static int where(
       @Mixin LiveSession session,
       @Parameters(paramLabel = "RESOURCE") String id,
-      @Option(
-              names = "--here",
-              description = "Test whether the resource is running on the local node.")
+      @Option(names = "--here", description = "Test whether the resource runs on the local node.")
           boolean here,
       @Option(
               names = "--on",
               paramLabel = "NODE",
-              description = "Test whether the resource is running on this node.")
+              description = "Test for the resource on this node.")
           String on,
       @Option(names = "--promoted", description = "Consider only the promoted role.")
           boolean promoted) {
@@ -91,27 +89,21 @@ final class ResourceCommand extends ClusterChangeCommand {
   private static void print(LiveSession session, String id, Map<String, String> nodes) {
     if (nodes.isEmpty()) {
       // Scripts take the last word of standard output as the node name.
-      session.console().error("resource " + id + " is NOT running");
+      session.output.console.error("resource " + id + " is NOT running");
     }
     nodes.forEach(
-        (node, role) ->
-            session.line(
-                "resource "
-                    + id
-                    + " is running on: "
-                    + node
-                    + (isPromoted(role) ? " Promoted" : "")));
+        (node, role) -> {
+          String suffix = isPromoted(role) ? " Promoted" : "";
+          session.line("resource " + id + " is running on: " + node + suffix);
+        });
   }
 
   private static Element xml(ClusterQueries.ResourceLocation location) {
     Element xml = new Element("nodes").set("resource", location.resource());
-    location
-        .nodes()
-        .forEach(
-            (node, role) ->
-                xml.add(new Element("node"))
-                    .set("name", node)
-                    .set("state", isPromoted(role) ? "promoted" : null));
+    for (Map.Entry<String, String> node : location.nodes().entrySet()) {
+      String state = isPromoted(node.getValue()) ? "promoted" : null;
+      xml.add(new Element("node")).set("name", node.getKey()).set("state", state);
+    }
     return xml;
   }
 
@@ -124,26 +116,19 @@ final class ResourceCommand extends ClusterChangeCommand {
       description = "Show resource fail counts by node; 'resource cleanup' resets them.")
   static void failCounts(
       @Mixin LiveSession session,
-      @Option(
-              names = "--on",
-              paramLabel = "NODE",
-              description = "Show only fail counts on this node.")
+      @Option(names = "--on", paramLabel = "NODE", description = "Show only this node's counts.")
           String on,
       @Parameters(arity = "0..1", paramLabel = "RESOURCE") String id) {
     List<ClusterQueries.ResourceFailures> failures = session.admin().cluster().failCounts(id, on);
-    session.output.show(
-        failures,
-        () -> {
-          for (ClusterQueries.ResourceFailures resourceFailures : failures) {
-            session.line("Failcounts for resource '" + resourceFailures.resource() + "'");
-            resourceFailures
-                .nodes()
-                .forEach((node, count) -> session.line("  " + node + ": " + count));
-          }
-          if (failures.isEmpty()) {
-            session.line(id == null ? "No failcounts" : "No failcounts for resource '" + id + "'");
-          }
-        });
+    List<String> lines = new ArrayList<>();
+    for (ClusterQueries.ResourceFailures each : failures) {
+      lines.add("Failcounts for resource '" + each.resource() + "'");
+      each.nodes().forEach((node, count) -> lines.add("  " + node + ": " + count));
+    }
+    if (failures.isEmpty()) {
+      lines.add(id == null ? "No failcounts" : "No failcounts for resource '" + id + "'");
+    }
+    session.output.show(failures, lines);
   }
 
   @Command(name = "show", description = "Show the configuration of a resource.")
@@ -155,21 +140,21 @@ final class ResourceCommand extends ClusterChangeCommand {
 
   @Command(name = "param", description = "Show or set a resource's parameters; NAME= removes one.")
   static void param(@Mixin ChangeSession session, @Mixin Values values) {
-    NameValueArguments.showOrSet(session, ValueSet.PARAMETERS, values.id, values.pairs);
+    Arguments.showOrSet(session, ValueSet.PARAMETERS, values.id, values.pairs);
   }
 
   @Command(
       name = "meta",
       description = "Show or set a resource's meta attributes; NAME= removes one.")
   static void meta(@Mixin ChangeSession session, @Mixin Values values) {
-    NameValueArguments.showOrSet(session, ValueSet.META_ATTRIBUTES, values.id, values.pairs);
+    Arguments.showOrSet(session, ValueSet.META_ATTRIBUTES, values.id, values.pairs);
   }
 
   @Command(
       name = "utilization",
       description = "Show or set a resource's utilization; NAME= removes one.")
   static void utilization(@Mixin ChangeSession session, @Mixin Values values) {
-    NameValueArguments.showOrSet(session, ValueSet.UTILIZATION, values.id, values.pairs);
+    Arguments.showOrSet(session, ValueSet.UTILIZATION, values.id, values.pairs);
   }
 
   /** A resource and the values to show or set. */

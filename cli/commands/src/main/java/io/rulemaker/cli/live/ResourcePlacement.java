@@ -8,7 +8,7 @@ import picocli.CommandLine.Parameters;
 
 /** Commands that move and ban resources. */
 @Command(name = "resource")
-final class ResourcePlacement extends ClusterChangeCommand {
+public final class ResourcePlacement extends ClusterChangeCommand {
 
   @Command(
       name = "move",
@@ -59,8 +59,8 @@ final class ResourcePlacement extends ClusterChangeCommand {
 
     @Option(
         names = {"-u", "--lifetime"},
-        paramLabel = "PT1H",
-        description = "Expire the constraint after this duration.")
+        paramLabel = "DURATION",
+        description = "Expire the constraint after a duration such as PT1H (default: never).")
     private String lifetime;
 
     @Option(

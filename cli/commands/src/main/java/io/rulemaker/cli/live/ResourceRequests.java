@@ -3,7 +3,6 @@ package io.rulemaker.cli.live;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 
 import io.rulemaker.admin.ResourceChanges;
-import io.rulemaker.admin.common.AdminException;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -12,7 +11,7 @@ import picocli.CommandLine.Parameters;
 
 /** Commands that request a resource state: start, stop, promote, unmanage, refresh and so on. */
 @Command(name = "resource")
-final class ResourceRequests extends ClusterChangeCommand {
+public final class ResourceRequests extends ClusterChangeCommand {
 
   @Command(name = "start", aliases = "enable", description = "Allow stopped resources to run.")
   static void start(@Mixin ChangeSession session, @Mixin Resources resources) {
@@ -71,7 +70,12 @@ final class ResourceRequests extends ClusterChangeCommand {
   @Command(name = "wait", description = "Wait until the cluster has no pending actions.")
   static void await(
       @Mixin LiveSession session,
-      @Option(names = "--timeout", paramLabel = "SECONDS", defaultValue = "3600") int seconds) {
+      @Option(
+              names = "--timeout",
+              paramLabel = "SECONDS",
+              defaultValue = "3600",
+              description = "Time out after this many seconds (default: ${DEFAULT-VALUE}).")
+          int seconds) {
     session.output.rejectXml();
     session.output.show(session.admin().cluster().awaitIdle(seconds));
   }
@@ -115,7 +119,7 @@ final class ResourceRequests extends ClusterChangeCommand {
     @Option(
         names = "--node",
         paramLabel = "NODE",
-        description = "Like NODE, but can be used without naming a resource.")
+        description = "Clear only the history on this node; needs no RESOURCE.")
     private String node;
 
     @Option(
@@ -126,11 +130,8 @@ final class ResourceRequests extends ClusterChangeCommand {
 
     private String node() {
       if (positionalNode != null && node != null && !positionalNode.equals(node)) {
-        throw new AdminException(
-            INVALID_ARGUMENT,
-            "Conflicting nodes '%s' and --node '%s': specify one.",
-            positionalNode,
-            node);
+        throw INVALID_ARGUMENT.exception(
+            "Conflicting nodes '%s' and --node '%s': specify one.", positionalNode, node);
       }
       return node == null ? positionalNode : node;
     }

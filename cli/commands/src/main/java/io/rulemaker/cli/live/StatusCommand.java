@@ -72,7 +72,7 @@ public final class StatusCommand extends ClusterQueryCommand implements Callable
   public Integer call() {
     if (simple) {
       StatusView.Summary summary = session.admin().status().summary();
-      session.output.show(summary, () -> session.line(summary.text()));
+      session.output.show(summary, summary.text());
       return summary.healthy() ? ExitCodes.OK : ExitCodes.PROBLEM_FOUND;
     }
     if (watchSeconds == null) {
@@ -80,10 +80,8 @@ public final class StatusCommand extends ClusterQueryCommand implements Callable
       return ExitCodes.OK;
     }
     if (watchSeconds < 1) {
-      throw new AdminException(
-          INVALID_ARGUMENT,
-          "Invalid --watch interval '%s': expected at least 1 second.",
-          watchSeconds);
+      throw INVALID_ARGUMENT.exception(
+          "Invalid --watch interval '%s': expected at least 1 second.", watchSeconds);
     }
     return watch();
   }
@@ -127,9 +125,9 @@ public final class StatusCommand extends ClusterQueryCommand implements Callable
       try {
         showOnce();
       } catch (AdminException e) {
-        session.console().error("rulemaker: " + e.getMessage());
+        session.output.console.warn(e.getMessage());
       }
-      session.console().flush();
+      session.output.console.flush();
       try {
         Thread.sleep(watchSeconds * 1000L);
       } catch (InterruptedException e) {

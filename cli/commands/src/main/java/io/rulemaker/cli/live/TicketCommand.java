@@ -3,7 +3,6 @@ package io.rulemaker.cli.live;
 import io.rulemaker.admin.TicketChanges;
 import io.rulemaker.admin.change.TicketAction;
 import io.rulemaker.admin.status.TicketState;
-import io.rulemaker.cib.Element;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -14,30 +13,18 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "ticket",
     description = "Manage tickets, which authorize this site to run dependent resources.")
-final class TicketCommand extends ClusterQueryCommand {
+public final class TicketCommand extends ClusterQueryCommand {
 
   @Command(name = "list", description = "List all tickets.")
   static void list(@Mixin LiveSession session) {
     List<TicketState> tickets = session.admin().cluster().tickets();
-    session.output.show(
-        tickets, () -> tickets.forEach(each -> session.line(line(each))), () -> xml(tickets));
+    session.output.list(tickets, TicketCommand::line, "tickets", "ticket");
   }
 
   private static String line(TicketState ticket) {
     return ticket.id()
         + (ticket.granted() ? "\tgranted" : "\trevoked")
         + (ticket.standby() ? " (standby)" : "");
-  }
-
-  private static Element xml(List<TicketState> tickets) {
-    Element list = new Element("tickets");
-    for (TicketState ticket : tickets) {
-      list.add(new Element("ticket"))
-          .set("id", ticket.id())
-          .set("granted", String.valueOf(ticket.granted()))
-          .set("standby", String.valueOf(ticket.standby()));
-    }
-    return list;
   }
 
   @Command(name = "grant", description = "Grant a ticket to this site.")

@@ -6,9 +6,7 @@ import picocli.CommandLine.Option;
 
 /** The options of a command that can wait for the effects of its change. */
 class WaitingSession extends MutatingSession {
-  @Option(
-      names = "--wait",
-      description = "Wait until the cluster has completed the resulting actions.")
+  @Option(names = "--wait", description = "Wait until the resulting actions are complete.")
   private boolean await;
 
   @Option(

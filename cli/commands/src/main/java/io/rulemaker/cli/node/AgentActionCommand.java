@@ -1,7 +1,8 @@
 package io.rulemaker.cli.node;
 
-import io.rulemaker.admin.Admin;
-import io.rulemaker.admin.change.Caller;
+import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
+import static io.rulemaker.admin.common.AdminException.Kind.UNCONFIRMED;
+
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.agents.AgentExecutor;
@@ -10,13 +11,11 @@ import io.rulemaker.agents.process.ProcessRunner;
 import io.rulemaker.cib.value.AgentId;
 import io.rulemaker.cli.console.Output;
 import io.rulemaker.common.command.CommandFailure;
-import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.controller.port.OperationRequest;
 import io.rulemaker.controller.port.OperationResult;
 import io.rulemaker.membership.Reply;
 import io.rulemaker.node.channel.SocketConnection;
 import io.rulemaker.node.config.NodeConfig;
-import io.rulemaker.node.config.NodeConfigReader;
 import io.rulemaker.node.runtime.NodeTimers;
 import io.rulemaker.node.tools.AgentTools;
 import io.rulemaker.scheduler.config.OperationSettings;
@@ -41,7 +40,6 @@ import picocli.CommandLine.Parameters;
 /** Runs one agent action manually, with the parameters that the cluster would use. */
 @Command(
     name = "action",
-    mixinStandardHelpOptions = true,
     description = {
       "Run one action of a resource's agent on this host. Uses the parameters that"
           + " the cluster would pass and shows the agent's output. The cluster is not"
@@ -57,7 +55,8 @@ import picocli.CommandLine.Parameters;
       "107:the resource is managed by the cluster; use --force to override"
     })
 public final class AgentActionCommand implements Callable<Integer> {
-  private static final Set<String> HARMLESS = Set.of("monitor", "validate-all", "meta-data");
+  private static final Set<String> READ_ONLY_ACTIONS =
+      Set.of("monitor", "validate-all", "meta-data");
   private static final long KILL_GRACE_MS = 5_000;
 
   @Mixin private Output output;
@@ -79,57 +78,43 @@ public final class AgentActionCommand implements Callable<Integer> {
       description = "Run the action even if the cluster manages the resource.")
   private boolean force;
 
-  @Option(
-      names = "--config",
-      paramLabel = "FILE",
-      defaultValue = "/etc/rulemaker/node.yaml",
-      description = "Configuration file of this node (default: ${DEFAULT-VALUE}).")
-  private Path file;
+  @Mixin private NodeConfigOption nodeConfig;
 
   @Override
-  public Integer call() throws CommandFailure {
+  public Integer call() throws CommandFailure, IOException {
     output.rejectXml();
-    NodeConfig config = NodeConfigReader.read(file);
+    NodeConfig config = nodeConfig.read();
     Cluster cluster = Cibs.observe(state(config).cib());
     if (!(cluster.named(id) instanceof Primitive primitive)) {
-      throw new CommandFailure(
-          ExitCodes.NO_SUCH_THING, "primitive resource [" + id + "] not found");
+      throw NOT_FOUND.exception("Primitive resource '%s' not found.", id);
     }
-    if (!HARMLESS.contains(task) && primitive.config.managed() && !force) {
-      throw new CommandFailure(
-          ExitCodes.UNSAFE,
-          ("the cluster manages [%s] and would undo this action; first run: rulemaker"
-                  + " resource unmanage %s")
-              .formatted(id, id));
+    if (!READ_ONLY_ACTIONS.contains(task) && primitive.config.managed() && !force) {
+      throw UNCONFIRMED.exception(
+          "The cluster manages '%1$s' and would undo this action. First run 'rulemaker resource unmanage %1$s'.",
+          id);
     }
     try (ProcessRunner processes = new ProcessRunner(KILL_GRACE_MS, 1);
         NodeTimers timers = new NodeTimers(1)) {
-      Path lines = Files.createTempFile("trace", "");
+      Path traceFile = Files.createTempFile("trace", "");
       Map<String, String> environment =
           new HashMap<>(AgentTools.environment(config.data().resolve(AgentTools.DIRECTORY)));
       CompletableFuture<OperationResult> done = new CompletableFuture<>();
       new AgentExecutor(AgentSettings.standard().withEnvironment(environment), processes, timers)
-          .perform(request(cluster, primitive, config.node(), lines), done::complete);
+          .perform(request(cluster, primitive, config.node(), traceFile), done::complete);
       OperationResult result = done.join();
-      String traced = Files.readString(lines);
+      String traced = Files.readString(traceFile);
       Stream.concat(result.output().lines(), traced.lines()).forEach(output::progress);
-      Files.delete(lines);
+      Files.delete(traceFile);
+      String reason = result.exitReason().isEmpty() ? "" : ": " + result.exitReason();
       output.progress(
           "%s %s: exit code %d after %d ms%s"
-              .formatted(
-                  id,
-                  task,
-                  result.exitCode(),
-                  result.execTimeMs(),
-                  result.exitReason().isEmpty() ? "" : ": " + result.exitReason()));
+              .formatted(id, task, result.exitCode(), result.execTimeMs(), reason));
       output.show(Map.of("result", result, "trace", traced));
       return result.exitCode();
-    } catch (IOException e) {
-      throw new CommandFailure(ExitCodes.CANNOT_WRITE, "cannot write: " + e.getMessage(), e);
     }
   }
 
-  OperationRequest request(Cluster cluster, Primitive primitive, String node, Path lines) {
+  OperationRequest request(Cluster cluster, Primitive primitive, String node, Path traceFile) {
     Node here = cluster.nodes.named(node);
     Map<String, String> parameters =
         new HashMap<>(io.rulemaker.scheduler.config.Parameters.of(cluster, primitive, here));
@@ -137,27 +122,25 @@ public final class AgentActionCommand implements Callable<Integer> {
     parameters.putAll(OperationSettings.parameters(cluster, primitive, definition, here));
     if (trace) {
       parameters.put("trace_ra", "1");
-      parameters.put("trace_file", lines.toString());
+      parameters.put("trace_file", traceFile.toString());
     }
-    long timeoutMs = OperationRequest.DEFAULT_TIMEOUT_MS;
+
     Map<String, String> meta =
         ActionAttributes.meta(
             OperationSettings.meta(cluster, primitive, definition, task, 0), primitive, here);
-    String timeout = meta.get("timeout");
-    if (timeout != null && timeout.matches("\\d{1,15}")) {
-      timeoutMs = Long.parseLong(timeout);
-    }
-    AgentId agent =
-        new AgentId(
-            primitive.config.agent().agentClass(),
-            primitive.config.agent().provider(),
-            primitive.config.agent().type());
+    String timeout = meta.getOrDefault("timeout", "");
+    long timeoutMs =
+        timeout.matches("\\d{1,15}")
+            ? Long.parseLong(timeout)
+            : OperationRequest.DEFAULT_TIMEOUT_MS;
+    var configured = primitive.config.agent();
+    AgentId agent = new AgentId(configured.agentClass(), configured.provider(), configured.type());
     return new OperationRequest(primitive.id, agent, task, 0, node, parameters, meta, timeoutMs, 0);
   }
 
   private static Reply.State state(NodeConfig config) {
     try (LiveConnection member = new SocketConnection(config.socket())) {
-      return new Admin(member, Caller.local()).state();
+      return member.state();
     }
   }
 }

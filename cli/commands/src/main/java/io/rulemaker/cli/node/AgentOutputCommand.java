@@ -1,9 +1,11 @@
 package io.rulemaker.cli.node;
 
+import static io.rulemaker.admin.common.AdminException.Kind.NOT_FOUND;
+
+import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.cli.console.Output;
 import io.rulemaker.common.command.CommandFailure;
 import io.rulemaker.common.command.ExitCodes;
-import io.rulemaker.node.config.NodeConfigReader;
 import io.rulemaker.node.execution.AgentLog;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,13 +15,11 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Shows the output of a resource's agent on this host. */
 @Command(
     name = "output",
-    mixinStandardHelpOptions = true,
     description = {
       "Show the output of a resource's agent on this host. Includes the time, action"
           + " and exit code. The same lines are in the service log."
@@ -44,23 +44,16 @@ public final class AgentOutputCommand implements Callable<Integer> {
       description = "Show only the output of this action.")
   private String task;
 
-  @Option(
-      names = "--config",
-      paramLabel = "FILE",
-      defaultValue = "/etc/rulemaker/node.yaml",
-      description = "Configuration file of this node (default: ${DEFAULT-VALUE}).")
-  private Path file;
+  @Mixin private NodeConfigOption nodeConfig;
 
   @Override
   public Integer call() throws CommandFailure {
-    Path directory = NodeConfigReader.read(file).agentLogs();
+    Path directory = nodeConfig.read().agentLogs();
     Path logFile = AgentLog.file(directory, resource);
     if (!Files.exists(logFile)) {
-      throw new CommandFailure(
-          ExitCodes.NO_SUCH_THING,
-          ("no saved output for [%s] on this host, only for %s; run this command on the"
-                  + " node where it ran")
-              .formatted(resource, AgentLog.resources(directory)));
+      throw NOT_FOUND.exception(
+          "This host has no saved output for '%s', only for %s. Run the command on the node where the resource ran.",
+          resource, AgentLog.resources(directory));
     }
     try {
       List<String> lines = new ArrayList<>();
@@ -68,16 +61,16 @@ public final class AgentOutputCommand implements Callable<Integer> {
         select(Files.readString(AgentLog.old(logFile)), lines);
       }
       select(Files.readString(logFile), lines);
-      output.list(lines, line -> line);
+      output.list(lines);
       return ExitCodes.OK;
     } catch (IOException e) {
-      throw new CommandFailure(ExitCodes.BAD_INPUT, "cannot read [" + logFile + "]: " + e, e);
+      throw AdminException.cannotRead(logFile, e);
     }
   }
 
   private void select(String text, List<String> lines) {
     boolean shown = false;
-    for (String line : (Iterable<String>) text.lines()::iterator) {
+    for (String line : text.lines().toList()) {
       if (!line.startsWith(" ")) {
         shown = task == null || line.contains(" " + task + ": ");
       }

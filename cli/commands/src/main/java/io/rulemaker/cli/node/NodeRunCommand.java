@@ -1,20 +1,19 @@
 package io.rulemaker.cli.node;
 
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_CONFIGURATION;
+
 import io.rulemaker.common.command.CommandFailure;
-import io.rulemaker.common.command.ExitCodes;
 import io.rulemaker.node.NodeService;
 import io.rulemaker.node.config.NodeConfig;
-import io.rulemaker.node.config.NodeConfigReader;
 import io.rulemaker.node.config.NodeRole;
-import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Runs the node service. */
 @Command(
     name = "run",
-    mixinStandardHelpOptions = true,
     description = {
       "Run the node service, which joins this host to its cluster. Logs to standard"
           + " error. On SIGTERM, the node hands over its resources, leaves the cluster and"
@@ -33,12 +32,7 @@ public final class NodeRunCommand implements Callable<Integer> {
   /** The system property from which the logging configuration reads the log level. */
   private static final String LOG_LEVEL = "rulemaker.log";
 
-  @Option(
-      names = "--config",
-      paramLabel = "FILE",
-      defaultValue = "/etc/rulemaker/node.yaml",
-      description = "Configuration file of this node (default: ${DEFAULT-VALUE}).")
-  private Path file;
+  @Mixin private NodeConfigOption nodeConfig;
 
   @Option(
       names = "--role",
@@ -48,28 +42,27 @@ public final class NodeRunCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws CommandFailure {
-    NodeConfig config = NodeConfigReader.read(file);
+    NodeConfig config = nodeConfig.read();
     String written = config.role().isExecutor() ? NodeRole.EXECUTOR_NAME : NodeRole.MEMBER_NAME;
     if (role != null && !role.equals(written)) {
-      throw new CommandFailure(
-          ExitCodes.BAD_CONFIGURATION,
-          file + ": [role] is [" + written + "], but --role specifies [" + role + "]");
+      throw INVALID_CONFIGURATION.exception(
+          "%s: the role is '%s', but --role specifies '%s'.", nodeConfig.file, written, role);
     }
     System.setProperty(LOG_LEVEL, config.logLevel()); // must be set before the first line is logged
-    NodeService service = new NodeService(config, file);
-    Thread leaving =
+    NodeService service = new NodeService(config, nodeConfig.file);
+    Thread hook =
         new Thread(
             () -> {
               service.leave();
               // Exit with the service's exit code instead of the signal's.
               Runtime.getRuntime().halt(service.awaitShutdown());
             },
-            "leaving");
+            "node-shutdown");
     service.start();
-    Runtime.getRuntime().addShutdownHook(leaving);
+    Runtime.getRuntime().addShutdownHook(hook);
     int exitCode = service.awaitShutdown();
     try {
-      Runtime.getRuntime().removeShutdownHook(leaving);
+      Runtime.getRuntime().removeShutdownHook(hook);
     } catch (IllegalStateException e) {
       return exitCode; // the shutdown hook is already running and will terminate the process
     }

@@ -28,7 +28,6 @@ public final class ToolCommand implements Callable<Integer> {
   @Parameters(arity = "1..*", paramLabel = "WORD", description = "Tool name and its arguments.")
   private List<String> words;
 
-  /** Called by the command factory. */
   public ToolCommand(Console console, LiveConnector source) {
     this.console = console;
     this.source = source;

@@ -1,7 +1,9 @@
 package io.rulemaker.cli.node;
 
-import io.rulemaker.common.command.CommandFailure;
-import io.rulemaker.common.command.ExitCodes;
+import static io.rulemaker.admin.common.AdminException.Kind.CANNOT_WRITE;
+import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
+import static io.rulemaker.admin.common.AdminException.Kind.UNAVAILABLE;
+
 import io.rulemaker.controller.port.ClusterLink.LinkException;
 import io.rulemaker.transport.ClusterKey;
 import io.rulemaker.transport.witness.BallotFiles;
@@ -20,8 +22,6 @@ import picocli.CommandLine.Option;
 /** Manages the witness, which provides the third vote in two-member clusters. */
 @Command(
     name = "witness",
-    mixinStandardHelpOptions = true,
-    synopsisSubcommandLabel = "COMMAND",
     description = {
       "Run a witness, which gives its vote to one of two members when they are"
           + " partitioned. It runs on a third machine, needs very few resources, and serves"
@@ -34,7 +34,6 @@ public final class WitnessCommand {
 
   @Command(
       name = "run",
-      mixinStandardHelpOptions = true,
       description = {
         "Run the witness in the foreground, logging to standard error. Clusters do not"
             + " have to be registered with it. Its persistent state is in the data directory:"
@@ -58,8 +57,7 @@ public final class WitnessCommand {
               paramLabel = "DIR",
               defaultValue = "/var/lib/rulemaker-witness",
               description = "Directory for persistent state (default: ${DEFAULT-VALUE}).")
-          Path data)
-      throws CommandFailure {
+          Path data) {
     Logger log = LoggerFactory.getLogger(WitnessCommand.class);
     WitnessAddress where = address(listen);
     try {
@@ -77,21 +75,18 @@ public final class WitnessCommand {
             WitnessAddress.fingerprint(key.certificate()));
         server.serve();
       }
-    } catch (LinkException e) {
-      throw new CommandFailure(ExitCodes.UNAVAILABLE, e.getMessage(), e);
     } catch (FileSystemException e) {
-      throw new CommandFailure(
-          ExitCodes.CANNOT_WRITE, "cannot write [" + data + "]: " + e.getMessage(), e);
-    } catch (IOException e) {
-      throw new CommandFailure(ExitCodes.UNAVAILABLE, e.getMessage(), e);
+      throw CANNOT_WRITE.exception(e, "Cannot write '%s': %s", data, e.getMessage());
+    } catch (LinkException | IOException e) {
+      throw UNAVAILABLE.exception(e);
     }
   }
 
-  private static WitnessAddress address(String text) throws CommandFailure {
+  private static WitnessAddress address(String text) {
     try {
       return WitnessAddress.parse(text);
     } catch (IllegalArgumentException e) {
-      throw new CommandFailure(ExitCodes.USAGE, e.getMessage(), e);
+      throw INVALID_ARGUMENT.exception(e);
     }
   }
 }

@@ -219,11 +219,13 @@ class AdoptCommandTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "meta, remote-node, guest, r [remote-node] defines a guest node",
-    "instance, fstype, gfs2, r [fstype] needs the DLM",
-    "instance, password, lrm://, r [password] is stored in Pacemaker's secret files"
-  })
+  @CsvSource(
+      quoteCharacter = '"',
+      value = {
+        "meta, remote-node, guest, 'remote-node' of r defines a guest node",
+        "instance, fstype, gfs2, 'fstype' of r needs the DLM",
+        "instance, password, lrm://, 'password' of r is stored in Pacemaker's secret files"
+      })
   void rejectsUnsupportedResourceAttributes(String set, String name, String value, String reason)
       throws Exception {
     corosync(3, "", "");
@@ -295,7 +297,7 @@ class AdoptCommandTest {
   @ParameterizedTest
   @CsvSource({
     "totem {;token 5;}, corosync.conf:2:",
-    "totem {;token: soon;}, totem.token [soon]",
+    "totem {;token: soon;}, totem.token 'soon'",
     "totem {, no closing",
     "nodelist {;node {;name: web;};}, ring0_addr",
     "totem {;}, lists no members"

@@ -144,11 +144,11 @@ Fencing History:
         Main.run(
             new String[] {"status"},
             new Console(new PrintWriter(new StringWriter()), new PrintWriter(err)),
-            whom -> {
-              throw new AdminException(UNREACHABLE, "nobody answers at [" + whom.socket() + "]");
+            member -> {
+              throw new AdminException(UNREACHABLE, "no member responds");
             });
     assertEquals(102, code);
-    assertEquals("rulemaker: nobody answers at [null]\n", err.toString());
+    assertEquals("rulemaker: no member responds\n", err.toString());
   }
 
   @Test

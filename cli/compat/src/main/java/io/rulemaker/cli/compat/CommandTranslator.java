@@ -167,10 +167,7 @@ public final class CommandTranslator {
     return translated.get(0).equals(shell) ? translate(typed) : translated;
   }
 
-  /**
-   * Translates a command to Rulemaker's syntax; returns it unchanged if the table has no entry for
-   * it.
-   */
+  /** Translates a command to Rulemaker's syntax, or returns it unchanged if no entry matches. */
   public static List<String> translate(List<String> words) throws UnsupportedCommandException {
     List<String> typed = words;
     if (typed.isEmpty()) {
@@ -217,10 +214,7 @@ public final class CommandTranslator {
     return words;
   }
 
-  /**
-   * Returns whether a table line applies to the given first word; this prefilter avoids compiling
-   * most lines.
-   */
+  /** Returns whether a table line can match the first word, which avoids compiling most lines. */
   private static boolean isFor(String line, String first) {
     int end = line.indexOf(' ');
     return end > 0

@@ -1,6 +1,7 @@
 package io.rulemaker.admin.analysis;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.common.EffectivePolicies;
 import io.rulemaker.analysis.survive.FailureReport;
 import io.rulemaker.cib.CibException;
@@ -32,7 +33,7 @@ public final class FailureSimulationProcess {
     FailureReport report =
         new FailureReport(
             cib,
-            Long.parseLong(cib.get("execution-date", "0")),
+            Cibs.decisionTime(cib, 0),
             EffectivePolicies.of(ShadowDecision.readActivePolicies()),
             new ObjectMapper().readValue(args[1], RuntimeFacts.class));
     PrintStream out = new PrintStream(System.out, false, StandardCharsets.UTF_8);

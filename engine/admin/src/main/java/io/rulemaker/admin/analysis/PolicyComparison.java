@@ -2,7 +2,6 @@ package io.rulemaker.admin.analysis;
 
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_INPUT;
 
-import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.analysis.survive.DecisionDifference;
 import io.rulemaker.cib.CibException;
@@ -52,8 +51,8 @@ public record PolicyComparison(int decisions, List<Difference> differences) {
             compare(active, other, file.getFileName().toString(), saved, decidedAt(saved, file)));
       }
     } catch (IOException | CibException e) {
-      throw new AdminException(
-          INVALID_INPUT, "Cannot read the inputs in '" + savedInputs + "': " + e.getMessage(), e);
+      throw INVALID_INPUT.exception(
+          e, "Cannot read the inputs in '" + savedInputs + "': " + e.getMessage());
     }
     all.add(compare(active, other, "now", cib, Cibs.nowSeconds()));
     return new PolicyComparison(
@@ -96,9 +95,6 @@ public record PolicyComparison(int decisions, List<Difference> differences) {
 
   /** Returns the recorded scheduling time in epoch seconds, or the file's modification time. */
   public static long decidedAt(Element cib, Path file) {
-    String recorded = cib.get("execution-date", "");
-    return recorded.matches("\\d{1,12}")
-        ? Long.parseLong(recorded)
-        : file.toFile().lastModified() / 1000;
+    return Cibs.decisionTime(cib, file.toFile().lastModified() / 1000);
   }
 }

@@ -1,5 +1,6 @@
 package io.rulemaker.admin.analysis;
 
+import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.analysis.guard.OscillationDetector;
 import io.rulemaker.analysis.survive.DecisionDifference;
 import io.rulemaker.cib.CibException;
@@ -61,8 +62,7 @@ public final class ShadowDecision {
    * be rejected or disabled.
    */
   static List<String> difference(List<PolicySource> active, Element cib) {
-    ClusterSnapshot snapshot =
-        new ClusterSnapshot(cib, Long.parseLong(cib.get("execution-date", "0")));
+    ClusterSnapshot snapshot = new ClusterSnapshot(cib, Cibs.decisionTime(cib, 0));
     List<PolicySource> all = ConfiguredPolicies.promoted(active, ConfiguredPolicies.shadows(cib));
     List<String> lines = new ArrayList<>();
     try {

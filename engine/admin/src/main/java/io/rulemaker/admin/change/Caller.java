@@ -28,8 +28,8 @@ public record Caller(String name, Role role) {
   /** Throws {@link AdminException} unless the caller is an operator. */
   public void requireOperator() {
     if (role != Role.OPERATOR) {
-      throw new AdminException(
-          DENIED, "Permission denied for '%s': this operation requires the operator role.", name);
+      throw DENIED.exception(
+          "Permission denied for '%s': this operation requires the operator role.", name);
     }
   }
 }

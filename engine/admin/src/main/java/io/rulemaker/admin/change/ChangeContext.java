@@ -59,9 +59,9 @@ public final class ChangeContext {
     } catch (EditException e) {
       throw AdminException.of(e);
     } catch (Require.InvalidFieldException e) {
-      throw new AdminException(INVALID_ARGUMENT, e.getMessage(), e);
+      throw INVALID_ARGUMENT.exception(e);
     } catch (PolicyFailure e) {
-      throw new AdminException(INVALID_CONFIGURATION, e.getMessage(), e);
+      throw INVALID_CONFIGURATION.exception(e);
     }
   }
 
@@ -187,13 +187,13 @@ public final class ChangeContext {
   /** Adds a message to the result. */
   public void note(String message) {
     messages.add(message);
-    listener.message(message);
+    listener.messages().accept(message);
   }
 
   /** Adds a warning to the result, unless it is a duplicate. */
   public void warn(String warning) {
     if (warnings.add(warning)) {
-      listener.warning(warning);
+      listener.warnings().accept(warning);
     }
   }
 }

@@ -1,10 +1,13 @@
 package io.rulemaker.admin.change;
 
+import java.util.function.Consumer;
+
 /** Receives the messages and warnings of a change as they occur, even if a later step fails. */
-public interface ChangeListener {
-  ChangeListener NONE = new ChangeListener() {};
+public record ChangeListener(Consumer<String> messages, Consumer<String> warnings) {
+  public static final ChangeListener NONE = warnings(warning -> {});
 
-  default void message(String text) {}
-
-  default void warning(String text) {}
+  /** Returns a listener that ignores messages. */
+  public static ChangeListener warnings(Consumer<String> warnings) {
+    return new ChangeListener(message -> {}, warnings);
+  }
 }

@@ -2,7 +2,6 @@ package io.rulemaker.admin.change;
 
 import static io.rulemaker.admin.common.AdminException.Kind.TIMEOUT;
 
-import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.connection.LiveConnection;
 import io.rulemaker.cib.CibVersion;
 import io.rulemaker.membership.Reply;
@@ -33,8 +32,7 @@ public final class ConvergenceWaiter {
       }
       wasIdle = idle;
       if (System.nanoTime() > deadline) {
-        throw new AdminException(
-            TIMEOUT,
+        throw TIMEOUT.exception(
             "Timed out after %s s: the cluster still has pending actions. See 'rulemaker status'.",
             timeoutSeconds);
       }
@@ -59,7 +57,7 @@ public final class ConvergenceWaiter {
       Thread.sleep(ms);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new AdminException(TIMEOUT, "Interrupted while waiting for the cluster.", e);
+      throw TIMEOUT.exception(e, "Interrupted while waiting for the cluster.");
     }
   }
 }

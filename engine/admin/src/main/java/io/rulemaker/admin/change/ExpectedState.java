@@ -3,7 +3,6 @@ package io.rulemaker.admin.change;
 import static io.rulemaker.admin.common.AdminException.Kind.CONDITION_NOT_MET;
 
 import io.rulemaker.admin.common.ActiveNodes;
-import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.common.EffectivePolicies;
 import io.rulemaker.admin.common.ExplainedDecision;
@@ -92,8 +91,8 @@ public record ExpectedState(Set<String> resources, List<Element> locations, Set<
     }
     unmet.removeIf(Objects::isNull);
     if (!unmet.isEmpty()) {
-      throw new AdminException(
-          CONDITION_NOT_MET, "The cluster has no pending actions, but " + String.join("; ", unmet));
+      throw CONDITION_NOT_MET.exception(
+          "The cluster has no pending actions, but " + String.join("; ", unmet));
     }
   }
 

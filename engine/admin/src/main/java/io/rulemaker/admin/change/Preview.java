@@ -3,7 +3,6 @@ package io.rulemaker.admin.change;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 
 import io.rulemaker.admin.analysis.SurvivalWarnings;
-import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.admin.common.Cibs;
 import io.rulemaker.admin.common.EffectivePolicies;
 import io.rulemaker.admin.connection.LiveConnection;
@@ -115,7 +114,7 @@ public final class Preview implements LiveConnection {
     } else if (command instanceof Command.RemoveMember removal) {
       return new Event.ShutdownRequested(removal.node());
     }
-    throw new AdminException(INVALID_ARGUMENT, "This operation does not support a dry run.");
+    throw INVALID_ARGUMENT.exception("This operation does not support a dry run.");
   }
 
   private static Event fenced(String node, String action) {

@@ -65,8 +65,7 @@ public final class ActiveNodes {
   public static Resource require(Cluster cluster, String id) {
     Resource resource = find(cluster, id);
     if (resource == null) {
-      throw new AdminException(
-          NOT_FOUND, "Resource '%s' not found. See 'rulemaker resource list'.", id);
+      throw NOT_FOUND.exception("Resource '%s' not found. See 'rulemaker resource list'.", id);
     }
     return resource;
   }

@@ -25,7 +25,7 @@ public final class Cibs {
     try {
       SchemaUpgrade.upgrade(copy, notice -> {});
     } catch (CibException e) {
-      throw new AdminException(INVALID_CONFIGURATION, e.getMessage(), e);
+      throw INVALID_CONFIGURATION.exception(e);
     }
     return copy;
   }
@@ -78,5 +78,11 @@ public final class Cibs {
 
   public static long nowSeconds() {
     return System.currentTimeMillis() / 1000;
+  }
+
+  /** Returns the scheduling time recorded in a CIB, or the default, in epoch seconds. */
+  public static long decisionTime(Element cib, long defaultSeconds) {
+    String recorded = cib.get("execution-date", "");
+    return recorded.matches("\\d{1,12}") ? Long.parseLong(recorded) : defaultSeconds;
   }
 }

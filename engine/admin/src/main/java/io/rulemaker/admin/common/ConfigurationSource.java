@@ -96,11 +96,9 @@ public record ConfigurationSource(String name, String text) {
     } else if (SECTIONS.contains(root.name())) {
       configuration.add(root);
     } else {
-      throw new AdminException(
-          INVALID_INPUT,
+      throw INVALID_INPUT.exception(
           "Invalid root element <%s> in '%s': expected <cib>, <configuration>, a section or a top-level object.",
-          root.name(),
-          name);
+          root.name(), name);
     }
     return configuration;
   }
@@ -118,11 +116,9 @@ public record ConfigurationSource(String name, String text) {
     }
     Element section = configuration == null ? null : configuration.child(scope);
     if (section == null) {
-      throw new AdminException(
-          INVALID_ARGUMENT,
+      throw INVALID_ARGUMENT.exception(
           "'%s' contains nothing for the section '%s'. Specify the section that it belongs to.",
-          name,
-          scope);
+          name, scope);
     }
     return isPart() ? this : new ConfigurationSource(name, CibWriter.write(section));
   }

@@ -55,7 +55,7 @@ public final class EffectivePolicies {
       sources.addAll(PolicySource.read(files));
       return PolicySet.builtIn().with(UserPolicies.compile(sources));
     } catch (PolicyException e) {
-      throw new AdminException(INVALID_CONFIGURATION, String.join("\n", e.problems()), e);
+      throw INVALID_CONFIGURATION.exception(e, String.join("\n", e.problems()));
     }
   }
 

@@ -34,8 +34,7 @@ public interface LiveConnection extends AutoCloseable {
   /** Returns the state, or fails if the member has just started and has no configuration yet. */
   static Reply.State requireConfiguration(Reply.State state) {
     if (state.cib() == null) {
-      throw new AdminException(
-          TRY_AGAIN, "The member has no configuration yet. Try again in a moment.");
+      throw TRY_AGAIN.exception("The member has no configuration yet. Try again in a moment.");
     }
     return state;
   }

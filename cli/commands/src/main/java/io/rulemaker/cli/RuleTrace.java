@@ -1,4 +1,4 @@
-package io.rulemaker.cli.report;
+package io.rulemaker.cli;
 
 import io.rulemaker.cib.Element;
 import io.rulemaker.rules.BuiltInTexts;
@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** A trace of the conclusions that each rule derived in one decision. */
-public final class RuleTrace {
+final class RuleTrace {
   /** The maximum number of conclusions shown per rule. */
   private static final int MAX_LISTED = 8;
 
@@ -34,15 +34,8 @@ public final class RuleTrace {
             (file, text) -> BuiltInTexts.rules(text).forEach(rule -> files.put(rule.name(), file)));
   }
 
-  /**
-   * Runs the scheduler on a CIB and traces the rule conclusions.
-   *
-   * @param cib the CIB, in the newest schema
-   * @param nowSeconds the decision time, in epoch seconds
-   * @param word shows only conclusions that contain this text; null for all
-   * @return the lines to print
-   */
-  public static List<String> of(Element cib, PolicySet policies, long nowSeconds, String word) {
+  /** Schedules a CIB, and lists the conclusions that contain a word, or all if it is null. */
+  static List<String> of(Element cib, PolicySet policies, long nowSeconds, String word) {
     RuleTrace trace = new RuleTrace();
     Decision decision =
         new Scheduler(policies.withListener((fact, rule) -> trace.add(fact, rule, word)))
@@ -51,14 +44,8 @@ public final class RuleTrace {
     return trace.lines();
   }
 
-  /**
-   * Measures the time taken by each user rule and by the whole decision.
-   *
-   * @param cib the CIB, in the newest schema
-   * @param nowSeconds the decision time, in epoch seconds
-   * @return the lines to print, slowest rule first
-   */
-  public static List<String> times(Element cib, PolicySet policies, long nowSeconds) {
+  /** Lists the time that each custom rule takes, slowest first, and the total scheduling time. */
+  static List<String> times(Element cib, PolicySet policies, long nowSeconds) {
     Scheduler scheduler = new Scheduler(policies);
     ClusterSnapshot snapshot = new ClusterSnapshot(cib, nowSeconds);
     long begin = System.nanoTime();
@@ -76,13 +63,10 @@ public final class RuleTrace {
             });
     List<String> lines = new ArrayList<>();
     lines.add("%10s  %s".formatted("ms", "rule: fact combinations evaluated"));
-    rules.forEach(
-        each ->
-            lines.add(
-                time(each.nanos())
-                    + new Derivation(each.file(), each.rule())
-                    + ": "
-                    + each.steps()));
+    for (RuleProfiler.RuleTiming timing : rules) {
+      Derivation rule = new Derivation(timing.file(), timing.rule());
+      lines.add(time(timing.nanos()) + rule + ": " + timing.steps());
+    }
     lines.add(time(whole[0]) + "total scheduling time");
     return lines;
   }

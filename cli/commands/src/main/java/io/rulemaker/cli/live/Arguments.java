@@ -3,20 +3,30 @@ package io.rulemaker.cli.live;
 import static io.rulemaker.admin.common.AdminException.Kind.INVALID_ARGUMENT;
 
 import io.rulemaker.admin.ValueSet;
-import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.cib.Element;
+import io.rulemaker.cib.value.Durations;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Handles {@code NAME=VALUE} arguments, which set or remove a value, and {@code NAME} queries. */
-final class NameValueArguments {
-  private NameValueArguments() {}
+/** Parses durations, {@code NAME=VALUE} assignments and {@code NAME} queries in arguments. */
+public final class Arguments {
+  private Arguments() {}
 
   /** Returns the values of a variadic parameter, which picocli passes as null if there are none. */
   static List<String> orEmpty(List<String> arguments) {
     return arguments == null ? List.of() : arguments;
+  }
+
+  /** Parses the value of an option as a positive duration in milliseconds. */
+  public static long durationMs(String option, String text) {
+    long ms = Durations.intervalMs(text);
+    if (ms == 0) {
+      throw INVALID_ARGUMENT.exception(
+          "Invalid %s '%s': expected a duration such as 90s, 10m or PT1H.", option, text);
+    }
+    return ms;
   }
 
   /** Returns the values by name, with null for those to be removed ({@code NAME=}). */
@@ -25,8 +35,7 @@ final class NameValueArguments {
     for (String argument : orEmpty(arguments)) {
       int equals = argument.indexOf('=');
       if (equals <= 0) {
-        throw new AdminException(
-            INVALID_ARGUMENT, "Invalid argument '%s': expected NAME=VALUE.", argument);
+        throw INVALID_ARGUMENT.exception("Invalid argument '%s': expected NAME=VALUE.", argument);
       }
       String value = argument.substring(equals + 1);
       values.put(argument.substring(0, equals), value.isEmpty() ? null : value);

@@ -1,0 +1,67 @@
+package io.rulemaker.cli.live;
+
+import io.rulemaker.admin.MemberChanges;
+import io.rulemaker.admin.change.ChangeOptions;
+import io.rulemaker.admin.status.LinkStatus;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The {@code cluster} subcommands that act on the members of a running cluster. */
+@Command(name = "cluster")
+public final class MemberCommands extends ClusterChangeCommand {
+
+  @Command(
+      name = "remove",
+      description = {
+        "Remove a member from the running cluster. Its vote is removed first, then its resources are moved away and its service exits. No other resources move, and no other service is restarted.",
+        "A failed host must be fenced or confirmed to be off: rulemaker fence confirm NODE."
+      })
+  static void remove(
+      @Mixin ChangeSession session,
+      @Option(
+              names = "--replace",
+              description =
+                  "Keep its attributes and constraints for a new host with the same name.")
+          boolean replace,
+      @Parameters(paramLabel = "NODE", description = "Member to remove; not the local host.")
+          String node) {
+    session.apply(MemberChanges.remove(node, replace));
+  }
+
+  @Command(
+      name = "recover",
+      description = {
+        "Restore quorum after most or all members lost their data or were restored from a backup. The cluster continues from this member's configuration.",
+        "Start every surviving and restored member first, then run this command on one of them. Changes that none of the connected members has stored are lost."
+      },
+      exitCodeList = {
+        "0:the cluster has quorum again",
+        LiveExitCodes.USAGE,
+        "65:the cluster already has quorum, or another member has to run the command",
+        LiveExitCodes.TEMPORARY,
+        LiveExitCodes.DENIED,
+        LiveExitCodes.NOT_CONNECTED,
+        "106:too few members are connected",
+        "107:--force is missing",
+        "124:there is no quorum after 60 s"
+      })
+  static void recover(
+      @Mixin LiveSession session,
+      @Option(names = "--force", description = "Accept the loss of any newer changes.")
+          boolean force) {
+    session.apply(MemberChanges.recover(), ChangeOptions.DEFAULT.withForce(force));
+  }
+
+  @Command(
+      name = "links",
+      description = {
+        "Show which nodes this node reaches over each link. There are multiple links if node.yaml lists multiple addresses per member.",
+        "For a member that is not connected, show its expected address and the result of the last connection attempt."
+      })
+  static void links(@Mixin LiveSession session) {
+    LinkStatus links = session.admin().cluster().links();
+    session.output.show(links, () -> links.lines().forEach(session::line), links::xml);
+  }
+}
