@@ -38,7 +38,8 @@ final class ClusterInput {
       names = {"-x", "--xml-file"},
       paramLabel = "FILE",
       description =
-          "Read the cluster from this CIB or crmsh file, which may be compressed (default: standard input).")
+          "Read the cluster from this CIB or crmsh file, which may be compressed (default:"
+              + " standard input).")
   private Path file;
 
   @Option(
@@ -101,7 +102,8 @@ final class ClusterInput {
       in.mark(1);
       if (in.read() < 0) {
         throw INVALID_INPUT.exception(
-            "Standard input is empty: provide a CIB or a crmsh configuration, or run '%s --live' to use the running cluster.",
+            "Standard input is empty: provide a CIB or a crmsh configuration, or run '%s --live' to"
+                + " use the running cluster.",
             command.qualifiedName());
       }
       in.reset();

@@ -34,8 +34,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "compare",
     description = {
-      "Compare scheduling decisions with Pacemaker's. Uses the scheduler inputs that"
-          + " Pacemaker saves and lists each decision that differs. Changes nothing.",
+      "Compare scheduling decisions with Pacemaker's. Uses the scheduler inputs that Pacemaker"
+          + " saves and lists each decision that differs. Changes nothing.",
       "Lines with - are actions of Pacemaker only; lines with + are actions of Rulemaker only."
     },
     exitCodeList = {
@@ -61,7 +61,8 @@ final class CompareCommand implements Callable<Integer> {
   @Option(
       names = "--follow",
       description =
-          "Keep comparing each new decision until interrupted. With --json, print one document per decision.")
+          "Keep comparing each new decision until interrupted. With --json, print one document per"
+              + " decision.")
   private boolean follow;
 
   @Override

@@ -25,15 +25,14 @@ import picocli.CommandLine.Parameters;
 /** Explains the placement of a resource or the reason for an action. */
 @Command(
     name = "explain",
-    description = {
-      "Explain the placement of a resource or the reason for an action. For a"
-          + " resource, shows each score with its source, each ban, and the deciding"
-          + " comparison. With a node, shows what would have to change for the resource to"
-          + " run there. For an action such as web_stop_0, shows why it is scheduled."
-    },
+    description =
+        "Explain the placement of a resource or the reason for an action. For a resource, shows"
+            + " each score with its source, each ban, and the deciding comparison. With a node,"
+            + " shows what would have to change for the resource to run there. For an action such"
+            + " as web_stop_0, shows why it is scheduled.",
     exitCodeList = {
-      "0:done",
-      "64:invalid usage",
+      "0:success",
+      "64:invalid option or argument",
       "65:the input cannot be read",
       "78:unknown configuration schema or invalid policy",
       "105:unknown resource, action or node"

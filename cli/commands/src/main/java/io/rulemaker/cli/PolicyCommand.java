@@ -46,10 +46,9 @@ final class PolicyCommand {
 
   @Command(
       name = "check",
-      description = {
-        "Check policies without running them. Reports the file, line and fix for each"
-            + " error or warning."
-      },
+      description =
+          "Check policies without running them. Reports the file, line and fix for each error or"
+              + " warning.",
       exitCodeList = {
         "0:all policies are valid",
         "65:the cluster cannot be read",
@@ -87,12 +86,12 @@ final class PolicyCommand {
   @Command(
       name = "rules",
       description = {
-        "List the built-in rules by file. Given full or partial file or rule names,"
-            + " print the matching files.",
-        "To override a rule, load a file with the same package and a rule of the same"
-            + " name. To disable a rule: rule \"NAME\" enabled false when then end"
+        "List the built-in rules by file. Given full or partial file or rule names, print the"
+            + " matching files.",
+        "To override a rule, load a file with the same package and a rule of the same name. To"
+            + " disable a rule: rule \"NAME\" enabled false when then end"
       },
-      exitCodeList = {"0:done", "105:no file or rule matches the name"})
+      exitCodeList = {"0:success", "105:no file or rule matches the name"})
   void rules(
       @Mixin Output output,
       @Parameters(arity = "0..*", paramLabel = "NAME", description = "Part of a file or rule name.")
@@ -137,11 +136,11 @@ final class PolicyCommand {
   @Command(
       name = "trace",
       description = {
-        "Show the conclusions that each rule reaches for a cluster, by file. Given a"
-            + " word, such as a resource or node name, show only conclusions that mention it.",
+        "Show the conclusions that each rule reaches for a cluster, by file. Given a word, such as"
+            + " a resource or node name, show only conclusions that mention it.",
         "With --time, show the run time of each custom rule instead."
       },
-      exitCodeList = {"0:done", "65:the cluster cannot be read", "78:a policy is invalid"})
+      exitCodeList = {"0:success", "65:the cluster cannot be read", "78:a policy is invalid"})
   void trace(
       @Mixin ClusterInput input,
       @Option(names = "--time", description = "Show the run time of each custom rule in ms.")
@@ -161,10 +160,9 @@ final class PolicyCommand {
 
   @Command(
       name = "test",
-      description = {
-        "Run the policy tests in a directory. Runs every *.yaml file against all"
-            + " policies (.drl) in the directory and lists the rules that no test covers."
-      },
+      description =
+          "Run the policy tests in a directory. Runs every *.yaml file against all policies (.drl)"
+              + " in the directory and lists the rules that no test covers.",
       exitCodeList = {
         "0:all tests passed",
         "1:a test failed",

@@ -37,12 +37,12 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "replay",
     description = {
-      "Replay a failure scenario on a simulated cluster. Compares the cluster's"
-          + " behavior with the scenario's expectations. The scheduler and controller are"
-          + " real; agents, fence devices and time are simulated.",
-      "For a recording written by 'rulemaker record', each decision is recomputed"
-          + " from the recorded state and compared with the original. Use --policies to see"
-          + " what other policies would have decided."
+      "Replay a failure scenario on a simulated cluster. Compares the cluster's behavior with the"
+          + " scenario's expectations. The scheduler and controller are real; agents, fence devices"
+          + " and time are simulated.",
+      "For a recording written by 'rulemaker record', each decision is recomputed from the recorded"
+          + " state and compared with the original. Use --policies to see what other policies would"
+          + " have decided."
     },
     exitCodeList = {
       "0:all expectations are met",
@@ -76,8 +76,8 @@ final class ReplayCommand implements Callable<Integer> {
       names = {"--policies", "--policy"},
       paramLabel = "FILE|DIRECTORY",
       description =
-          "Replay recordings with these custom policies (.drl) in addition to the"
-              + " built-in ones. May be repeated. Scenarios specify their own policies.")
+          "Replay recordings with these custom policies (.drl) in addition to the built-in ones."
+              + " May be repeated. Scenarios specify their own policies.")
   private List<Path> policies = new ArrayList<>();
 
   @Override

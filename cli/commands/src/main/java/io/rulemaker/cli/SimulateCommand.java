@@ -41,11 +41,11 @@ import picocli.CommandLine.Option;
 /** Simulates the cluster's response to a recorded or hypothetical state (SO-1, SO-38). */
 @Command(
     name = "simulate",
-    description = {"Show a cluster's status, planned actions and resulting state."},
+    description = "Show a cluster's status, planned actions and resulting state.",
     exitCodeList = {
-      "0:done",
+      "0:success",
       "1:the transition is invalid: its actions have a dependency cycle",
-      "64:invalid usage",
+      "64:invalid option or argument",
       "65:the input cannot be read",
       "74:a file cannot be written",
       "78:the configuration has an unknown or invalid schema",

@@ -20,17 +20,16 @@ import picocli.CommandLine.Option;
 @Command(
     name = "survive",
     description = {
-      "Predict the impact of each possible single failure. Fails every node, rack or"
-          + " site, fence device, resource and ticket, one at a time. Each failure is"
-          + " simulated on a copy; the cluster itself is only read.",
-      "Times are estimates based on the past durations of actions and fencing"
-          + " operations. For a resource failure, downtime is counted from when its monitor"
-          + " detects the failure."
+      "Predict the impact of each possible single failure. Fails every node, rack or site, fence"
+          + " device, resource and ticket, one at a time. Each failure is simulated on a copy; the"
+          + " cluster itself is only read.",
+      "Times are estimates based on the past durations of actions and fencing operations. For a"
+          + " resource failure, downtime is counted from when its monitor detects the failure."
     },
     exitCodeList = {
       "0:every service survives every simulated failure",
       "1:a failure causes an outage or split brain",
-      "64:invalid usage",
+      "64:invalid option or argument",
       "65:the input cannot be read",
       "78:unknown configuration schema or invalid policy"
     })

@@ -21,14 +21,13 @@ import picocli.CommandLine.Option;
 /** Validates a configuration and reports its problems. */
 @Command(
     name = "verify",
-    description = {
-      "Validate a configuration. Reports the element, the problem and the fix. An"
-          + " error means that a setting is altered or ignored; a warning does not."
-    },
+    description =
+        "Validate a configuration. Reports the element, the problem and the fix. An error means"
+            + " that a setting is altered or ignored; a warning does not.",
     exitCodeList = {
       "0:no errors were found",
       "1:errors were found, or warnings with --strict",
-      "64:invalid usage",
+      "64:invalid option or argument",
       "65:the input cannot be read",
       "78:the configuration has an unknown schema"
     })

@@ -89,7 +89,7 @@ public final class ConfigurationChanges {
         });
   }
 
-  /** Deletes objects, and the constraints that refer to nothing else. */
+  /** Deletes objects, and the constraints that are left without resources. */
   public static Change delete(List<String> ids) {
     return Change.edit(
         (edit, state) -> {
@@ -111,7 +111,8 @@ public final class ConfigurationChanges {
                   && !ActiveNodes.of(resource).isEmpty()
                   && !context.options().force()) {
                 throw INVALID_ARGUMENT.exception(
-                    "Cannot rename '%1$s' while it is running. Run 'rulemaker resource stop %1$s --wait' first.",
+                    "Cannot rename '%1$s' while it is running. Run 'rulemaker resource stop %1$s"
+                        + " --wait' first.",
                     id);
               }
               edit.rename(id, newId);

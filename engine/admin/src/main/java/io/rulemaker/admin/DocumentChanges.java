@@ -109,7 +109,8 @@ public final class DocumentChanges {
           String current = CibVersion.of(state.cib()).configuration();
           if (!anyVersion && patch.source() != null && !patch.source().equals(current)) {
             throw OUTDATED.exception(
-                "The patch applies to version %s, but the current version is %s. Create it again, or use --any-version.",
+                "The patch applies to version %s, but the current version is %s. Create it again,"
+                    + " or use --any-version.",
                 patch.source(), current);
           }
           patch.apply(edit.result());
@@ -178,7 +179,8 @@ public final class DocumentChanges {
                   && !context.options().force()
                   && !context.options().dryRun()) {
                 throw INVALID_CONFIGURATION.exception(
-                    "This would stop and remove all %s resources, so nothing was changed. Use --force to apply the change anyway.",
+                    "This would stop and remove all %s resources, so nothing was changed. Use"
+                        + " --force to apply the change anyway.",
                     resources);
               }
               return description;

@@ -53,7 +53,8 @@ public final class FencingChanges {
     BooleanSupplier fenced = () -> isFenced(context.state(), node, before);
     if (!ConvergenceWaiter.poll(NEW_LEADER_TIMEOUT_SECONDS, fenced)) {
       throw TRY_AGAIN.exception(
-          "The new leader has not reported the result of fencing %1$s within %2$s s. See 'rulemaker fence history %1$s'.",
+          "The new leader has not reported the result of fencing %1$s within %2$s s. See 'rulemaker"
+              + " fence history %1$s'.",
           node, NEW_LEADER_TIMEOUT_SECONDS);
     }
   }
@@ -76,7 +77,8 @@ public final class FencingChanges {
       Cibs.requireNode(context.state().cib(), node);
       if (!context.options().force()) {
         throw UNCONFIRMED.exception(
-            "If %s is still running, this causes a split brain and can lose data. Verify that it is powered off, then confirm with --force.",
+            "If %s is still running, this causes a split brain and can lose data. Verify that it is"
+                + " powered off, then confirm with --force.",
             node);
       }
       context.submit(new Command.ConfirmDown(node), "Confirmed that " + node + " is down");

@@ -90,7 +90,8 @@ public final class MemberChanges {
               .isPresent();
       if (needsBoth && witness(state).isEmpty()) {
         context.note(
-            "Quorum now requires both remaining members. To tolerate the failure of one, run 'rulemaker cluster witness add HOST'.");
+            "Quorum now requires both remaining members. To tolerate the failure of one, run"
+                + " 'rulemaker cluster witness add HOST'.");
       }
       if (!keepConfiguration && Cibs.nodeNames(state.cib()).contains(node)) {
         context.edit(
@@ -196,13 +197,16 @@ public final class MemberChanges {
       }
       if (!context.options().force()) {
         throw UNCONFIRMED.exception(
-            "This would continue from configuration version %s with the members %s, and discard all later changes. Make sure that every other member is powered off, then confirm with --force.",
+            "This would continue from configuration version %s with the members %s, and discard all"
+                + " later changes. Make sure that every other member is powered off, then confirm"
+                + " with --force.",
             CibVersion.of(state.cib()).configuration(), state.members());
       }
       context.completed(context.connection().ask(new Command.Recover(), Reply.Done.class).text());
       if (!ConvergenceWaiter.poll(QUORUM_TIMEOUT_SECONDS, () -> context.state().quorate())) {
         throw TIMEOUT.exception(
-            "The cluster has no quorum yet. Run 'rulemaker status' to see which members it waits for.");
+            "The cluster has no quorum yet. Run 'rulemaker status' to see which members it"
+                + " waits for.");
       }
       context.note("The cluster has quorum.");
     };

@@ -91,7 +91,8 @@ public final class NodeChanges {
   static void rejectMember(Reply.State state, String node) {
     if (state.members().contains(node)) {
       throw INVALID_ARGUMENT.exception(
-          "Cannot delete '%1$s': it is a member. Run 'rulemaker cluster remove %1$s' on another host.",
+          "Cannot delete '%1$s': it is a member. Run 'rulemaker cluster remove %1$s' on"
+              + " another host.",
           node);
     }
   }

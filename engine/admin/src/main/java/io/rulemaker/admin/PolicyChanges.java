@@ -57,7 +57,8 @@ public final class PolicyChanges {
           List<PolicySource> promoted = select(ConfiguredPolicies.shadows(state.cib()), names);
           if (promoted.isEmpty()) {
             throw NOT_FOUND.exception(
-                "No policy is in shadow mode. Load one with 'rulemaker policy load --shadow FILE'.");
+                "No policy is in shadow mode. Load one with 'rulemaker policy load"
+                    + " --shadow FILE'.");
           }
           for (PolicySource policy : promoted) {
             ConfiguredPolicies.removeShadow(edit.result(), policy.file());

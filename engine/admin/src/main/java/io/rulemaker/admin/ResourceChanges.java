@@ -125,7 +125,8 @@ public final class ResourceChanges {
       }
       if (node != null && !nodes.equals(Set.of(node))) {
         throw INVALID_ARGUMENT.exception(
-            "Cannot restart '%1$s' on %2$s only: it runs on %3$s. To restart it everywhere, run 'rulemaker resource restart %1$s'.",
+            "Cannot restart '%1$s' on %2$s only: it runs on %3$s. To restart it everywhere, run"
+                + " 'rulemaker resource restart %1$s'.",
             id, node, nodes);
       }
       Map<String, String> replaced = new LinkedHashMap<>();
@@ -221,7 +222,8 @@ public final class ResourceChanges {
               && ActiveNodes.of(resource).size() == 1
               && ActiveNodes.runsOn(resource, node, promoted)) {
             throw ALREADY_EXISTS.exception(
-                "Resource '%s' is already running on %s. To keep it there, add a location constraint.",
+                "Resource '%s' is already running on %s. To keep it there, add a location"
+                    + " constraint.",
                 id, node);
           }
           edit.move(id, target(node, promoted, expiry));

@@ -23,7 +23,8 @@ public final class TicketChanges {
       List<String> known = tickets.stream().map(TicketState::id).toList();
       if (!context.options().force() && !known.contains(ticket)) {
         throw NOT_FOUND.exception(
-            "No constraint refers to ticket '%s'. The tickets are %s. Use --force to change it anyway.",
+            "No constraint refers to ticket '%s'. The tickets are %s. Use --force to change"
+                + " it anyway.",
             ticket, known);
       }
       switch (action) {

@@ -89,7 +89,8 @@ public final class XmlObjectChanges {
     return context -> {
       if (all && !context.options().force() && !context.options().dryRun()) {
         throw UNCONFIRMED.exception(
-            "This would delete every matching element. Preview it with --dry-run, or confirm with --force.");
+            "This would delete every matching element. Preview it with --dry-run, or confirm with"
+                + " --force.");
       }
       Element wanted = sample == null ? null : sample.requireXml(CIBADMIN, INVALID_ARGUMENT);
       if ("status".equals(scope) || wanted != null && wanted.is("node_state")) {
@@ -122,7 +123,8 @@ public final class XmlObjectChanges {
 
   private static AdminException statusIsReadOnly() {
     return INVALID_ARGUMENT.exception(
-        "The status section is read-only. Use 'rulemaker resource refresh' or 'rulemaker node delete NODE'.");
+        "The status section is read-only. Use 'rulemaker resource refresh' or 'rulemaker node"
+            + " delete NODE'.");
   }
 
   private static List<Element> like(ConfigurationEdit edit, Element wanted, String scope) {

@@ -83,7 +83,8 @@ final class VoteQuorum {
       findings.block(
           "quorum.auto_tie_breaker_node '"
               + choice
-              + "' must identify one node: specify lowest, highest or a single id, and give each node a nodeid");
+              + "' must identify one node: specify lowest, highest or a single id, and give each"
+              + " node a nodeid");
       return;
     }
     Node breaker = candidates.get(choice.equals("highest") ? candidates.size() - 1 : 0);

@@ -22,11 +22,11 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "add",
     description = {
-      "Add members to the running cluster. Prints the join command for each. A new"
-          + " member gets a vote as soon as its service is running. No resources are moved"
-          + " and no services are restarted.",
-      "For an existing member, updates its addresses; they take effect when its"
-          + " service is restarted."
+      "Add members to the running cluster. Prints the join command for each. A new member gets a"
+          + " vote as soon as its service is running. No resources are moved and no services are"
+          + " restarted.",
+      "For an existing member, updates its addresses; they take effect when its service is"
+          + " restarted."
     })
 public final class AddMemberCommand extends InvitationCommand {
   @Mixin private MutatingSession session;
@@ -36,7 +36,8 @@ public final class AddMemberCommand extends InvitationCommand {
       paramLabel = "NODE[=HOST[:PORT][,HOST[:PORT]...]]",
       mapFallbackValue = "",
       description =
-          "New members and their listen addresses, one per link (default: the resolved name, with this host's port).")
+          "New members and their listen addresses, one per link (default: the resolved name, with"
+              + " this host's port).")
   private Map<String, String> members;
 
   @Option(

@@ -150,8 +150,8 @@ public final class AdoptCommand implements Callable<Integer> {
       paramLabel = "COMMAND",
       defaultValue = "systemctl %s corosync pacemaker",
       description =
-          "Command that stops and starts Pacemaker; %%s is replaced by 'disable --now' or"
-              + " 'enable --now' (default: systemctl).")
+          "Command that stops and starts Pacemaker; %%s is replaced by 'disable --now' or 'enable"
+              + " --now' (default: systemctl).")
   private String pacemaker;
 
   @Option(
@@ -267,7 +267,8 @@ public final class AdoptCommand implements Callable<Integer> {
     run("sh", "-c", pacemaker.formatted("disable --now"));
     run("sh", "-c", rulemaker.formatted("enable --now"));
     completed(
-        "Switched this host to Rulemaker; resources keep running. After all hosts: cluster adopt --finish");
+        "Switched this host to Rulemaker; resources keep running. After all hosts: cluster adopt"
+            + " --finish");
   }
 
   private void finish() {
@@ -285,7 +286,8 @@ public final class AdoptCommand implements Callable<Integer> {
     run("sh", "-c", rulemaker.formatted("disable --now"));
     run("sh", "-c", pacemaker.formatted("enable --now"));
     completed(
-        "Switched this host to Pacemaker; resources keep running. After all hosts: cluster adopt --back --finish");
+        "Switched this host to Pacemaker; resources keep running. After all hosts: cluster adopt"
+            + " --back --finish");
   }
 
   private void finishSwitchBack() throws IOException {

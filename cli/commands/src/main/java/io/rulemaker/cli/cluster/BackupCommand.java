@@ -34,12 +34,11 @@ import picocli.CommandLine.ParentCommand;
 /** Writes everything that a new host of this cluster needs into one archive. */
 @Command(
     name = "backup",
-    description = {
-      "Back up everything that a new host of this cluster needs. The archive contains"
-          + " node.yaml and the other files in its directory, keys, certificates, policies"
-          + " and the configuration. It allows a host to join the cluster, so only its owner"
-          + " can read it."
-    })
+    description =
+        "Back up everything that a new host of this cluster needs. The archive contains node.yaml"
+            + " and the other files in its directory, keys, certificates, policies and the"
+            + " configuration. It allows a host to join the cluster, so only its owner can"
+            + " read it.")
 public final class BackupCommand implements Callable<Integer> {
   /** The name of the archive entry that holds the path of {@code node.yaml}. */
   static final String CONFIG = "config";

@@ -24,9 +24,7 @@ final class BrokerOptions {
   @Option(
       names = "--bus-property",
       paramLabel = "NAME=VALUE",
-      description = {
-        "Set a Kafka client property, such as security.protocol=SSL. May be repeated."
-      })
+      description = "Set a Kafka client property, such as security.protocol=SSL. May be repeated.")
   private Map<String, String> properties = new TreeMap<>();
 
   Bus bus() {

@@ -28,22 +28,18 @@ import picocli.CommandLine.ParentCommand;
 /** Creates and shows the certificate of this node's HTTPS server. */
 @Command(
     name = "certificate",
-    description = {
-      "Manage the HTTPS certificate of this node. To use your own certificate"
-          + " authority, have it issue a certificate, and put the chain and the unencrypted key"
-          + " into one PEM file."
-    })
+    description =
+        "Manage the HTTPS certificate of this node. To use your own certificate authority, have it"
+            + " issue a certificate, and put the chain and the unencrypted key into one PEM file.")
 public final class CertificateCommand {
 
   @ParentCommand private ClusterCommand cluster;
 
   @Command(
       name = "make",
-      description = {
-        "Create a self-signed certificate and key (mode 0600). It covers the names and"
-            + " addresses of this host. Give clients the output of 'show' so that they can"
-            + " trust it."
-      })
+      description =
+          "Create a self-signed certificate and key (mode 0600). It covers the names and addresses"
+              + " of this host. Give clients the output of 'show' so that they can trust it.")
   void make(
       @Mixin Output output,
       @Option(
@@ -75,10 +71,9 @@ public final class CertificateCommand {
 
   @Command(
       name = "show",
-      description = {
-        "Print the certificate in PEM format, for use with --trust. Omits the key, and"
-            + " starts with the expiry time and fingerprint."
-      })
+      description =
+          "Print the certificate in PEM format, for use with --trust. Omits the key, and starts"
+              + " with the expiry time and fingerprint.")
   void show(@Mixin Output output) throws CommandFailure {
     output.rejectXml();
     try {

@@ -52,13 +52,13 @@ import picocli.CommandLine.Option;
       CertificateCommand.class
     },
     description = {
-      "Add this host to a cluster, or remove it. To create a cluster:",
+      "Create a cluster, and manage its members, users and backups. To create one:",
       "  on the first host:  rulemaker cluster init demo s1=10.0.0.1 s2=10.0.0.2 --now",
       "  on each other host: run the join command that it prints"
     },
     exitCodeListHeading = "%nExit codes of all cluster commands:%n",
     exitCodeList = {
-      "0:done",
+      "0:success",
       "64:invalid option or argument",
       "65:the inviting host's data or a required file cannot be read",
       "69:cannot listen for joining hosts, or the service failed to start",
@@ -98,10 +98,9 @@ public final class ClusterCommand {
 
   @Command(
       name = "leave",
-      description = {
-        "Move all resources off this host and stop its node service. The host remains a"
-            + " member and rejoins as soon as the service is started."
-      })
+      description =
+          "Move all resources off this host and stop its node service. The host remains a member"
+              + " and rejoins as soon as the service is started.")
   void leave(@Mixin Output output) throws CommandFailure {
     output.rejectXml();
     NodeConfig config = config();
@@ -115,10 +114,9 @@ public final class ClusterCommand {
 
   @Command(
       name = "destroy",
-      description = {
-        "Delete this host's cluster key, configuration and data. The other members are"
-            + " not notified: run 'rulemaker cluster remove' on one of them."
-      })
+      description =
+          "Delete this host's cluster key, configuration and data. The other members are not"
+              + " notified: run 'rulemaker cluster remove' on one of them.")
   void destroy(
       @Mixin Output output,
       @Option(names = "--yes", description = "Confirm the deletion.") boolean confirmed)

@@ -23,11 +23,9 @@ import picocli.CommandLine.Spec;
 /** Creates a cluster with this host as its first member. */
 @Command(
     name = "init",
-    description = {
-      "Create a cluster with this host as its first member. Writes the cluster key"
-          + " (readable only by root), node.yaml, and an initial configuration that lists"
-          + " the nodes."
-    })
+    description =
+        "Create a cluster with this host as its first member. Writes the cluster key (readable only"
+            + " by root), node.yaml, and an initial configuration that lists the nodes.")
 public final class InitCommand extends InvitationCommand {
   private static final Path WATCHDOG = Path.of("/dev/watchdog");
 
@@ -43,7 +41,8 @@ public final class InitCommand extends InvitationCommand {
       paramLabel = "NODE[=HOST[:PORT][,HOST[:PORT]...]]",
       mapFallbackValue = "",
       description =
-          "All members and their listen addresses, one per link (default: the resolved name, port 7800). With --bootstrap, specify only the names.")
+          "All members and their listen addresses, one per link (default: the resolved name, port"
+              + " 7800). With --bootstrap, specify only the names.")
   private Map<String, String> members;
 
   @Option(
@@ -63,9 +62,8 @@ public final class InitCommand extends InvitationCommand {
       names = "--witness",
       paramLabel = "HOST[:PORT]",
       description =
-          "Address of the witness for a two-member cluster: a third machine that runs"
-              + " 'rulemaker witness run'. The cluster then relies on watchdogs and needs no"
-              + " fence device.")
+          "Address of the witness for a two-member cluster: a third machine that runs 'rulemaker"
+              + " witness run'. The cluster then relies on watchdogs and needs no fence device.")
   private String witness;
 
   @Mixin private BrokerOptions brokers;

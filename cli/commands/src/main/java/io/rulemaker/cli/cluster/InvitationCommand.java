@@ -36,7 +36,6 @@ import picocli.CommandLine.ParentCommand;
 abstract class InvitationCommand implements Callable<Integer> {
   private static final int PORT = 7810;
 
-
   @ParentCommand ClusterCommand cluster;
 
   @Option(
@@ -47,69 +46,68 @@ abstract class InvitationCommand implements Callable<Integer> {
   private String time;
 
   @Option(
-      names = 
+      names = "--listen",
       paramLabel = "HOST:PORT",
       description =
           "Listen for joining hosts here (default: this host's first address, port " + PORT + ").")
   private String listen;
 
-  @Option(
-      names = "--now",
-      description =
-          "Start the service now, here and on each host that joins.")
+  @Option(names = "--now", description = "Start the service now, here and on each host that joins.")
   boolean now;
 
-private long validityMs;
-
-
+  private long validityMs;
 
   /** Validates the common options before running the command. */
   @Override
   public final Integer call() throws CommandFailure {
-validityMs = Arguments.durationMs("--for", time);
+    validityMs = Arguments.durationMs("--for", time);
     if (listen != null) {
-      AddressArgumentParser.socket( listen);
+      AddressArgumentParser.socket(listen);
     }
     if (now) {
       HostProgram.requireService(cluster);
     }
     execute();
-return ExitCodes.OK;
-}
+    return ExitCodes.OK;
+  }
 
   abstract void execute() throws CommandFailure;
 
-/**
- * Prints a join command for each host, and waits until all have joined. The result, with these
- * commands added as {@code invitations}, is printed before the wait, because the hosts need them.
- */
-void invite(Output output, List<Invitation.Guest> guests, Object result) throws CommandFailure {
-if (now) {
-HostProgram.startService(output);
-}
-if (guests.isEmpty()) {
-output.show(result);
-return;
-}
-NodeConfig config = cluster.config();
-String address = listen == null ? host(config) + ":" + PORT : listen;
-try (Invitation invitation = new Invitation(AddressArgumentParser.socket(address), port(config))) {
-// Port 0 means any free port, so print the port that was bound.
-String bound = address.replaceFirst("\\d+$", "") + invitation.port();
-ObjectNode json = new ObjectMapper().valueToTree(result);
-for (Invitation.Guest guest : guests) {
-JoinCode code = invitation.invite(guest, files(config, guest));
-String join = "rulemaker cluster join " + bound + " " + code + (now ? " --now" : "");
-json.withArray("invitations").addObject().put("node", guest.node()).put("command", join);
-output.progress("On " + guest.node() + ":  " + join);
-}
-output.progress("Each code can be used once and is valid for " + time + ". Waiting for the hosts to join; press Ctrl-C to cancel.");
-output.show(json);
-await(output, invitation, guests);
-} catch (IOException | GeneralSecurityException e) {
-throw UNAVAILABLE.exception(e);
-}
-}
+  /**
+   * Prints a join command for each host, and waits until all have joined. The result, with these
+   * commands added as {@code invitations}, is printed before the wait, because the hosts need them.
+   */
+  void invite(Output output, List<Invitation.Guest> guests, Object result) throws CommandFailure {
+    if (now) {
+      HostProgram.startService(output);
+    }
+    if (guests.isEmpty()) {
+      output.show(result);
+      return;
+    }
+    NodeConfig config = cluster.config();
+    String address = listen == null ? host(config) + ":" + PORT : listen;
+    try (Invitation invitation =
+        new Invitation(AddressArgumentParser.socket(address), port(config))) {
+      // Port 0 means any free port, so print the port that was bound.
+      String bound = address.replaceFirst("\\d+$", "") + invitation.port();
+      ObjectNode json = new ObjectMapper().valueToTree(result);
+      for (Invitation.Guest guest : guests) {
+        JoinCode code = invitation.invite(guest, files(config, guest));
+        String join = "rulemaker cluster join " + bound + " " + code + (now ? " --now" : "");
+        json.withArray("invitations").addObject().put("node", guest.node()).put("command", join);
+        output.progress("On " + guest.node() + ":  " + join);
+      }
+      output.progress(
+          "Each code can be used once and is valid for "
+              + time
+              + ". Waiting for the hosts to join; press Ctrl-C to cancel.");
+      output.show(json);
+      await(output, invitation, guests);
+    } catch (IOException | GeneralSecurityException e) {
+      throw UNAVAILABLE.exception(e);
+    }
+  }
 
   /** Returns a guest entry for every other member in this host's configuration. */
   static List<Invitation.Guest> others(NodeConfig config) {
@@ -120,17 +118,18 @@ throw UNAVAILABLE.exception(e);
   }
 
   private void await(Output output, Invitation invitation, List<Invitation.Guest> guests) {
-long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(validityMs);
-List<String> missing = new ArrayList<>(guests.stream().map(Invitation.Guest::node).toList());
-while (!missing.isEmpty()) {
-Invitation.Guest joined = invitation.await(deadline);
-if (joined == null) {
-throw TIMEOUT.exception("The invitation expired before %s joined. Invite them again.", missing);
-}
-missing.remove(joined.node());
-output.progress(joined.node() + " has joined.");
-}
-}
+    long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(validityMs);
+    List<String> missing = new ArrayList<>(guests.stream().map(Invitation.Guest::node).toList());
+    while (!missing.isEmpty()) {
+      Invitation.Guest joined = invitation.await(deadline);
+      if (joined == null) {
+        throw TIMEOUT.exception(
+            "The invitation expired before %s joined. Invite them again.", missing);
+      }
+      missing.remove(joined.node());
+      output.progress(joined.node() + " has joined.");
+    }
+  }
 
   private static String host(NodeConfig config) {
     return config.addresses().isEmpty()
@@ -147,7 +146,7 @@ output.progress(joined.node() + " has joined.");
 
   /** Returns the key for a joining host. Members share one key; each executor is issued its own. */
   private static byte[] key(NodeConfig config, Invitation.Guest guest) throws IOException {
-try (TemporaryDirectory directory = new TemporaryDirectory()) {
+    try (TemporaryDirectory directory = new TemporaryDirectory()) {
       ClusterKey shared = ClusterKey.read(config.key());
       if (!shared.isMemberKey()) {
         throw DENIED.exception("This host is an executor. Run the command on a member.");
@@ -176,8 +175,7 @@ try (TemporaryDirectory directory = new TemporaryDirectory()) {
     }
     files.put(NodeConfig.FILE.getFileName().toString(), own.getBytes(StandardCharsets.UTF_8));
     files.put(ClusterCommand.KEY, key(config, guest));
-    Path users =
-        cluster.usersFile();
+    Path users = cluster.usersFile();
     if (Files.isRegularFile(users)) {
       files.put(HttpsSettings.USERS, Files.readAllBytes(users));
     }

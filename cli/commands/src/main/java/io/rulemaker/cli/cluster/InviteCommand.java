@@ -22,10 +22,9 @@ import picocli.CommandLine.Parameters;
 /** Invites other hosts to join: prints a join code for each and waits until all have been used. */
 @Command(
     name = "invite",
-    description = {
-      "Invite other hosts to join the cluster. Prints a command with a single-use"
-          + " code for each host and waits until all have joined."
-    })
+    description =
+        "Invite other hosts to join the cluster. Prints a command with a single-use code for each"
+            + " host and waits until all have joined.")
 public final class InviteCommand extends InvitationCommand {
   @Mixin private Output output;
 
@@ -33,8 +32,8 @@ public final class InviteCommand extends InvitationCommand {
       paramLabel = "NODE",
       arity = "0..*",
       description =
-          "Nodes to invite (default: all other members). A node that is not a member"
-              + " joins as an executor.")
+          "Nodes to invite (default: all other members). A node that is not a member joins as an"
+              + " executor.")
   private List<String> names;
 
   @Override

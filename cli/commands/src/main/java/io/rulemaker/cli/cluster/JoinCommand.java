@@ -44,11 +44,9 @@ import picocli.CommandLine.ParentCommand;
 /** Joins this host to a cluster that was created on another host. */
 @Command(
     name = "join",
-    description = {
-      "Join this host to an existing cluster. Use the address and code printed by"
-          + " 'rulemaker cluster invite' on another host, or a copy of that host's"
-          + " configuration directory."
-    })
+    description =
+        "Join this host to an existing cluster. Use the address and code printed by 'rulemaker"
+            + " cluster invite' on another host, or a copy of that host's configuration directory.")
 public final class JoinCommand implements Callable<Integer> {
   /** Above this clock skew, the logs of the hosts no longer line up, so a warning is printed. */
   private static final long CLOCK_SKEW_WARNING_MS = 5_000;
@@ -74,8 +72,8 @@ public final class JoinCommand implements Callable<Integer> {
       names = "--from",
       paramLabel = "DIR",
       description =
-          "Join without a code, from a copy of the other host's directory containing"
-              + " node.yaml and cluster.key. The copy must be owned by the current user.")
+          "Join without a code, from a copy of the other host's directory containing node.yaml and"
+              + " cluster.key. The copy must be owned by the current user.")
   private Path from;
 
   @Option(
@@ -89,17 +87,17 @@ public final class JoinCommand implements Callable<Integer> {
       paramLabel = "ROLE",
       defaultValue = NodeRole.MEMBER_NAME,
       description =
-          "Role of this node: member (default) or executor. An executor runs resources"
-              + " but has no vote, and need not be listed on the other nodes. A join code sets"
-              + " the role itself.")
+          "Role of this node: member (default) or executor. An executor runs resources but has no"
+              + " vote, and need not be listed on the other nodes. A join code sets the"
+              + " role itself.")
   private String role;
 
   @Option(
       names = "--address",
       paramLabel = "HOST:PORT",
       description =
-          "Listen address of an executor; members' addresses come from node.yaml. Repeat"
-              + " for each network, in the same order as the members' addresses.")
+          "Listen address of an executor; members' addresses come from node.yaml. Repeat for each"
+              + " network, in the same order as the members' addresses.")
   private List<String> addresses;
 
   @Option(names = "--now", description = "Start the service immediately.")

@@ -30,9 +30,10 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "restore",
     description = {
-      "Restore this host as a cluster member from an archive that 'cluster backup'"
-          + " wrote on any host. Use it to replace one permanently lost host, or all hosts.",
-      "The restored member does not vote until it has caught up from a quorum of other members. If too few of them are left, run 'cluster recover' after starting it."
+      "Restore this host as a cluster member from an archive that 'cluster backup' wrote on any"
+          + " host. Use it to replace one permanently lost host, or all hosts.",
+      "The restored member does not vote until it has caught up from a quorum of other members. If"
+          + " too few of them are left, run 'cluster recover' after starting it."
     })
 public final class RestoreCommand implements Callable<Integer> {
 
@@ -44,7 +45,7 @@ public final class RestoreCommand implements Callable<Integer> {
       description = "Name of this member (default: the member that wrote the backup).")
   private String node;
 
-  @Parameters(paramLabel = "ARCHIVE")
+  @Parameters(paramLabel = "ARCHIVE", description = "Archive from 'cluster backup'.")
   private Path archive;
 
   @Override
@@ -84,7 +85,8 @@ public final class RestoreCommand implements Callable<Integer> {
       output.progress("This host is " + config.node() + " of cluster " + config.cluster() + ".");
       output.progress("Start it: systemctl enable --now rulemaker");
       output.progress(
-          "It votes after it has caught up. If most or all members were restored, start them and then run: rulemaker cluster recover");
+          "It votes after it has caught up. If most or all members were restored, start them and"
+              + " then run: rulemaker cluster recover");
       output.show(Map.of("node", config.node(), "cluster", config.cluster()));
       return ExitCodes.OK;
     } catch (IOException e) {

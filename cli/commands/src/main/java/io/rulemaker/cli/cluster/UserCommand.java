@@ -22,8 +22,8 @@ import picocli.CommandLine.ParentCommand;
 @Command(
     name = "user",
     description = {
-      "Manage this node's HTTPS users (see http: in node.yaml). The service picks up"
-          + " changes automatically.",
+      "Manage this node's HTTPS users (see http: in node.yaml). The service picks up changes"
+          + " automatically.",
       "Each node has its own users file; copy it to the other nodes with mode 0600."
     })
 public final class UserCommand {
@@ -38,12 +38,11 @@ public final class UserCommand {
               names = "--role",
               paramLabel = "ROLE",
               defaultValue = "viewer",
-              description = {
-                "Role of the user. viewer (default): can view the console, status, explanations"
-                    + " and metrics, but not resource parameters. operator: can do everything that"
-                    + " root can do on the node itself. sender: can only send input to the cluster"
-                    + " through an integration."
-              })
+              description =
+                  "Role of the user. viewer (default): can view the console, status, explanations"
+                      + " and metrics, but not resource parameters. operator: can do everything"
+                      + " that root can do on the node itself. sender: can only send input to the"
+                      + " cluster through an integration.")
           String role)
       throws CommandFailure, IOException {
     output.rejectXml();

@@ -43,7 +43,8 @@ public final class AgentsCommand {
       name = "providers",
       description = "List all OCF providers, or those that provide a given agent.")
   void providers(
-      @Mixin Output output, @Parameters(arity = "0..1", paramLabel = "AGENT") String type) {
+      @Mixin Output output,
+      @Parameters(arity = "0..1", paramLabel = "AGENT", description = "Agent name.") String type) {
     try (InstalledAgents agents = InstalledAgents.standard()) {
       output.list(
           agents.providers().stream()
@@ -55,27 +56,40 @@ public final class AgentsCommand {
   @Command(
       name = "list",
       description =
-          "List the agents of a class (ocf, lsb, systemd, stonith), or the OCF agents"
-              + " whose name contains the given text.")
+          "List the agents of a class (ocf, lsb, systemd, stonith), or the OCF agents whose name"
+              + " contains the given text.")
   void list(
       @Mixin Output output,
-      @Parameters(index = "0", arity = "0..1", paramLabel = "CLASS[:PROVIDER]") String named,
-      @Parameters(index = "1", arity = "0..1", paramLabel = "PROVIDER") String of) {
+      @Parameters(
+              index = "0",
+              arity = "0..1",
+              paramLabel = "CLASS[:PROVIDER]",
+              description = "Agent class or search text (default: ocf).")
+          String named,
+      @Parameters(
+              index = "1",
+              arity = "0..1",
+              paramLabel = "PROVIDER",
+              description = "OCF provider (default: all).")
+          String of) {
     String[] parts = (named == null ? "ocf" : named).split(":", 2);
     String provider = parts.length > 1 ? parts[1] : of;
     try (InstalledAgents agents = InstalledAgents.standard()) {
       if (InstalledAgents.STANDARDS.contains(parts[0])) {
         boolean allProviders = provider == null && parts[0].equals("ocf");
-Set<String> names = new TreeSet<>();
-for (String each : allProviders ? agents.providers() : List.of(Objects.toString(provider, ""))) {
-names.addAll(agents.list(parts[0], each));
-}
-output.list(List.copyOf(names));
-return;
-}
+        Set<String> names = new TreeSet<>();
+        for (String each :
+            allProviders ? agents.providers() : List.of(Objects.toString(provider, ""))) {
+          names.addAll(agents.list(parts[0], each));
+        }
+        output.list(List.copyOf(names));
+        return;
+      }
       List<String> found = find(agents, parts[0]);
       if (found.isEmpty()) {
-        throw INVALID_ARGUMENT.exception("No agent class or OCF agent matches '%s'. The classes are %s.", parts[0], InstalledAgents.STANDARDS);
+        throw INVALID_ARGUMENT.exception(
+            "No agent class or OCF agent matches '%s'. The classes are %s.",
+            parts[0], InstalledAgents.STANDARDS);
       }
       output.list(found);
     }
@@ -96,17 +110,18 @@ return;
       name = "info",
       aliases = {"meta", "describe"},
       description = "Show an agent's description, parameters and defaults.")
-  void info(@Mixin Output output, @Parameters(paramLabel = "AGENT") String name) {
-    AgentId agent = parse(name); catch (IllegalArgumentException e) {
-      throw INVALID_ARGUMENT.exception(e);
-    }
+  void info(
+      @Mixin Output output,
+      @Parameters(paramLabel = "AGENT", description = "Agent, such as ocf:heartbeat:IPaddr2.")
+          String name) {
+    AgentId agent = parse(name);
     try (InstalledAgents agents = InstalledAgents.standard()) {
       if (agents.lacks(agent)) {
-        throw NOT_FOUND.exception("Agent '%s' is not installed on this machine. See 'rulemaker agent list'.", agent);
+        throw NOT_FOUND.exception(
+            "Agent '%s' is not installed on this machine. See 'rulemaker agent list'.", agent);
       }
       if (!agents.hasParameterMetadata(agent)) {
-        output.show(
-            Map.of("parameters", List.of()), agent + " takes no parameters");
+        output.show(Map.of("parameters", List.of()), agent + " takes no parameters");
         return;
       }
       AgentMetadata metadata = agents.metadata(agent);
@@ -117,15 +132,15 @@ return;
   }
 
   private static AgentId parse(String name) {
-String defaultPrefix = name.startsWith("fence_") ? "stonith:" : "ocf:heartbeat:";
-try {
-return AgentId.parse(name.contains(":") ? name : defaultPrefix + name);
-} catch (IllegalArgumentException e) {
-throw INVALID_ARGUMENT.exception(e);
-}
-}
+    String defaultPrefix = name.startsWith("fence_") ? "stonith:" : "ocf:heartbeat:";
+    try {
+      return AgentId.parse(name.contains(":") ? name : defaultPrefix + name);
+    } catch (IllegalArgumentException e) {
+      throw INVALID_ARGUMENT.exception(e);
+    }
+  }
 
-private static void print(Console console, AgentId agent, AgentMetadata metadata) {
+  private static void print(Console console, AgentId agent, AgentMetadata metadata) {
     console.line(agent + (metadata.summary().isEmpty() ? "" : ": " + metadata.summary()));
     console.line("");
     console.line("Parameters (*: required, []: default):");

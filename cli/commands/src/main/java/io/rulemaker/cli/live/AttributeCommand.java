@@ -11,10 +11,9 @@ import picocli.CommandLine.Parameters;
 /** Shows and sets node attributes, which agents and rules use. */
 @Command(
     name = "attribute",
-    description = {
-      "Show or set node attributes; NAME= removes one. Without --permanent, uses"
-          + " transient attributes, which are cleared when the node leaves."
-    })
+    description =
+        "Show or set node attributes; NAME= removes one. Without --permanent, uses transient"
+            + " attributes, which are cleared when the node leaves.")
 public final class AttributeCommand extends ClusterChangeCommand implements Runnable {
   @Mixin private ChangeSession session;
 
@@ -29,7 +28,10 @@ public final class AttributeCommand extends ClusterChangeCommand implements Runn
       description = "Use permanent attributes, which are stored in the configuration.")
   private boolean permanent;
 
-  @Parameters(arity = "0..*", paramLabel = "NAME[=VALUE]")
+  @Parameters(
+      arity = "0..*",
+      paramLabel = "NAME[=VALUE]",
+      description = "Attributes to show or set.")
   private List<String> pairs;
 
   @Override

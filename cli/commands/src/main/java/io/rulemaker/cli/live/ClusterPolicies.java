@@ -29,12 +29,10 @@ public final class ClusterPolicies extends ClusterChangeCommand {
   @Command(
       name = "load",
       description = {
-        "Activate policies on all nodes at once. Replaces any policies with the same"
-            + " file name.",
+        "Activate policies on all nodes at once. Replaces any policies with the same file name.",
         "With --dry-run, show what the cluster would do with these policies.",
-        "With --shadow, the policies are evaluated alongside the active ones but have"
-            + " no effect until 'policy promote'. 'policy shadow' shows what they would have"
-            + " done."
+        "With --shadow, the policies are evaluated alongside the active ones but have no effect"
+            + " until 'policy promote'. 'policy shadow' shows what they would have done."
       })
   static void load(
       @Mixin ChangeSession session,
@@ -47,10 +45,10 @@ public final class ClusterPolicies extends ClusterChangeCommand {
   @Command(
       name = "try",
       description = {
-        "Compare decisions with and without the given policies. Evaluates the running"
-            + " cluster and, optionally, past inputs. Changes nothing.",
-        "Lines with - result from the active policies; lines with + would result from"
-            + " the given ones."
+        "Compare decisions with and without the given policies. Evaluates the running cluster and,"
+            + " optionally, past inputs. Changes nothing.",
+        "Lines with - result from the active policies; lines with + would result from the"
+            + " given ones."
       })
   static void tryOut(
       @Mixin LiveSession session,
@@ -58,7 +56,8 @@ public final class ClusterPolicies extends ClusterChangeCommand {
               names = "--inputs",
               paramLabel = "DIR",
               description =
-                  "Also evaluate the scheduler inputs in this directory, such as /var/lib/rulemaker/pengine on the leader.")
+                  "Also evaluate the scheduler inputs in this directory, such as"
+                      + " /var/lib/rulemaker/pengine on the leader.")
           Path inputs,
       @Mixin PolicyFiles files) {
     PolicyComparison comparison = session.admin().policies().compare(files.read(), inputs);
@@ -90,7 +89,8 @@ public final class ClusterPolicies extends ClusterChangeCommand {
   @Command(name = "show", description = "Show the source of the named policies (default: all).")
   static void show(
       @Mixin LiveSession session,
-      @Parameters(arity = "0..*", paramLabel = "NAME") List<String> names) {
+      @Parameters(arity = "0..*", paramLabel = "NAME", description = "Policy file names.")
+          List<String> names) {
     List<PolicySource> sources = session.admin().policies().sources(Arguments.orEmpty(names));
     session.output.list(sources, source -> source.text().stripTrailing());
   }
@@ -125,8 +125,8 @@ public final class ClusterPolicies extends ClusterChangeCommand {
       name = "shadow",
       description = {
         "Show the decisions that the shadow policies would have changed.",
-        "Lines with - resulted from the active policies; lines with + would have"
-            + " resulted from the shadow policies."
+        "Lines with - resulted from the active policies; lines with + would have resulted from the"
+            + " shadow policies."
       })
   static void shadow(@Mixin LiveSession session) {
     ShadowReport report = session.admin().policies().shadow();
@@ -136,7 +136,8 @@ public final class ClusterPolicies extends ClusterChangeCommand {
   @Command(name = "promote", description = "Activate the named shadow policies (default: all).")
   static void promote(
       @Mixin ChangeSession session,
-      @Parameters(arity = "0..*", paramLabel = "NAME") List<String> names) {
+      @Parameters(arity = "0..*", paramLabel = "NAME", description = "Policy file names.")
+          List<String> names) {
     session.apply(PolicyChanges.promote(Arguments.orEmpty(names)));
   }
 
@@ -144,12 +145,13 @@ public final class ClusterPolicies extends ClusterChangeCommand {
       name = "remove",
       description = {
         "Remove policies from all nodes at once.",
-        "If a policy also exists in shadow mode, only the shadow version is removed and"
-            + " the active one remains."
+        "If a policy also exists in shadow mode, only the shadow version is removed and the active"
+            + " one remains."
       })
   static void remove(
       @Mixin ChangeSession session,
-      @Parameters(arity = "1..*", paramLabel = "NAME") List<String> names) {
+      @Parameters(arity = "1..*", paramLabel = "NAME", description = "Policy file names.")
+          List<String> names) {
     session.apply(PolicyChanges.remove(names));
   }
 
@@ -162,13 +164,16 @@ public final class ClusterPolicies extends ClusterChangeCommand {
 
   @Command(
       name = "rollback",
-      description = {
-        "Revert the last policy change, or restore the policies of an earlier version."
-            + " The rest of the configuration is unchanged."
-      })
+      description =
+          "Revert the last policy change, or restore the policies of an earlier version. The rest"
+              + " of the configuration is unchanged.")
   static void rollback(
       @Mixin ChangeSession session,
-      @Parameters(arity = "0..1", paramLabel = "VERSION") String version) {
+      @Parameters(
+              arity = "0..1",
+              paramLabel = "VERSION",
+              description = "Version from 'policy history'.")
+          String version) {
     session.apply(PolicyChanges.rollback(version));
   }
 
@@ -188,7 +193,8 @@ public final class ClusterPolicies extends ClusterChangeCommand {
           String name = Path.of(source.file()).getFileName().toString();
           if (policies.put(name, new PolicySource(name, source.text())) != null) {
             throw INVALID_CONFIGURATION.exception(
-                "Duplicate policy name '%s': policies are identified by file name. Rename one file.",
+                "Duplicate policy name '%s': policies are identified by file name. Rename"
+                    + " one file.",
                 name);
           }
         }

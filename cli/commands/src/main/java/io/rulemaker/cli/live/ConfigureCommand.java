@@ -33,14 +33,19 @@ public final class ConfigureCommand extends ClusterChangeCommand {
   @Command(
       name = "show",
       description = {
-        "Show the configuration, or selected objects, in crmsh syntax. Select objects"
-            + " by ID. 'primitive', 'property', 'rsc_defaults' and so on select all statements"
-            + " of that kind. 'related:NAME' selects those that refer to a resource or agent."
+        "Show the configuration, or selected objects, in crmsh syntax. Select objects by ID."
+            + " 'primitive', 'property', 'rsc_defaults' and so on select all statements of that"
+            + " kind. 'related:NAME' selects those that refer to a resource or agent."
             + " 'obscure:passw*' hides the values of matching names.",
         "XML output is the whole CIB with its version, but without the status."
       })
   static void show(
-      @Mixin LiveSession session, @Parameters(arity = "0..*", paramLabel = "ID") List<String> ids) {
+      @Mixin LiveSession session,
+      @Parameters(
+              arity = "0..*",
+              paramLabel = "ID",
+              description = "Objects to show (default: all).")
+          List<String> ids) {
     ConfigurationView view = session.admin().configuration().select(Arguments.orEmpty(ids));
     session.output.showAll(view, () -> view.statements().forEach(session::line), view::elements);
   }
@@ -48,16 +53,17 @@ public final class ConfigureCommand extends ClusterChangeCommand {
   @Command(
       name = "load",
       description = {
-        "Load a file into the configuration. Adds new objects, replaces objects with"
-            + " the same ID and keeps the rest.",
-        "The file contains XML or crmsh statements; - means standard input. XML can"
-            + " also be passed directly instead of a file name."
+        "Load a file into the configuration. Adds new objects, replaces objects with the same ID"
+            + " and keeps the rest.",
+        "The file contains XML or crmsh statements; - means standard input. XML can also be passed"
+            + " directly instead of a file name."
       })
   static void load(
       @Mixin ChangeSession session,
       @Option(names = "--merge", description = "For XML, change only the given attributes.")
           boolean merge,
-      @Parameters(paramLabel = "FILE") String file) {
+      @Parameters(paramLabel = "FILE", description = "Input file, or - for standard input.")
+          String file) {
     ConfigurationSource source = ConfigurationSource.read(file);
     session.apply(merge ? DocumentChanges.merge(source) : DocumentChanges.load(source));
   }
@@ -65,9 +71,8 @@ public final class ConfigureCommand extends ClusterChangeCommand {
   @Command(
       name = "replace",
       description = {
-        "Replace the configuration with the contents of a file. Existing nodes are"
-            + " kept. If the file is the XML of one section, such as <resources>, the other"
-            + " sections are kept.",
+        "Replace the configuration with the contents of a file. Existing nodes are kept. If the"
+            + " file is the XML of one section, such as <resources>, the other sections are kept.",
         "The file contains XML or crmsh statements; - means standard input."
       })
   static void replace(
@@ -82,7 +87,8 @@ public final class ConfigureCommand extends ClusterChangeCommand {
               paramLabel = "SECTION",
               description = "Replace only this section, such as constraints. The file must be XML.")
           String scope,
-      @Parameters(paramLabel = "FILE") String file) {
+      @Parameters(paramLabel = "FILE", description = "Input file, or - for standard input.")
+          String file) {
     ConfigurationSource given = ConfigurationSource.read(file);
     ConfigurationSource source = scope == null ? given : given.within(scope);
     session.apply(
@@ -95,30 +101,31 @@ public final class ConfigureCommand extends ClusterChangeCommand {
       name = "patch",
       description = {
         "Apply a patch in crm_diff format (<diff format=\"2\">); - means standard input.",
-        "The patch is rejected (exit code 103) if it was created from a different"
-            + " configuration version."
+        "The patch is rejected (exit code 103) if it was created from a different configuration"
+            + " version."
       })
   static void patch(
       @Mixin ChangeSession session,
       @Option(names = "--any-version", description = "Skip the check of the CIB version.")
           boolean anyVersion,
-      @Parameters(paramLabel = "FILE") String file) {
+      @Parameters(paramLabel = "FILE", description = "Input file, or - for standard input.")
+          String file) {
     session.apply(DocumentChanges.patch(ConfigurationSource.read(file), anyVersion));
   }
 
   @Command(
       name = "save",
-      description = {
-        "Save the configuration to a file (- for standard output). Writes crmsh"
-            + " statements, or the whole CIB including the status."
-      })
+      description =
+          "Save the configuration to a file (- for standard output). Writes crmsh statements, or"
+              + " the whole CIB including the status.")
   static void save(
       @Mixin LiveSession session,
-      @Parameters(index = "0", paramLabel = "crmsh|xml") String form,
-      @Parameters(index = "1", paramLabel = "FILE") String file) {
+      @Parameters(index = "0", paramLabel = "crmsh|xml", description = "File format.") String form,
+      @Parameters(index = "1", paramLabel = "FILE", description = "File to write.") String file) {
     if (!form.equals("xml") && !form.equals("crmsh")) {
       throw INVALID_ARGUMENT.exception(
-          "Invalid format '%s': expected xml or crmsh. To print one object, use 'rulemaker configure show ID'.",
+          "Invalid format '%s': expected xml or crmsh. To print one object, use 'rulemaker"
+              + " configure show ID'.",
           form);
     }
     Element cib = session.admin().state().cib();
@@ -139,15 +146,18 @@ public final class ConfigureCommand extends ClusterChangeCommand {
 
   @Command(
       name = "edit",
-      description = {
-        "Edit the configuration in an editor ($VISUAL, $EDITOR or vi). The saved text"
-            + " replaces the configuration; concurrent changes are not overwritten. Given IDs,"
-            + " edit only those objects."
-      })
+      description =
+          "Edit the configuration in an editor ($VISUAL, $EDITOR or vi). The saved text replaces"
+              + " the configuration; concurrent changes are not overwritten. Given IDs, edit only"
+              + " those objects.")
   static void edit(
       @Mixin ChangeSession session,
       @Option(names = "--xml", description = "Edit the configuration as XML.") boolean xml,
-      @Parameters(arity = "0..*", paramLabel = "ID") List<String> ids) {
+      @Parameters(
+              arity = "0..*",
+              paramLabel = "ID",
+              description = "Objects to edit (default: all).")
+          List<String> ids) {
     session.output.rejectXml();
     ConfigurationView view = session.admin().configuration().select(List.of());
     List<String> selected = Arguments.orEmpty(ids);

@@ -29,14 +29,17 @@ public final class ConfigureHistory extends ClusterChangeCommand {
 
   @Command(
       name = "diff",
-      description = {
-        "Show the differences between configuration versions. Without arguments, shows"
-            + " the last change; with one version, all changes since then; with two, the"
-            + " changes between them."
-      })
+      description =
+          "Show the differences between configuration versions. Without arguments, shows the last"
+              + " change; with one version, all changes since then; with two, the changes"
+              + " between them.")
   static void diff(
       @Mixin LiveSession session,
-      @Parameters(arity = "0..2", paramLabel = "VERSION") List<String> arguments) {
+      @Parameters(
+              arity = "0..2",
+              paramLabel = "VERSION",
+              description = "Versions from 'configure history'.")
+          List<String> arguments) {
     HistoryQueries history = session.admin().history();
     List<String> versions = Arguments.orEmpty(arguments);
     String from = versions.isEmpty() ? history.previousVersion() : versions.get(0);
@@ -54,13 +57,16 @@ public final class ConfigureHistory extends ClusterChangeCommand {
 
   @Command(
       name = "undo",
-      description = {
-        "Revert the last configuration change, or restore an earlier version. Running"
-            + " 'undo' again reverts the undo."
-      })
+      description =
+          "Revert the last configuration change, or restore an earlier version. Running 'undo'"
+              + " again reverts the undo.")
   static void undo(
       @Mixin ChangeSession session,
-      @Parameters(arity = "0..1", paramLabel = "VERSION") String version) {
+      @Parameters(
+              arity = "0..1",
+              paramLabel = "VERSION",
+              description = "Version from 'configure history'.")
+          String version) {
     session.apply(ConfigurationChanges.undo(version));
   }
 

@@ -13,13 +13,13 @@ public final class ConfigureIds extends ClusterChangeCommand {
 
   @Command(
       name = "delete",
-      description = {
-        "Delete objects by ID. Also deletes constraints that refer to nothing else."
-            + " Deleting a group or clone keeps the resources in it."
-      })
+      description =
+          "Delete objects by ID. Also deletes constraints that are left without resources. Deleting"
+              + " a group or clone keeps the resources in it.")
   static void delete(
       @Mixin ChangeSession session,
-      @Parameters(arity = "1..*", paramLabel = "ID") List<String> ids) {
+      @Parameters(arity = "1..*", paramLabel = "ID", description = "Objects to delete.")
+          List<String> ids) {
     session.apply(ConfigurationChanges.delete(ids));
   }
 
@@ -27,24 +27,24 @@ public final class ConfigureIds extends ClusterChangeCommand {
       name = "rename",
       description = {
         "Change the ID of an object and all references to it.",
-        "A resource must be stopped first, because the cluster treats it as a different"
-            + " resource under its new ID."
+        "A resource must be stopped first, because the cluster treats it as a different resource"
+            + " under its new ID."
       })
   static void rename(
       @Mixin ChangeSession session,
-      @Parameters(index = "0", paramLabel = "ID") String id,
-      @Parameters(index = "1", paramLabel = "NEW-ID") String newId) {
+      @Parameters(index = "0", paramLabel = "ID", description = "Current ID.") String id,
+      @Parameters(index = "1", paramLabel = "NEW-ID", description = "New ID.") String newId) {
     session.apply(ConfigurationChanges.rename(id, newId));
   }
 
   @Command(
       name = "set",
-      description =
-          "Change an existing value: 'set vip.ip 10.0.0.2', 'set vip.monitor.interval 20s'.")
+      description = "Change an existing value, as in 'set vip.monitor.interval 20s'.")
   static void set(
       @Mixin ChangeSession session,
-      @Parameters(index = "0", paramLabel = "ID.[OPERATION.]NAME") String path,
-      @Parameters(index = "1", paramLabel = "VALUE") String value) {
+      @Parameters(index = "0", paramLabel = "ID.[OPERATION.]NAME", description = "Value to change.")
+          String path,
+      @Parameters(index = "1", paramLabel = "VALUE", description = "New value.") String value) {
     session.apply(ConfigurationChanges.set(path, value));
   }
 

@@ -1,5 +1,7 @@
 package io.rulemaker.cli.live;
 
+import static java.util.Map.entry;
+
 import io.rulemaker.admin.ConfigurationChanges;
 import io.rulemaker.cib.crmsh.CrmshLoader;
 import java.util.ArrayList;
@@ -14,44 +16,61 @@ import picocli.CommandLine.Spec;
 
 /** Runs one crmsh statement as a command, such as {@code configure primitive …} (L-40). */
 public final class DefineCommand extends ClusterChangeCommand implements Runnable {
-  private static final Map<String, String> FORMS =
+  /** The help text of each statement: its purpose and its syntax. */
+  private static final Map<String, String> HELP =
       Map.ofEntries(
-          Map.entry(
+          entry(
               "primitive",
-              "ID AGENT|@TEMPLATE [params K=V…] [meta K=V…] [utilization K=V…]"
+              "Define a resource: ID AGENT|@TEMPLATE [params K=V…] [meta K=V…] [utilization K=V…]"
                   + " [op NAME interval=10s timeout=20s …]…"),
-          Map.entry("rsc_template", "ID AGENT … as primitive"),
-          Map.entry("group", "ID MEMBER… [params K=V…] [meta K=V…]"),
-          Map.entry("clone", "ID RESOURCE [params K=V…] [meta K=V…]"),
-          Map.entry("ms", "ID RESOURCE [meta K=V…]: a promotable clone"),
-          Map.entry(
+          entry("rsc_template", "Define a resource template, with the syntax of 'primitive'."),
+          entry("group", "Define a group: ID MEMBER… [params K=V…] [meta K=V…]"),
+          entry("clone", "Define a clone: ID RESOURCE [params K=V…] [meta K=V…]"),
+          entry("ms", "Define a promotable clone: ID RESOURCE [meta K=V…]"),
+          entry("master", "Define a promotable clone; same as 'ms'."),
+          entry(
               "bundle",
-              "ID docker|podman|rkt image=… [network … port-mapping …] [storage storage-mapping …]"
-                  + " [primitive ID] [meta K=V…]"),
-          Map.entry(
-              "location", "ID RESOURCE|/PATTERN/|{ R… } SCORE: NODE | rule SCORE: EXPRESSION"),
-          Map.entry("colocation", "ID SCORE: DEPENDENT[:ROLE] PRIMARY[:ROLE], or sets: ( a b ) c"),
-          Map.entry("order", "ID [KIND:] FIRST[:ACTION] THEN[:ACTION] [symmetrical=BOOL], or sets"),
-          Map.entry("rsc_ticket", "ID TICKET: RESOURCE[:ROLE]… [loss-policy=POLICY]"),
-          Map.entry("property", "NAME=VALUE…"),
-          Map.entry("rsc_defaults", "[ID:] [SCORE:] [rule EXPRESSION] NAME=VALUE…"),
-          Map.entry("op_defaults", "[ID:] [SCORE:] [rule EXPRESSION] NAME=VALUE…"),
-          Map.entry("node", "[ID:] NAME [attributes K=V…] [utilization K=V…]"),
-          Map.entry("tag", "ID: OBJECT…"),
-          Map.entry("monitor", "RESOURCE[:ROLE] INTERVAL[:TIMEOUT]"),
-          Map.entry("fencing_topology", "[NODE:|attr:K=V|pattern:RX] DEVICE[,DEVICE]… …"),
-          Map.entry("alert", "ID PROGRAM [attributes K=V…] [meta K=V…] [to { RECIPIENT … }]"),
-          Map.entry("master", "ID RESOURCE [meta K=V…]: as ms"),
-          Map.entry("role", "ID read|write|deny xpath:PATH|ref:ID|tag:TAG|SHORTCUT …"),
-          Map.entry("user", "USER role:ROLE… [read|write|deny …]"),
-          Map.entry("acl_target", "USER ROLE…"),
-          Map.entry("acl_group", "GROUP ROLE…"),
-          Map.entry("xml", "ELEMENT"));
+              "Define a container bundle: ID docker|podman|rkt image=… [network … port-mapping …]"
+                  + " [storage storage-mapping …] [primitive ID] [meta K=V…]"),
+          entry(
+              "location",
+              "Define a location constraint: ID RESOURCE|/PATTERN/|{ R… } SCORE: NODE | rule SCORE:"
+                  + " EXPRESSION"),
+          entry(
+              "colocation",
+              "Define a colocation constraint: ID SCORE: DEPENDENT[:ROLE] PRIMARY[:ROLE], or with"
+                  + " resource sets such as ( a b ) c"),
+          entry(
+              "order",
+              "Define an ordering constraint: ID [KIND:] FIRST[:ACTION] THEN[:ACTION]"
+                  + " [symmetrical=BOOL], or with resource sets"),
+          entry(
+              "rsc_ticket",
+              "Define a ticket constraint: ID TICKET: RESOURCE[:ROLE]… [loss-policy=POLICY]"),
+          entry("property", "Set cluster properties: NAME=VALUE…"),
+          entry("rsc_defaults", "Set resource defaults: [ID:] [SCORE:] [rule EXPRESSION] K=V…"),
+          entry("op_defaults", "Set operation defaults: [ID:] [SCORE:] [rule EXPRESSION] K=V…"),
+          entry("node", "Define a node: [ID:] NAME [attributes K=V…] [utilization K=V…]"),
+          entry("tag", "Define a tag for a set of objects: ID: OBJECT…"),
+          entry("monitor", "Add a monitor operation: RESOURCE[:ROLE] INTERVAL[:TIMEOUT]"),
+          entry(
+              "fencing_topology",
+              "Define fencing levels: [NODE:|attr:K=V|pattern:REGEX] DEVICE[,DEVICE]… …"),
+          entry(
+              "alert",
+              "Define an alert: ID PROGRAM [attributes K=V…] [meta K=V…] [to { RECIPIENT … }]"),
+          entry(
+              "role",
+              "Define an ACL role: ID read|write|deny xpath:PATH|ref:ID|tag:TAG|SHORTCUT …"),
+          entry("user", "Grant ACL roles or permissions: USER role:ROLE… [read|write|deny …]"),
+          entry("acl_target", "Assign ACL roles to a user: USER ROLE…"),
+          entry("acl_group", "Assign ACL roles to a group: GROUP ROLE…"),
+          entry("xml", "Add a configuration object written in XML: ELEMENT"));
 
   @Mixin private ChangeSession session;
   @Spec private CommandSpec spec;
 
-  @Parameters(arity = "1..*", paramLabel = "WORD")
+  @Parameters(arity = "1..*", paramLabel = "WORD", description = "Arguments of the statement.")
   private List<String> words;
 
   /** Adds a subcommand for each crmsh statement to {@code configure}. */
@@ -60,7 +79,7 @@ public final class DefineCommand extends ClusterChangeCommand implements Runnabl
       CommandLine command = new CommandLine(DefineCommand.class, factory);
       command.setUnmatchedOptionsArePositionalParams(
           true); // scores such as -inf: look like options
-      command.getCommandSpec().name(verb).usageMessage().description(FORMS.get(verb));
+      command.getCommandSpec().name(verb).usageMessage().description(HELP.get(verb));
       configure.addSubcommand(verb, command);
     }
   }

@@ -40,9 +40,9 @@ public final class FenceCommand extends ClusterChangeCommand {
   @Command(
       name = "check",
       description = {
-        "Verify the fence devices without fencing any node. Queries the power state of"
-            + " every node through the devices that this host may use. 'status' shows the time"
-            + " since the last successful check.",
+        "Verify the fence devices without fencing any node. Queries the power state of every node"
+            + " through the devices that this host may use. 'status' shows the time since the last"
+            + " successful check.",
         "Exits with 1 if fencing is disabled or a node cannot be fenced."
       })
   static int check(@Mixin LiveSession session) {
@@ -61,12 +61,12 @@ public final class FenceCommand extends ClusterChangeCommand {
       name = "confirm",
       description = {
         "Confirm that a node is down, so that it is treated as fenced.",
-        "Verify this first: if the node is still running, this causes a split brain and"
-            + " can lose data."
+        "Verify this first: if the node is still running, this causes a split brain and can"
+            + " lose data."
       })
   static void confirm(
       @Mixin MutatingSession session,
-      @Parameters(paramLabel = "NODE") String node,
+      @Parameters(paramLabel = "NODE", description = "Node that is down.") String node,
       @Option(names = "--force", description = "Confirm that the node is powered off.")
           boolean force) {
     session.apply(FencingChanges.confirmDown(node), session.options().withForce(force));
@@ -74,7 +74,7 @@ public final class FenceCommand extends ClusterChangeCommand {
 
   /** The node to fence, and how. */
   static final class Target {
-    @Parameters(paramLabel = "NODE")
+    @Parameters(paramLabel = "NODE", description = "Node to fence.")
     private String node;
 
     @Option(

@@ -40,7 +40,8 @@ public final class FileCluster extends CibBackedCluster {
     try {
       if (ClusterReader.isText(file)) {
         throw INVALID_INPUT.exception(
-            "Cannot modify '%1$s': it is not XML. Convert it with 'rulemaker -f %1$s configure save xml CIB.xml'.",
+            "Cannot modify '%1$s': it is not XML. Convert it with 'rulemaker -f %1$s configure save"
+                + " xml CIB.xml'.",
             file);
       }
       DurableFile.write(

@@ -15,10 +15,9 @@ import picocli.CommandLine.Parameters;
 /** Shows recent incidents and their impact. */
 @Command(
     name = "incident",
-    description = {
-      "Show recent incidents: failures, downtime and the cluster's response. Each"
-          + " member keeps the last 100 incidents."
-    })
+    description =
+        "Show recent incidents: failures, downtime and the cluster's response. Each member keeps"
+            + " the last 100 incidents.")
 public final class IncidentCommand extends ClusterQueryCommand {
 
   @Command(

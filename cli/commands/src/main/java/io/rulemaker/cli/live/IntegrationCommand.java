@@ -22,21 +22,20 @@ import picocli.CommandLine.Parameters;
 /** Manages integrations: external systems that receive events or send messages. */
 @Command(
     name = "integration",
-    description = {
-      "Manage integrations with external systems. They receive failures, decisions"
-          + " and incidents, or send messages that become node attributes."
-    })
+    description =
+        "Manage integrations with external systems. They receive failures, decisions and incidents,"
+            + " or send messages that become node attributes.")
 public final class IntegrationCommand extends ClusterChangeCommand {
 
   @Command(
       name = "add",
       description = {
         "Add an integration, or replace the one with the same name.",
-        "KIND and its parameters: webhook url= [user= password= | token=]; kafka"
-            + " brokers= topic= [Kafka client settings, such as security.protocol=]; mqtt"
-            + " server= topic= [user= password=]; mail server= from= to= [user= password=];"
-            + " syslog server=.",
-        "events= selects from failure, news, decision, incident (default: all)."
+        "KIND and its parameters: webhook url= [user= password= | token=]; kafka brokers= topic="
+            + " [Kafka client settings, such as security.protocol=]; mqtt server= topic= [user="
+            + " password=]; mail server= from= to= [user= password=]; syslog server=.",
+        "events= selects the event types to send: failure, news, decision and incident"
+            + " (default: all)."
       })
   static void add(
       @Mixin ChangeSession session,
@@ -47,9 +46,14 @@ public final class IntegrationCommand extends ClusterChangeCommand {
                       + " server), kafka or mqtt. node=, name= and value= locate these fields in a"
                       + " message, such as /host.")
           boolean receive,
-      @Parameters(index = "0", paramLabel = "NAME") String id,
-      @Parameters(index = "1", paramLabel = "KIND") String kind,
-      @Parameters(index = "2..*", arity = "0..*", paramLabel = "NAME=VALUE") List<String> pairs) {
+      @Parameters(index = "0", paramLabel = "NAME", description = "Integration name.") String id,
+      @Parameters(index = "1", paramLabel = "KIND", description = "Protocol to use.") String kind,
+      @Parameters(
+              index = "2..*",
+              arity = "0..*",
+              paramLabel = "NAME=VALUE",
+              description = "Integration parameters.")
+          List<String> pairs) {
     Map<String, String> parameters = Arguments.parse(pairs);
     parameters.values().removeIf(Objects::isNull);
     session.apply(ConfigurationChanges.addIntegration(id, kind, receive, parameters));
@@ -70,14 +74,18 @@ public final class IntegrationCommand extends ClusterChangeCommand {
   }
 
   @Command(name = "remove", description = "Remove an integration.")
-  static void remove(@Mixin ChangeSession session, @Parameters(paramLabel = "NAME") String id) {
+  static void remove(
+      @Mixin ChangeSession session,
+      @Parameters(paramLabel = "NAME", description = "Integration name.") String id) {
     session.apply(ConfigurationChanges.removeIntegration(id));
   }
 
   @Command(
       name = "test",
       description = "Send a 'test' event from this machine and report the result.")
-  static void test(@Mixin LiveSession session, @Parameters(paramLabel = "NAME") String id) {
+  static void test(
+      @Mixin LiveSession session,
+      @Parameters(paramLabel = "NAME", description = "Integration name.") String id) {
     session.output.rejectXml();
     Integration integration = session.admin().configuration().integration(id);
     if (integration.receives()) {

@@ -4,10 +4,10 @@ package io.rulemaker.cli.live;
 final class LiveExitCodes {
   static final String DONE = "0:success";
   static final String CONDITION_NOT_MET =
-      "1:the tested condition is false, or --wait ended in another state";
+      "1:a check failed, or the requested state was not reached";
   static final String USAGE = "64:invalid option or argument";
   static final String BAD_INPUT = "65:unreadable input or invalid request";
-  static final String TEMPORARY = "75:no leader at the moment; try again";
+  static final String TEMPORARY = "75:the cluster has no leader, or a change conflicted; try again";
   static final String DENIED = "77:authentication failed or permission denied";
   static final String CONFIGURATION = "78:validation failed, or unknown schema";
   static final String NOT_CONNECTED = "102:no cluster member is reachable";

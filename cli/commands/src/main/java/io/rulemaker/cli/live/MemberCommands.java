@@ -15,7 +15,9 @@ public final class MemberCommands extends ClusterChangeCommand {
   @Command(
       name = "remove",
       description = {
-        "Remove a member from the running cluster. Its vote is removed first, then its resources are moved away and its service exits. No other resources move, and no other service is restarted.",
+        "Remove a member from the running cluster. Its vote is removed first, then its resources"
+            + " are moved away and its service exits. No other resources move, and no other service"
+            + " is restarted.",
         "A failed host must be fenced or confirmed to be off: rulemaker fence confirm NODE."
       })
   static void remove(
@@ -33,8 +35,10 @@ public final class MemberCommands extends ClusterChangeCommand {
   @Command(
       name = "recover",
       description = {
-        "Restore quorum after most or all members lost their data or were restored from a backup. The cluster continues from this member's configuration.",
-        "Start every surviving and restored member first, then run this command on one of them. Changes that none of the connected members has stored are lost."
+        "Restore quorum after most or all members lost their data or were restored from a backup."
+            + " The cluster continues from this member's configuration.",
+        "Start every surviving and restored member first, then run this command on one of them."
+            + " Changes that none of the connected members has stored are lost."
       },
       exitCodeList = {
         "0:the cluster has quorum again",
@@ -57,8 +61,10 @@ public final class MemberCommands extends ClusterChangeCommand {
   @Command(
       name = "links",
       description = {
-        "Show which nodes this node reaches over each link. There are multiple links if node.yaml lists multiple addresses per member.",
-        "For a member that is not connected, show its expected address and the result of the last connection attempt."
+        "Show which nodes this node reaches over each link. There are multiple links if node.yaml"
+            + " lists multiple addresses per member.",
+        "For a member that is not connected, show its expected address and the result of the last"
+            + " connection attempt."
       })
   static void links(@Mixin LiveSession session) {
     LinkStatus links = session.admin().cluster().links();

@@ -118,7 +118,8 @@ public final class NodeCommand extends ClusterChangeCommand {
       description = "Delete nodes that are no longer members, with their configuration.")
   static void delete(
       @Mixin ChangeSession session,
-      @Parameters(arity = "1..*", paramLabel = "NODE") List<String> nodes) {
+      @Parameters(arity = "1..*", paramLabel = "NODE", description = "Nodes to delete.")
+          List<String> nodes) {
     session.apply(NodeChanges.delete(nodes));
   }
 
@@ -129,10 +130,13 @@ public final class NodeCommand extends ClusterChangeCommand {
 
   /** A node and the values to show or set. */
   static final class Values {
-    @Parameters(index = "0", paramLabel = "NODE")
+    @Parameters(index = "0", paramLabel = "NODE", description = "Node name.")
     private String node;
 
-    @Parameters(index = "1..*", paramLabel = "NAME[=VALUE]")
+    @Parameters(
+        index = "1..*",
+        paramLabel = "NAME[=VALUE]",
+        description = "Names to show, or values to set.")
     private List<String> pairs;
   }
 }

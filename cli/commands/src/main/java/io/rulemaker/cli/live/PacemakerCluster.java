@@ -55,7 +55,8 @@ public final class PacemakerCluster extends CibBackedCluster {
       String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
       if (process.onExit().join().exitValue() != 0) {
         throw UNREACHABLE.exception(
-            "Neither Rulemaker nor Pacemaker is running on this host. See 'systemctl status rulemaker pacemaker'.");
+            "Neither Rulemaker nor Pacemaker is running on this host. See 'systemctl status"
+                + " rulemaker pacemaker'.");
       }
       return new PacemakerCluster(CibReader.parse(text, "the output of cibadmin --query"));
     } catch (IOException | CibException e) {
@@ -71,6 +72,7 @@ public final class PacemakerCluster extends CibBackedCluster {
   @Override
   protected void store() {
     throw DENIED.exception(
-        "Pacemaker manages this cluster. Use its tools, or migrate with 'rulemaker cluster adopt'.");
+        "Pacemaker manages this cluster. Use its tools, or migrate with 'rulemaker"
+            + " cluster adopt'.");
   }
 }

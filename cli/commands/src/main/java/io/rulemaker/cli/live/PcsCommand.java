@@ -20,48 +20,50 @@ public final class PcsCommand extends ClusterChangeCommand implements Runnable {
   static {
     RESOURCE.put(
         "create",
-        "ID AGENT [K=V…] [op NAME K=V…]… [meta K=V…] [clone|promotable [K=V…]] [--group G]"
-            + " [--disabled]: create a resource with its recommended operations");
-    RESOURCE.put("update", "ID [K=V…] [meta K=V…] [op NAME K=V…]…");
-    RESOURCE.put("delete", "ID…: delete resources and their members");
-    RESOURCE.put("group", "add G RESOURCE… [--before R|--after R], remove G RESOURCE…, delete G");
-    RESOURCE.put("ungroup", "G [RESOURCE…]: remove members from a group");
-    RESOURCE.put("clone", "RESOURCE [ID] [K=V…]: run a resource on several nodes");
-    RESOURCE.put("promotable", "RESOURCE [ID] [K=V…]: create a promotable clone");
-    RESOURCE.put("master", "[ID] RESOURCE [K=V…]: legacy name of promotable");
-    RESOURCE.put("unclone", "CLONE|RESOURCE: remove the clone, keeping its resource");
+        "Create a resource with its recommended operations: ID AGENT [K=V…] [op NAME K=V…]… [meta"
+            + " K=V…] [clone|promotable [K=V…]] [--group GROUP] [--disabled]");
+    RESOURCE.put("update", "Change a resource: ID [K=V…] [meta K=V…] [op NAME K=V…]…");
+    RESOURCE.put("delete", "Delete resources and their members: ID…");
+    RESOURCE.put(
+        "group",
+        "Change a group: add GROUP RESOURCE… [--before ID|--after ID], remove GROUP RESOURCE…, or"
+            + " delete GROUP");
+    RESOURCE.put("ungroup", "Remove members from a group: GROUP [RESOURCE…]");
+    RESOURCE.put("clone", "Run a resource on several nodes: RESOURCE [ID] [K=V…]");
+    RESOURCE.put("promotable", "Create a promotable clone: RESOURCE [ID] [K=V…]");
+    RESOURCE.put("master", "Create a promotable clone (legacy syntax): [ID] RESOURCE [K=V…]");
+    RESOURCE.put("unclone", "Remove a clone, but keep its resource: CLONE|RESOURCE");
     RESOURCE.put(
         "bundle",
-        "create|update ID [container docker|podman image=… replicas=N] [network K=V…]"
-            + " [port-map K=V…]… [storage-map K=V…]… [meta K=V…]: run a resource in containers");
-    RESOURCE.put("op", "add|remove RESOURCE NAME [K=V…], defaults K=V…");
-    RESOURCE.put("defaults", "K=V…: set default meta attributes");
+        "Run a resource in containers: create|update ID [container docker|podman image=…"
+            + " replicas=N] [network K=V…] [port-map K=V…]… [storage-map K=V…]… [meta K=V…]");
+    RESOURCE.put("op", "Change operations: add|remove RESOURCE NAME [K=V…], or defaults K=V…");
+    RESOURCE.put("defaults", "Set the default meta attributes of resources: K=V…");
   }
 
   private static final Map<String, String> SUBJECTS =
       Map.of(
           "constraint",
-          "[location|order|colocation|ticket …], remove ID…: change constraints, such as"
-              + " 'order start vip then start web', 'colocation add web with vip INFINITY',"
-              + " 'location web prefers n1=50'",
+          "Manage constraints: location|order|colocation|ticket …, or remove ID…. Examples: 'order"
+              + " start vip then start web', 'colocation add web with vip INFINITY', 'location web"
+              + " prefers n1=50'.",
           "stonith",
-          "create ID AGENT [K=V…], update, delete, level add N NODE DEVICE…: change fence"
-              + " devices",
+          "Manage fence devices and levels: create ID AGENT [K=V…], update, delete, or level"
+              + " add|delete N NODE DEVICE…",
           "alert",
-          "create path=PROGRAM [id=ID] [options K=V…], recipient add ID value=V, update, remove:"
-              + "  manage alert agents",
+          "Manage alert agents: create path=PROGRAM [id=ID] [options K=V…], recipient add ID"
+              + " value=V, update, or remove",
           "acl",
-          "enable, disable, role create ID [read|write|deny xpath PATH|id ID]…, user|group create"
-              + " NAME [ROLE…], role assign ROLE NAME, delete: manage access to the"
-              + " configuration",
+          "Manage access control lists: enable, disable, role create ID [read|write|deny xpath"
+              + " PATH|id ID]…, user|group create NAME [ROLE…], role assign ROLE NAME, or delete",
           "tag",
-          "create ID RESOURCE…, update ID [add|remove RESOURCE…]…, remove ID…: name sets of"
-              + " resources");
+          "Manage resource tags: create ID RESOURCE…, update ID [add|remove RESOURCE…]…, or"
+              + " remove ID…");
 
   @Mixin private ChangeSession session;
   @Spec private CommandSpec spec;
 
-  @Parameters(arity = "0..*", paramLabel = "WORD")
+  @Parameters(arity = "0..*", paramLabel = "WORD", description = "Arguments in pcs syntax.")
   private List<String> words = List.of();
 
   /** Creates a top-level pcs-style command, such as {@code constraint} or {@code stonith}. */
@@ -77,7 +79,7 @@ public final class PcsCommand extends ClusterChangeCommand implements Runnable {
   private static CommandLine make(String name, String form, IFactory factory) {
     CommandLine command = new CommandLine(PcsCommand.class, factory);
     command.setUnmatchedOptionsArePositionalParams(true); // --group G, and scores such as -50
-    command.getCommandSpec().name(name).usageMessage().description(form.replace("%", "%%"));
+    command.getCommandSpec().name(name).usageMessage().description(form);
     return command;
   }
 

@@ -18,25 +18,31 @@ public final class PropertyCommand extends ClusterChangeCommand {
       name = "list",
       aliases = {"show", "get"},
       description =
-          "Show the configured properties. Given a single name, print only its value, for"
-              + " use in scripts.")
+          "Show the configured properties. Given a single name, print only its value, for use in"
+              + " scripts.")
   static void list(
       @Mixin LiveSession session,
-      @Parameters(arity = "0..*", paramLabel = "NAME") List<String> names) {
+      @Parameters(
+              arity = "0..*",
+              paramLabel = "NAME",
+              description = "Properties to show (default: all).")
+          List<String> names) {
     Arguments.show(session, names, session.admin().configuration()::properties);
   }
 
   @Command(name = "set", description = "Set cluster properties.")
   static void set(
       @Mixin ChangeSession session,
-      @Parameters(arity = "1..*", paramLabel = "NAME=VALUE") List<String> pairs) {
+      @Parameters(arity = "1..*", paramLabel = "NAME=VALUE", description = "Properties to set.")
+          List<String> pairs) {
     session.apply(ConfigurationChanges.setProperties(Arguments.parse(pairs)));
   }
 
   @Command(name = "unset", description = "Remove cluster properties, restoring their defaults.")
   static void unset(
       @Mixin ChangeSession session,
-      @Parameters(arity = "1..*", paramLabel = "NAME") List<String> names) {
+      @Parameters(arity = "1..*", paramLabel = "NAME", description = "Properties to remove.")
+          List<String> names) {
     Map<String, String> values = new LinkedHashMap<>();
     names.forEach(name -> values.put(name, null));
     session.apply(ConfigurationChanges.setProperties(values));

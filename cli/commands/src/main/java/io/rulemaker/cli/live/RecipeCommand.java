@@ -72,11 +72,10 @@ public final class RecipeCommand extends ClusterChangeCommand {
 
   @Command(
       name = "apply",
-      description = {
-        "Apply a recipe. Shows the generated configuration and what the cluster would"
-            + " do, then asks for confirmation. Afterwards, change the result like any other"
-            + " configuration: 'configure edit', 'configure delete'."
-      })
+      description =
+          "Apply a recipe. Shows the generated configuration and what the cluster would do, then"
+              + " asks for confirmation. Afterwards, change the result like any other"
+              + " configuration: 'configure edit', 'configure delete'.")
   static void apply(
       @Mixin ChangeSession session,
       @Option(
@@ -88,7 +87,8 @@ public final class RecipeCommand extends ClusterChangeCommand {
               paramLabel = "RECIPE",
               description = "Recipe name, or a file NAME.yml.")
           String name,
-      @Parameters(index = "1..*", paramLabel = "NAME=VALUE") List<String> given) {
+      @Parameters(index = "1..*", paramLabel = "NAME=VALUE", description = "Recipe parameters.")
+          List<String> given) {
     Recipe recipe = Recipe.read(name);
     Map<String, String> values = Arguments.parse(given);
     values.replaceAll((key, value) -> Objects.requireNonNullElse(value, ""));

@@ -27,11 +27,10 @@ import picocli.CommandLine.Option;
 @Command(
     name = "record",
     description = {
-      "Record the cluster's events and decisions until interrupted. Recording"
-          + " continues across leader changes. 'rulemaker replay FILE' replays the"
-          + " recording.",
-      "The file contains the configuration and unredacted resource parameters,"
-          + " including passwords. Only its owner can read it."
+      "Record the cluster's events and decisions until interrupted. Recording continues across"
+          + " leader changes. 'rulemaker replay FILE' replays the recording.",
+      "The file contains the configuration and unredacted resource parameters, including passwords."
+          + " Only its owner can read it."
     },
     exitCodeList = {
       "0:success, or interrupted by the user",

@@ -31,9 +31,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "report",
     description = {
-      "Collect diagnostic data from all hosts into one archive. Includes logs,"
-          + " scheduler inputs, agent output and host state. Passwords, keys and private"
-          + " agent parameters are redacted.",
+      "Collect diagnostic data from all hosts into one archive. Includes logs, scheduler inputs,"
+          + " agent output and host state. Passwords, keys and private agent parameters are"
+          + " redacted.",
       "TIME is a duration before now (2h), or 14:30, 2026-11-21 or '2026-11-21 14:30'."
     },
     exitCodeList = {

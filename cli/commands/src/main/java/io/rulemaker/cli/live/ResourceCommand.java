@@ -59,13 +59,12 @@ public final class ResourceCommand extends ClusterChangeCommand {
       aliases = "locate",
       description = {
         "Show where a resource is running.",
-        "For scripts, --here and --on print no text and exit with 0 if the resource is"
-            + " fully active on that node (all members of a group, any instance of a clone),"
-            + " otherwise with 1."
+        "For scripts, --here and --on print no text and exit with 0 if the resource is fully active"
+            + " on that node (all members of a group, any instance of a clone), otherwise with 1."
       })
   static int where(
       @Mixin LiveSession session,
-      @Parameters(paramLabel = "RESOURCE") String id,
+      @Parameters(paramLabel = "RESOURCE", description = "Resource ID.") String id,
       @Option(names = "--here", description = "Test whether the resource runs on the local node.")
           boolean here,
       @Option(
@@ -118,7 +117,11 @@ public final class ResourceCommand extends ClusterChangeCommand {
       @Mixin LiveSession session,
       @Option(names = "--on", paramLabel = "NODE", description = "Show only this node's counts.")
           String on,
-      @Parameters(arity = "0..1", paramLabel = "RESOURCE") String id) {
+      @Parameters(
+              arity = "0..1",
+              paramLabel = "RESOURCE",
+              description = "Resource ID (default: all).")
+          String id) {
     List<ClusterQueries.ResourceFailures> failures = session.admin().cluster().failCounts(id, on);
     List<String> lines = new ArrayList<>();
     for (ClusterQueries.ResourceFailures each : failures) {
@@ -132,7 +135,9 @@ public final class ResourceCommand extends ClusterChangeCommand {
   }
 
   @Command(name = "show", description = "Show the configuration of a resource.")
-  static void show(@Mixin LiveSession session, @Parameters(paramLabel = "RESOURCE") String id) {
+  static void show(
+      @Mixin LiveSession session,
+      @Parameters(paramLabel = "RESOURCE", description = "Resource ID.") String id) {
     Element xml = session.admin().configuration().resource(id);
     session.output.show(
         new ElementJson(xml), () -> session.line(CibWriter.write(xml).stripTrailing()), () -> xml);
@@ -159,10 +164,13 @@ public final class ResourceCommand extends ClusterChangeCommand {
 
   /** A resource and the values to show or set. */
   static final class Values {
-    @Parameters(index = "0", paramLabel = "RESOURCE")
+    @Parameters(index = "0", paramLabel = "RESOURCE", description = "Resource ID.")
     private String id;
 
-    @Parameters(index = "1..*", paramLabel = "NAME[=VALUE]")
+    @Parameters(
+        index = "1..*",
+        paramLabel = "NAME[=VALUE]",
+        description = "Names to show, or values to set.")
     private List<String> pairs;
   }
 }

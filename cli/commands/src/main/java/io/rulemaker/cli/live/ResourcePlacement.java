@@ -14,8 +14,8 @@ public final class ResourcePlacement extends ClusterChangeCommand {
       name = "move",
       description = {
         "Move a resource to a node, or away from its current node.",
-        "The resulting INFINITY preference (cli-prefer-RESOURCE) or ban remains until"
-            + " 'clear' removes it."
+        "The resulting INFINITY preference (cli-prefer-RESOURCE) or ban remains until 'clear'"
+            + " removes it."
       })
   static void move(@Mixin ChangeSession session, @Mixin Target target) {
     session.apply(ResourceChanges.move(target.id, target.node, target.lifetime, target.promoted));
@@ -37,7 +37,7 @@ public final class ResourcePlacement extends ClusterChangeCommand {
       description = "Remove the constraints created by 'move' and 'ban'.")
   static void clear(
       @Mixin ChangeSession session,
-      @Parameters(index = "0", paramLabel = "RESOURCE") String id,
+      @Parameters(index = "0", paramLabel = "RESOURCE", description = "Resource ID.") String id,
       @Parameters(
               index = "1",
               arity = "0..1",
@@ -51,10 +51,14 @@ public final class ResourcePlacement extends ClusterChangeCommand {
 
   /** The arguments of a move or ban. */
   static final class Target {
-    @Parameters(index = "0", paramLabel = "RESOURCE")
+    @Parameters(index = "0", paramLabel = "RESOURCE", description = "Resource ID.")
     private String id;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "NODE")
+    @Parameters(
+        index = "1",
+        arity = "0..1",
+        paramLabel = "NODE",
+        description = "Node to move the resource to, or to ban it from.")
     private String node;
 
     @Option(

@@ -13,7 +13,10 @@ import picocli.CommandLine.Parameters;
 @Command(name = "resource")
 public final class ResourceRequests extends ClusterChangeCommand {
 
-  @Command(name = "start", aliases = "enable", description = "Allow stopped resources to run.")
+  @Command(
+      name = "start",
+      aliases = "enable",
+      description = "Start resources by clearing their Stopped target role.")
   static void start(@Mixin ChangeSession session, @Mixin Resources resources) {
     session.apply(ResourceChanges.start(resources.ids));
   }
@@ -28,14 +31,17 @@ public final class ResourceRequests extends ClusterChangeCommand {
 
   @Command(name = "promote", description = "Allow instances of a promotable clone to be promoted.")
   static void promote(
-      @Mixin ChangeSession session, @Parameters(paramLabel = "RESOURCE") String id) {
+      @Mixin ChangeSession session,
+      @Parameters(paramLabel = "RESOURCE", description = "Clone ID.") String id) {
     session.apply(ResourceChanges.promote(id));
   }
 
   @Command(
       name = "demote",
       description = "Demote a promotable clone, keeping all instances unpromoted.")
-  static void demote(@Mixin ChangeSession session, @Parameters(paramLabel = "RESOURCE") String id) {
+  static void demote(
+      @Mixin ChangeSession session,
+      @Parameters(paramLabel = "RESOURCE", description = "Clone ID.") String id) {
     session.apply(ResourceChanges.demote(id));
   }
 
@@ -57,7 +63,7 @@ public final class ResourceRequests extends ClusterChangeCommand {
       description = "Restart a resource and its dependents, and wait for completion.")
   static void restart(
       @Mixin ChangeSession session,
-      @Parameters(index = "0", paramLabel = "RESOURCE") String id,
+      @Parameters(index = "0", paramLabel = "RESOURCE", description = "Resource ID.") String id,
       @Parameters(
               index = "1",
               arity = "0..1",
@@ -82,7 +88,7 @@ public final class ResourceRequests extends ClusterChangeCommand {
 
   @Command(
       name = "cleanup",
-      description = "Clear failures so that a resource is retried where it failed.")
+      description = "Clear failed operations and fail counts, so that resources are retried.")
   static void cleanup(@Mixin WaitingSession session, @Mixin CleanupScope scope) {
     session.apply(ResourceChanges.cleanup(scope.id, scope.node()));
   }
@@ -96,7 +102,7 @@ public final class ResourceRequests extends ClusterChangeCommand {
 
   /** One or more resources. */
   static final class Resources {
-    @Parameters(arity = "1..*", paramLabel = "RESOURCE")
+    @Parameters(arity = "1..*", paramLabel = "RESOURCE", description = "Resource IDs.")
     private List<String> ids;
   }
 

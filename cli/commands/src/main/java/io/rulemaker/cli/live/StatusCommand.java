@@ -21,10 +21,9 @@ import picocli.CommandLine.Option;
 /** Shows the status of the running cluster. */
 @Command(
     name = "status",
-    description = {
-      "Show the status of the running cluster. Includes the leader, quorum, nodes,"
-          + " resources, failed actions and fencing history."
-    })
+    description =
+        "Show the status of the running cluster. Includes the leader, quorum, nodes, resources,"
+            + " failed actions and fencing history.")
 public final class StatusCommand extends ClusterQueryCommand implements Callable<Integer> {
   private static final String CLEAR_SCREEN = "\u001b[H\u001b[2J";
 
@@ -61,11 +60,13 @@ public final class StatusCommand extends ClusterQueryCommand implements Callable
   @Option(
       names = {"-s", "--simple"},
       description =
-          "Print one line for monitoring systems: 'CLUSTER OK: …', or 'CLUSTER WARN: …'"
-              + " with exit code 1.")
+          "Print one line for monitoring systems: 'CLUSTER OK: …', or 'CLUSTER WARN: …' with"
+              + " exit code 1.")
   private boolean simple;
 
-  @Option(names = "--notes", description = "Also show the leader's most recent notes.")
+  @Option(
+      names = "--notes",
+      description = "Also show recent notices, such as configuration problems.")
   private boolean notes;
 
   @Override

@@ -51,7 +51,7 @@ public final class TicketCommand extends ClusterQueryCommand {
 
   /** The ticket to change. */
   static final class Target {
-    @Parameters(paramLabel = "TICKET")
+    @Parameters(paramLabel = "TICKET", description = "Ticket ID.")
     private String ticket;
 
     @Option(

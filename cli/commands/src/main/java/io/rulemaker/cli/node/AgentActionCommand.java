@@ -40,13 +40,11 @@ import picocli.CommandLine.Parameters;
 /** Runs one agent action manually, with the parameters that the cluster would use. */
 @Command(
     name = "action",
-    description = {
-      "Run one action of a resource's agent on this host. Uses the parameters that"
-          + " the cluster would pass and shows the agent's output. The cluster is not"
-          + " notified, so unmanage the resource before running an action that starts or"
-          + " stops it."
-    },
-    exitCodeListHeading = "%nExit codes: the agent's exit code, or%n",
+    description =
+        "Run one action of a resource's agent on this host. Uses the parameters that the cluster"
+            + " would pass and shows the agent's output. The cluster is not notified, so unmanage"
+            + " the resource before running an action that starts or stops it.",
+    exitCodeListHeading = "%nExit codes, in addition to those of the agent:%n",
     exitCodeList = {
       "64:invalid option or argument",
       "78:node.yaml is invalid",
@@ -61,7 +59,7 @@ public final class AgentActionCommand implements Callable<Integer> {
 
   @Mixin private Output output;
 
-  @Parameters(index = "0", paramLabel = "RESOURCE")
+  @Parameters(index = "0", paramLabel = "RESOURCE", description = "Primitive resource ID.")
   private String id;
 
   @Parameters(
@@ -90,7 +88,8 @@ public final class AgentActionCommand implements Callable<Integer> {
     }
     if (!READ_ONLY_ACTIONS.contains(task) && primitive.config.managed() && !force) {
       throw UNCONFIRMED.exception(
-          "The cluster manages '%1$s' and would undo this action. First run 'rulemaker resource unmanage %1$s'.",
+          "The cluster manages '%1$s' and would undo this action. First run 'rulemaker resource"
+              + " unmanage %1$s'.",
           id);
     }
     try (ProcessRunner processes = new ProcessRunner(KILL_GRACE_MS, 1);

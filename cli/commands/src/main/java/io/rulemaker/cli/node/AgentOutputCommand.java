@@ -20,12 +20,11 @@ import picocli.CommandLine.Parameters;
 /** Shows the output of a resource's agent on this host. */
 @Command(
     name = "output",
-    description = {
-      "Show the output of a resource's agent on this host. Includes the time, action"
-          + " and exit code. The same lines are in the service log."
-    },
+    description =
+        "Show the output of a resource's agent on this host. Includes the time, action and exit"
+            + " code. The same lines are in the service log.",
     exitCodeList = {
-      "0:done",
+      "0:success",
       "65:the saved output cannot be read",
       "78:node.yaml is invalid",
       "105:this host has no saved output for the resource"
@@ -34,7 +33,7 @@ public final class AgentOutputCommand implements Callable<Integer> {
 
   @Mixin private Output output;
 
-  @Parameters(index = "0", paramLabel = "RESOURCE")
+  @Parameters(index = "0", paramLabel = "RESOURCE", description = "Resource ID.")
   private String resource;
 
   @Parameters(
@@ -52,7 +51,8 @@ public final class AgentOutputCommand implements Callable<Integer> {
     Path logFile = AgentLog.file(directory, resource);
     if (!Files.exists(logFile)) {
       throw NOT_FOUND.exception(
-          "This host has no saved output for '%s', only for %s. Run the command on the node where the resource ran.",
+          "This host has no saved output for '%s', only for %s. Run the command on the node where"
+              + " the resource ran.",
           resource, AgentLog.resources(directory));
     }
     try {

@@ -14,11 +14,10 @@ import picocli.CommandLine.Option;
 /** Runs the node service. */
 @Command(
     name = "run",
-    description = {
-      "Run the node service, which joins this host to its cluster. Logs to standard"
-          + " error. On SIGTERM, the node hands over its resources, leaves the cluster and"
-          + " exits with status 0."
-    },
+    description =
+        "Run the node service, which joins this host to its cluster. Logs to standard error. On"
+            + " SIGTERM, the node hands over its resources, leaves the cluster and exits with"
+            + " status 0.",
     exitCodeList = {
       "0:the node shut down gracefully",
       "1:the node had to leave the cluster immediately",

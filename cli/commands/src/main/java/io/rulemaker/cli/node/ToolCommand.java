@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 @picocli.CommandLine.Command(
     name = "tool",
     hidden = true,
-    description = "Emulate a Pacemaker tool, as in: tool crm_attribute -N n1 -n rack -G")
+    description = "Emulate a Pacemaker tool, such as crm_attribute.")
 public final class ToolCommand implements Callable<Integer> {
   private final Console console;
   private final LiveConnector source;

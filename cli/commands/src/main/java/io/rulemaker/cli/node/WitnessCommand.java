@@ -23,9 +23,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "witness",
     description = {
-      "Run a witness, which gives its vote to one of two members when they are"
-          + " partitioned. It runs on a third machine, needs very few resources, and serves"
-          + " any number of clusters.",
+      "Run a witness, which gives its vote to one of two members when they are partitioned. It runs"
+          + " on a third machine, needs very few resources, and serves any number of clusters.",
       "  on the third machine:  rulemaker witness run",
       "  on either member:      rulemaker cluster witness add HOST"
     })
@@ -34,12 +33,11 @@ public final class WitnessCommand {
 
   @Command(
       name = "run",
-      description = {
-        "Run the witness in the foreground, logging to standard error. Clusters do not"
-            + " have to be registered with it. Its persistent state is in the data directory:"
-            + " never restore an older copy of it. If the directory is lost, clusters treat"
-            + " the witness as a new one."
-      },
+      description =
+          "Run the witness in the foreground, logging to standard error. Clusters do not have to be"
+              + " registered with it. Its persistent state is in the data directory: never restore"
+              + " an older copy of it. If the directory is lost, clusters treat the witness as a"
+              + " new one.",
       exitCodeList = {
         "64:invalid option or argument",
         "69:cannot listen on the address, or the key is invalid",

@@ -97,7 +97,8 @@ public record ConfigurationSource(String name, String text) {
       configuration.add(root);
     } else {
       throw INVALID_INPUT.exception(
-          "Invalid root element <%s> in '%s': expected <cib>, <configuration>, a section or a top-level object.",
+          "Invalid root element <%s> in '%s': expected <cib>, <configuration>, a section or a"
+              + " top-level object.",
           root.name(), name);
     }
     return configuration;

@@ -104,7 +104,8 @@ public final class MatchingObjects {
     if (element.parent() == null || element.parent() == edit.result()) {
       throw new EditException(
           element
-              + " is a section and cannot be deleted. To delete everything except the nodes, use 'rulemaker configure erase'.");
+              + " is a section and cannot be deleted. To delete everything except the nodes, use"
+              + " 'rulemaker configure erase'.");
     }
     if (element.is("node") && element.get("uname") != null) {
       edit.deleteNode(element.get("uname"));

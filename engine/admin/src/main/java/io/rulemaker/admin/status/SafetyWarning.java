@@ -27,7 +27,8 @@ public record SafetyWarning(Kind kind, String node, String message) {
           Kind.FENCING_DISABLED,
           null,
           "Fencing is disabled. A network failure can run a resource on two nodes and corrupt its"
-              + " data. Configure fencing, then run 'rulemaker property set stonith-enabled=true'.");
+              + " data. Configure fencing, then run 'rulemaker property set"
+              + " stonith-enabled=true'.");
 
   /** The type of a warning. */
   public enum Kind {

@@ -145,7 +145,10 @@ public record StatusText(
     for (Node node : cluster.nodes) {
       if (node.unclean() && !node.online() && "failed".equals(outcomes.get(node.name))) {
         hints.add(
-            ("%1$s is lost and could not be fenced, so its resources cannot start elsewhere. Repair the fence device (test it with 'rulemaker fence check') and run 'rulemaker fence node %1$s'. If you have verified that the host is powered off, run 'rulemaker fence confirm %1$s --force' instead.")
+            ("%1$s is lost and could not be fenced, so its resources cannot start elsewhere. Repair"
+                    + " the fence device (test it with 'rulemaker fence check') and run 'rulemaker"
+                    + " fence node %1$s'. If you have verified that the host is powered off, run"
+                    + " 'rulemaker fence confirm %1$s --force' instead.")
                 .formatted(node.name));
       }
     }

@@ -27,13 +27,15 @@ record VotingText(Reply.State state) {
       problems.add(
           "members with an empty or restored disk cannot vote until they have caught up: "
               + String.join(", ", recovering)
-              + ". Start the other members; if their data is lost, run 'rulemaker cluster recover'");
+              + ". Start the other members; if their data is lost, run 'rulemaker cluster"
+              + " recover'");
     }
     if (verdict() == WitnessVerdict.OUTDATED) {
       problems.add(
           "the witness refuses its vote, because the configuration of "
               + state.node()
-              + " is outdated. Start the other member; if its data is lost, run 'rulemaker cluster recover'");
+              + " is outdated. Start the other member; if its data is lost, run 'rulemaker cluster"
+              + " recover'");
     }
     return problems;
   }
