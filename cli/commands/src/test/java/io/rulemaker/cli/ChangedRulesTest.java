@@ -39,7 +39,7 @@ class ChangedRulesTest {
       String file,
       String from,
       String to,
-      MemberAccessCompiler cluster,
+      ClusterParts cluster,
       String resource,
       String before,
       String after) {
@@ -50,7 +50,7 @@ class ChangedRulesTest {
   }
 
   /** The parts of a CIB as XML fragments; the attributes and history belong to n2. */
-  record MemberAccessCompiler(
+  record ClusterParts(
       boolean quorate,
       boolean lost,
       String options,
@@ -58,20 +58,18 @@ class ChangedRulesTest {
       String constraints,
       String attributes,
       String history) {
-    MemberAccessCompiler(
+    ClusterParts(
         String options, String resources, String constraints, String attributes, String history) {
       this(true, false, options, resources, constraints, attributes, history);
     }
 
-    MemberAccessCompiler withoutQuorum() {
-      return new MemberAccessCompiler(
-          false, false, options, resources, constraints, attributes, history);
+    ClusterParts withoutQuorum() {
+      return new ClusterParts(false, false, options, resources, constraints, attributes, history);
     }
 
     /** Returns a copy in which n2 has failed and fencing is enabled. */
-    MemberAccessCompiler withN2Lost() {
-      return new MemberAccessCompiler(
-          true, true, options, resources, constraints, attributes, history);
+    ClusterParts withN2Lost() {
+      return new ClusterParts(true, true, options, resources, constraints, attributes, history);
     }
 
     String cib() {
@@ -145,7 +143,7 @@ class ChangedRulesTest {
             "place/location.drl",
             "$c.scores()",
             "Map.of( \"n1\", 500 )",
-            new MemberAccessCompiler("", WEB, location("web", "n2", "100"), "", ""),
+            new ClusterParts("", WEB, location("web", "n2", "100"), "", ""),
             "web",
             "will be started on n2",
             "will be started on n1"),
@@ -153,7 +151,7 @@ class ChangedRulesTest {
             "place/stickiness.drl",
             "$score, \"stickiness\"",
             "9 * $score, \"stickiness\"",
-            new MemberAccessCompiler(
+            new ClusterParts(
                 "",
                 primitive("web", meta("web", "resource-stickiness", "10")),
                 location("web", "n1", "50"),
@@ -167,8 +165,7 @@ class ChangedRulesTest {
             "place/stickiness.drl",
             "stickiness >= 1, $resource : id, $score : stickiness )",
             "$resource : id, $score : ( 100 + stickiness ) )",
-            new MemberAccessCompiler(
-                "", WEB, location("web", "n1", "5"), "", history("web", started)),
+            new ClusterParts("", WEB, location("web", "n1", "5"), "", history("web", started)),
             "web",
             "will be started on n1",
             "no change"),
@@ -176,7 +173,7 @@ class ChangedRulesTest {
             "place/colocation.drl",
             "$c.score(), $c.critical()",
             "-2 * $c.score(), $c.critical()",
-            new MemberAccessCompiler(
+            new ClusterParts(
                 "",
                 WEB + DB,
                 location("web", "n2", "100")
@@ -191,7 +188,7 @@ class ChangedRulesTest {
             "order/ordering.drl",
             "new OrderStrictness( Strictness.MANDATORY )",
             "new OrderStrictness( Strictness.OPTIONAL )",
-            new MemberAccessCompiler(
+            new ClusterParts(
                 "",
                 primitive("web", meta("web", "target-role", "Stopped")) + DB,
                 "<rsc_order id=\"o\" first=\"web\" then=\"db\"/>",
@@ -204,7 +201,7 @@ class ChangedRulesTest {
             "observe/on-fail.drl",
             "new FailureReaction( $onFail )",
             "new FailureReaction( \"block\" )",
-            new MemberAccessCompiler(
+            new ClusterParts(
                 "",
                 monitored.replace("interval=", "on-fail=\"restart\" interval="),
                 "",
@@ -217,7 +214,7 @@ class ChangedRulesTest {
             "place/migration-threshold.drl",
             "count >= $threshold",
             "2 * count >= $threshold",
-            new MemberAccessCompiler(
+            new ClusterParts(
                 "",
                 primitive("web", meta("web", "migration-threshold", "3")),
                 location("web", "n2", "100"),
@@ -230,7 +227,7 @@ class ChangedRulesTest {
             "observe/quorum.drl",
             "new QuorumPosture( $policy )",
             "new QuorumPosture( \"ignore\" )",
-            new MemberAccessCompiler("", WEB, "", "", "").withoutQuorum(),
+            new ClusterParts("", WEB, "", "", "").withoutQuorum(),
             "web",
             "no change",
             "will be started on n1"),
@@ -238,7 +235,7 @@ class ChangedRulesTest {
             "place/ticket.drl",
             "TicketConstraint( role != RoleFilter.PROMOTED",
             "TicketConstraint( role == RoleFilter.PROMOTED",
-            new MemberAccessCompiler(
+            new ClusterParts(
                 "",
                 WEB,
                 "<rsc_ticket id=\"t\" rsc=\"web\" rsc-role=\"Promoted\" ticket=\"site\"/>",
@@ -251,7 +248,7 @@ class ChangedRulesTest {
             "place/health.drl",
             "new HealthScore( $node, $score,",
             "new HealthScore( $node, 0 - $score,",
-            new MemberAccessCompiler(
+            new ClusterParts(
                 option("node-health-strategy", "custom") + option("node-health-red", "-1000"),
                 WEB,
                 location("web", "n2", "100"),
@@ -264,7 +261,7 @@ class ChangedRulesTest {
             "place/promotion-score.drl",
             "PromotionShape( knownHere || activeHere, usable )",
             "PromotionShape( knownHere || activeHere, !usable )",
-            new MemberAccessCompiler(
+            new ClusterParts(
                 "",
                 "<clone id=\"webs\">" + meta("webs", "promotable", "true") + WEB + "</clone>",
                 "",
@@ -277,7 +274,7 @@ class ChangedRulesTest {
             "fence/node-fate.drl",
             "unclean, canBeFenced",
             "unclean, !canBeFenced",
-            new MemberAccessCompiler(
+            new ClusterParts(
                     "",
                     WEB + "<primitive id=\"power\" class=\"stonith\" type=\"fence_test\"/>",
                     "",
@@ -338,7 +335,7 @@ class ChangedRulesTest {
    * Changes that remove an effect are excluded, because they cannot work while the built-in rule is
    * active.
    */
-  static Stream<Arguments> copiesBeside() {
+  static Stream<Arguments> renamedCopies() {
     return changes()
         .filter(change -> change.file().startsWith("place/") && !change.to().contains("100 +"))
         .filter(change -> !change.file().equals("place/promotion-score.drl"))
@@ -353,7 +350,7 @@ class ChangedRulesTest {
    * effect.
    */
   @ParameterizedTest
-  @MethodSource("copiesBeside")
+  @MethodSource("renamedCopies")
   void renamedRuleCopyTakesEffectAlongsideBuiltInRule(Change change, String packageName)
       throws IOException {
     Path mine = directory.resolve("mine.drl");
@@ -371,7 +368,7 @@ class ChangedRulesTest {
 
   /** The trace of a decision shows which rules apply to a resource. */
   @Test
-  void traceNamesFilesOfRulesWithConclusions() throws IOException {
+  void traceListsConclusionsByPolicyFile() throws IOException {
     Change location = changes().findFirst().orElseThrow();
     String built = run(List.of("policy", "trace"), location);
     assertTrue(

@@ -81,7 +81,7 @@ class ClusterCommandTest {
     assertEquals("demo", config.cluster());
     assertEquals(List.of("10.0.0.2:7800"), config.members().get("s2"));
     assertEquals(data(), config.data());
-    assertTrue(config.quorum().twoNode(), "two members can only be quorate like this");
+    assertTrue(config.quorum().twoNode(), "a two-member cluster needs two_node");
     assertEquals(
         "rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(config.key())));
     assertTrue(Files.isDirectory(data().resolve("cib")));
@@ -97,9 +97,11 @@ class ClusterCommandTest {
 
   private JsonNode json(String command, String... more) throws IOException {
     assertEquals(ExitCodes.OK, run("s1", command, more), () -> err.toString());
-    return new ObjectMapper()
-        .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-        .readTree(out.toString());
+    return parse(out.toString());
+  }
+
+  private static JsonNode parse(String text) throws IOException {
+    return new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).readTree(text);
   }
 
   @Test
@@ -113,6 +115,30 @@ class ClusterCommandTest {
     assertEquals(archive, json("backup", archive, "--json").get("file").asText());
     assertEquals(ExitCodes.USAGE, run("s1", "destroy", "--yes", "--output-as=xml"));
     assertEquals(4, json("destroy", "--yes", "--json").get("removed").size());
+  }
+
+  @Test
+  void initAndJoinPrintJson() throws IOException {
+    String data = "--data=" + directory.resolve("other");
+    run("j1", "init", "shop", "a=10.0.0.1", "b=10.0.0.2", "--node=a", data, "--json");
+    JsonNode created = parse(out.toString());
+    assertEquals("shop", created.get("cluster").asText());
+    assertTrue(created.at("/advice/0").asText().contains("witness"), created::toString);
+
+    run("j2", "join", "--from=" + config("j1").getParent(), "--node=b", "--json");
+    JsonNode joined = parse(out.toString());
+    assertEquals("member", joined.get("role").asText());
+    assertTrue(joined.get("startCommand").asText().endsWith("--config " + config("j2")));
+  }
+
+  @Test
+  void invitePrintsJoinCommandsAsJsonBeforeItTimesOut() throws IOException {
+    int code = run("s1", "invite", "--listen=127.0.0.1:0", "--for=1ms", "--json");
+
+    assertEquals(ExitCodes.TIMEOUT, code, err::toString);
+    JsonNode invitation = parse(out.toString()).at("/invitations/0");
+    assertEquals("s2", invitation.get("node").asText());
+    assertTrue(invitation.get("command").asText().startsWith("rulemaker cluster join 127.0.0.1:"));
   }
 
   @Test
@@ -290,10 +316,11 @@ class ClusterCommandTest {
         ExitCodes.OK, run("s1", "user", "add", "alice", "--role", "operator"), () -> "" + err);
     assertTrue(out.toString().strip().matches("[A-Za-z0-9_-]{43}"), out.toString());
     Path users = config("s1").resolveSibling("users");
-    assertFalse(Files.readString(users).contains(out.toString().strip()), "no token is kept");
+    assertFalse(
+        Files.readString(users).contains(out.toString().strip()), "the token is not stored");
     assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(users)));
     assertEquals(ExitCodes.EXISTS, run("s1", "user", "add", "alice"));
-    assertEquals(ExitCodes.USAGE, run("s1", "user", "add", "eve", "--role", "god"));
+    assertEquals(ExitCodes.USAGE, run("s1", "user", "add", "eve", "--role", "admin"));
     assertEquals(ExitCodes.USAGE, run("s1", "user", "add", "a b"));
     assertEquals(ExitCodes.OK, run("s1", "user", "add", "vera"));
     assertEquals(ExitCodes.OK, run("s1", "user", "list"));

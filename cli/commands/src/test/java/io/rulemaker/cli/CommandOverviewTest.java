@@ -2,6 +2,8 @@ package io.rulemaker.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cli.console.Console;
@@ -16,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** Tests the top-level help. */
+/** Tests the help texts. */
 class CommandOverviewTest {
 
   @Command
@@ -61,6 +63,28 @@ class CommandOverviewTest {
 
     assertTrue(help.startsWith("Usage: rulemaker cluster"), help);
     assertFalse(help.contains("Monitor the cluster:"), help);
+  }
+
+  @Test
+  void describesEveryVisibleCommandAndArgument() {
+    assertDescribed(Main.allCommands(console(new StringWriter())).getCommandSpec());
+  }
+
+  private static void assertDescribed(CommandLine.Model.CommandSpec command) {
+    String name = command.qualifiedName();
+    assertNotNull(command.findOption("--help"), name);
+    command.args().stream()
+        .filter(argument -> !argument.hidden())
+        .forEach(argument -> assertTrue(argument.description().length > 0, name + " " + argument));
+    for (CommandLine subcommand : command.subcommands().values()) {
+      var help = subcommand.getCommandSpec().usageMessage();
+      // A command without a description would inherit that of its parent.
+      assertNotEquals(
+          List.of(command.usageMessage().description()), List.of(help.description()), name);
+      if (!help.hidden()) {
+        assertDescribed(subcommand.getCommandSpec());
+      }
+    }
   }
 
   private static String run(Map<String, Class<?>> developerCommands, String... args) {

@@ -82,7 +82,7 @@ class DocumentLinksTest {
   void installedDocumentsLinkOnlyToInstalledFiles() throws IOException {
     Matcher documents =
         Pattern.compile("(?m)^documents=\\((.*)\\)$").matcher(read(PROJECT.resolve("package")));
-    assertTrue(documents.find(), "the script [package] says which documents it installs");
+    assertTrue(documents.find(), "the 'package' script must list the installed documents");
     List<Path> installed =
         Stream.concat(Stream.of(documents.group(1).split(" ")), Stream.of("scenarios"))
             .map(PROJECT::resolve)

@@ -1,9 +1,11 @@
 package io.rulemaker.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.rulemaker.cli.console.Console;
 import io.rulemaker.cli.live.CommandFactory;
+import io.rulemaker.common.command.ExitCodes;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
@@ -21,10 +23,8 @@ class OutputOptionTest {
       Map.of(
           "runs a service until it is stopped",
           List.of("node run", "witness run"),
-          "exchanges join codes with an operator while it runs",
-          List.of("cluster init", "cluster invite", "cluster join"),
-          "prints a file in a fixed format",
-          List.of("completion", "make-patch"),
+          "prints a shell script",
+          List.of("completion"),
           "reproduces the output of another program",
           List.of("tool"),
           "runs during installation and prints nothing",
@@ -42,6 +42,17 @@ class OutputOptionTest {
     Set<String> expected = new TreeSet<>();
     EXCEPTIONS.values().forEach(expected::addAll);
     assertEquals(expected, without);
+  }
+
+  @Test
+  void explainsWhyServiceRejectsTheOutputOption() {
+    StringWriter errors = new StringWriter();
+    PrintWriter writer = new PrintWriter(errors);
+
+    int code = Main.run(new String[] {"witness", "run", "--json"}, new Console(writer, writer));
+
+    assertEquals(ExitCodes.USAGE, code);
+    assertTrue(errors.toString().contains("has no result to format"), errors::toString);
   }
 
   private static void collect(CommandLine command, Set<String> without) {

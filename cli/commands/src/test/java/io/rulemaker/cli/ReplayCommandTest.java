@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ReplayCommandTest {
   private static final String SCENARIO =
       """
-      title: a small one
+      title: one node
       cluster: >-
         <cib validate-with="pacemaker-3.9"><configuration><crm_config><cluster_property_set id="o">
         <nvpair id="o1" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>
@@ -47,7 +47,7 @@ class ReplayCommandTest {
   @Test
   void exitsWithZeroWhenExpectationsAreMet() throws IOException {
     assertEquals(ExitCodes.OK, run("n1"));
-    assertTrue(out.toString().contains("PASSED  a small one"));
+    assertTrue(out.toString().contains("PASSED  one node"));
   }
 
   @Test
@@ -55,7 +55,7 @@ class ReplayCommandTest {
     assertEquals(ExitCodes.PROBLEM_FOUND, run("n2", "--quiet"));
     String[] lines = out.toString().split("\n");
     assertEquals(2, lines.length, out.toString());
-    assertTrue(lines[0].startsWith("FAILED  a small one"));
+    assertTrue(lines[0].startsWith("FAILED  one node"));
     assertTrue(
         lines[1].endsWith("s.yaml:10: step 1: expected 'db runs on n2', actual 'db runs on n1'"));
   }
@@ -64,10 +64,20 @@ class ReplayCommandTest {
   void printsJson() throws IOException {
     assertEquals(ExitCodes.PROBLEM_FOUND, run("n2", "--json"));
     JsonNode replay = new ObjectMapper().readTree(out.toString()).get(0);
-    assertEquals("a small one", replay.get("title").asText());
+    assertEquals("one node", replay.get("title").asText());
     assertEquals(false, replay.get("passed").asBoolean());
     assertEquals("db runs on n1", replay.get("failures").get(0).get("actual").asText());
     assertTrue(replay.get("steps").get(0).get("timeline").size() > 0);
+  }
+
+  @Test
+  void printsOutcomeAndPathOfHtmlPageAsJson() throws IOException {
+    Path page = directory.resolve("replay.html");
+    assertEquals(ExitCodes.OK, run("n1", "--json", "--html", page.toString()));
+    JsonNode replay = new ObjectMapper().readTree(out.toString()).get(0);
+    assertTrue(replay.get("passed").asBoolean());
+    assertEquals(page.toString(), replay.get("html").asText());
+    assertTrue(Files.readString(page).contains("one node"));
   }
 
   @Test

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Options, output and exit codes of {@code simulate} (SO-35 to SO-44). */
+/** Tests the options, output and exit codes of {@code simulate} (SO-35 to SO-44). */
 class SimulateCommandTest {
   private static final String CLUSTER =
       """
@@ -120,7 +120,7 @@ Revised Cluster Status:
   }
 
   @Test
-  void appliesChangesInFixedOrder() {
+  void injectsChangesInFixedOrderRegardlessOfOptionOrder() {
     simulate("-x", cib, "-r", "T", "-d", "n2", "-q", "false", "-u", "n3");
     assertTrue(
         output.contains(
@@ -240,6 +240,14 @@ Revised Cluster Status:
     assertTrue(
         output.matches("(?s)Timings:\n  \\* Testing \\S+cib.xml \\.\\.\\. \\d+\\.\\d\\d secs\n"),
         output);
+  }
+
+  @Test
+  void profilePrintsTimingsAsJson() throws IOException {
+    assertEquals(0, simulate("-P", directory.toString(), "--json"));
+    JsonNode timing = new ObjectMapper().readTree(output).get(0);
+    assertEquals(cib, timing.get("file").asText());
+    assertTrue(timing.get("cpuSeconds").asDouble() > 0, output);
   }
 
   private int simulate(String... arguments) {

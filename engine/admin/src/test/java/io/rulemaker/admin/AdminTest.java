@@ -69,7 +69,7 @@ class AdminTest {
   }
 
   @Test
-  void descriptionOfAChangeContainsNoValues() {
+  void changeDescriptionContainsNoValues() {
     String xml =
         "<primitive id='vault' class='ocf' provider='heartbeat' type='Dummy'>"
             + "<instance_attributes id='a'><nvpair id='b' name='password' value='s3cret'/>"
@@ -81,7 +81,7 @@ class AdminTest {
   }
 
   @Test
-  void dryRunOfARestartDoesNotWaitForABusyCluster() {
+  void restartDryRunDoesNotWaitForBusyCluster() {
     LiveConnection busy =
         command -> {
           Reply.State idle = (Reply.State) cluster.ask(command);
@@ -106,7 +106,7 @@ class AdminTest {
   }
 
   @Test
-  void comparisonReportsAPolicyThatFails() {
+  void policyComparisonReportsFailingPolicy() {
     String failing =
         "package site; import io.rulemaker.rules.fact.ConfiguredResource;"
             + " import io.rulemaker.rules.demand.CapacityDemand;"

@@ -278,9 +278,9 @@ public final class FakeCluster implements LiveConnection {
   private Reply change(Command.ChangeConfiguration change) {
     List<String> warnings = warnings(change);
     CibVersion version = CibVersion.of(cib);
-    String holds = version.adminEpoch() + "." + version.epoch();
-    if (change.expected() != null && !change.expected().equals(holds)) {
-      return new Reply.Refused(Reply.Kind.CONFLICT, "version [" + holds + "] holds meanwhile");
+    String current = version.adminEpoch() + "." + version.epoch();
+    if (change.expected() != null && !change.expected().equals(current)) {
+      return new Reply.Refused(Reply.Kind.CONFLICT, "version " + current + " is now current");
     }
     cib.removeChildren(child -> child.is("configuration"));
     cib.insert(0, change.configuration().copy());

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rulemaker.cib.Element;
 import io.rulemaker.cli.Main;
 import io.rulemaker.cli.console.Console;
@@ -143,6 +145,19 @@ class AdoptCommandTest {
   }
 
   @Test
+  void checkPrintsSettingsAndBlockersAsJson() throws Exception {
+    corosync(3, "token: 5000;token_coefficient: 0", "wait_for_all: 1;expected_votes: 5");
+
+    assertEquals(ExitCodes.PROBLEM_FOUND, adopt("--check", "--json"));
+
+    JsonNode report = new ObjectMapper().readTree(output.toString());
+    assertEquals("false", report.get("adoptable").asText());
+    assertEquals("10.0.0.2", report.at("/members/db/0").asText());
+    assertEquals("true", report.at("/settings/wait_for_all").asText());
+    assertTrue(report.at("/blockers/0").asText().contains("expected_votes"), report::toString);
+  }
+
+  @Test
   void importsLastManStanding() throws Exception {
     corosync(4, "", "wait_for_all: 1;last_man_standing: 1;last_man_standing_window: 25000");
     QuorumCounter.Settings quorum = adopted().quorum();
@@ -151,7 +166,7 @@ class AdoptCommandTest {
   }
 
   @Test
-  void importsNamesLinksAndVotesAndListsOtherSettings() throws Exception {
+  void importsMembersAndReportsUnusedSettings() throws Exception {
     membership(
         "corosync.conf",
         "totem {;cluster_name: shop;consensus: 9000;key: s3cret;interface {;linknumber: 0;};};"

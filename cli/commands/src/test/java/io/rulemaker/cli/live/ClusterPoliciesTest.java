@@ -45,7 +45,8 @@ class ClusterPoliciesTest extends LiveConnectionTest {
     assertEquals("full.drl: 1 rule\n", ok("policy", "list"));
     assertEquals(NEVER_ON_N1, ok("policy", "show"));
     ok("configure", "primitive", "new", "ocf:heartbeat:Dummy");
-    assertEquals(NEVER_ON_N1, ok("policy", "show", "full.drl"), "another change left it there");
+    assertEquals(
+        NEVER_ON_N1, ok("policy", "show", "full.drl"), "an unrelated change must keep the policy");
     assertEquals("Removed full.drl\n", ok("policy", "remove", "full.drl"));
     String error = refused(105, "policy", "remove", "full.drl");
     assertTrue(error.contains("Policy 'full.drl' not found"), error);

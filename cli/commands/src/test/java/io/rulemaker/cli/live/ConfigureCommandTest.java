@@ -217,9 +217,9 @@ class ConfigureCommandTest extends LiveConnectionTest {
   }
 
   @Test
-  void verifyPrintsResult() {
+  void verifyReportsProblemsOfActiveConfiguration() {
     run("configure", "verify");
-    assertFalse(output.isEmpty());
+    assertTrue(output.contains("<primitive id=\"apache\">: no monitor"), output);
   }
 
   @Test

@@ -68,7 +68,7 @@ class FirstHourTest extends LiveConnectionTest {
     assertEquals(0, Main.run(init, new Console(new PrintWriter(out), new PrintWriter(out))));
     assertTrue(out.toString().contains(" node run --config " + config), out.toString());
     assertTrue(out.toString().contains(" cluster invite --config " + config), out.toString());
-    assertFalse(out.toString().contains("systemctl"), "there is no unit for this file");
+    assertFalse(out.toString().contains("systemctl"), "the systemd unit uses another node.yaml");
     String document = "";
     try (var files = Files.walk(directory.resolve("data"))) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
@@ -80,7 +80,7 @@ class FirstHourTest extends LiveConnectionTest {
   }
 
   @Test
-  void statusShowsAwaitedMembers() {
+  void statusShowsMembersThatAreNotConnected() {
     cluster.links.add(
         new PeerLink("web2", 0, "127.0.1.1:7800", false, 1_795_000_000_000L, "refused"));
     assertTrue(ok("status").contains("Waiting for: web2 (127.0.1.1:7800): refused"));

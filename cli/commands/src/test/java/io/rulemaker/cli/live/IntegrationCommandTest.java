@@ -41,7 +41,7 @@ class IntegrationCommandTest extends LiveConnectionTest {
     assertEquals(64, run("integration", "add", "a", "webhook"));
     assertTrue(errors.contains("add url="), errors);
     assertEquals(64, run("integration", "add", "a", "syslog", "server=x", "port=5"));
-    assertTrue(errors.contains("[port]"), errors);
+    assertTrue(errors.contains("'port'"), errors);
     assertEquals(64, run("integration", "add", "a", "pigeon"));
     assertEquals(64, run("integration", "add", "a", "syslog", "server=x", "events=all"));
   }

@@ -114,7 +114,7 @@ Fencing History:
   }
 
   @Test
-  void showsAwaitedMemberWithAddressAndReason() throws IOException {
+  void showsAddressAndErrorOfDisconnectedMember() throws IOException {
     cluster.links.add(
         new PeerLink("n4", 0, "10.0.0.4:7800", false, 1_795_000_000_000L, "connection refused"));
     String status = ok("status");
@@ -257,7 +257,7 @@ Fencing History:
   }
 
   @Test
-  void tickets() {
+  void listsAndChangesTickets() {
     assertEquals("T\trevoked\n", ok("ticket", "list"));
     ok("ticket", "grant", "T");
     assertEquals(
@@ -290,7 +290,7 @@ Fencing History:
   }
 
   @Test
-  void showsOngoingIncidentAsNotOver() {
+  void distinguishesOngoingFromResolvedIncident() {
     assertTrue(ok("incident", "show").contains("n3 was lost; resolved after "), output.toString());
     TimelineBuilder builder = new TimelineBuilder(1_000);
     long atMs = 1_795_000_000_000L;

@@ -41,6 +41,8 @@ class OutputFormatsTest extends LiveConnectionTest {
       ticket list                          | /0/id               | T
       configure show vip db                | /1/attributes/id    | db
       configure show group                 | /statements/0       | group web vip apache
+      config property                      | /0                  | Cluster Properties:
+      make-patch --original <a/> --new <a><b/></a> | /children/0/attributes/operation | create
       configure history                    | /0/version          | 0.5
       configure verify                     | /0/severity         | WARNING
       incident list                        | /0/outages/0/from   | n3
@@ -59,6 +61,19 @@ class OutputFormatsTest extends LiveConnectionTest {
     assertEquals(expected, json(command).at(pointer).asText(), output);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+      ticket list       | <ticket id="T" granted="false" standby="false"/>
+      configure history | <change version="0.5" written="2026-11-21T12:00:00Z" what="made" origin="test"/>
+      """)
+  void printsListItemsAsXmlElements(String command, String element) {
+    assertTrue(ok((command + " --output-as=xml").split(" ")).contains(element), output);
+  }
+
   @Test
   void jsonIsShorthandForOutputAs() {
     assertEquals(ok("quorum", "--output-as=json"), ok("quorum", "--json"));
@@ -72,7 +87,7 @@ class OutputFormatsTest extends LiveConnectionTest {
         "fence node n2 --output-as=xml",
         "quorum --output-as=xml",
         "configure show group --output-as=xml",
-        "config --json"
+        "config --output-as=xml"
       })
   void rejectsUnsupportedFormatBeforeChangingAnything(String command) {
     refused(64, command.split(" "));

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * that fixes the mistake, and running that command removes the risk.
  */
 class PlantedFaultsTest extends LiveConnectionTest {
-  private static final String SOUND =
+  private static final String HEALTHY_CLUSTER =
       """
       node n1
       node n2
@@ -32,19 +32,19 @@ class PlantedFaultsTest extends LiveConnectionTest {
 
   private void begin(String fault) throws Exception {
     Path file = directory.resolve("planted.crm");
-    Files.writeString(file, SOUND + fault);
+    Files.writeString(file, HEALTHY_CLUSTER + fault);
     cluster.begin(file, List.of("n1", "n2", "n3"));
     cluster.carriesOut = true;
   }
 
-  private JsonNode forecast(String loss) throws Exception {
+  private JsonNode forecast(String failure) throws Exception {
     run("survive", "--live", "--json");
     for (JsonNode each : new ObjectMapper().readTree(output)) {
-      if (each.path("failure").asText().equals(loss)) {
+      if (each.path("failure").asText().equals(failure)) {
         return each;
       }
     }
-    throw new AssertionError("nothing is said of [" + loss + "]: " + output + errors);
+    throw new AssertionError("No forecast for '" + failure + "': " + output + errors);
   }
 
   /**
@@ -53,13 +53,13 @@ class PlantedFaultsTest extends LiveConnectionTest {
    *
    * @param kind the kind of impact, as named in the report
    */
-  private void assertRemedied(String loss, String kind, String impact, String remedy)
+  private void assertRemedied(String failure, String kind, String impact, String remedy)
       throws Exception {
-    JsonNode found = forecast(loss);
+    JsonNode found = forecast(failure);
     assertEquals(impact, found.path(kind).toString(), found.toString());
     assertEquals(remedy, found.path("remedy").asText());
     ok(remedy.split(" "));
-    assertEquals("[]", forecast(loss).path(kind).toString());
+    assertEquals("[]", forecast(failure).path(kind).toString());
   }
 
   @Test
@@ -114,9 +114,9 @@ class PlantedFaultsTest extends LiveConnectionTest {
   @Test
   void detectsMissingRedundantLink() throws Exception {
     begin("");
-    String loss = "the only link between members fails";
+    String failure = "the only link between members fails";
     cluster.playLosses(new RuntimeFacts(1, 1_000, 5_000));
-    JsonNode found = forecast(loss);
+    JsonNode found = forecast(failure);
     assertEquals("[\"web\"]", found.path("stopped").toString());
     assertTrue(found.path("advice").asText().contains("a second network"), found::toString);
     cluster.playLosses(new RuntimeFacts(2, 1_000, 5_000));

@@ -53,7 +53,7 @@ class RecipesTest extends LiveConnectionTest {
   @TempDir Path directory;
 
   @BeforeEach
-  void anEmptyCluster() {
+  void resetCluster() {
     cluster.cib = FakeCluster.read(EMPTY);
     cluster.carriesOut = true;
   }
@@ -80,9 +80,9 @@ class RecipesTest extends LiveConnectionTest {
     assertEquals(
         new TreeSet<>(Recipe.NAMES),
         applications.keySet(),
-        "each recipe has its application in the lab");
+        "every recipe must have a lab application");
     for (Map.Entry<String, JsonNode> application : applications.entrySet()) {
-      anEmptyCluster();
+      resetCluster();
       List<String> words = new ArrayList<>(List.of("recipe", "apply", application.getKey()));
       application
           .getValue()
@@ -112,7 +112,7 @@ class RecipesTest extends LiveConnectionTest {
   }
 
   @Test
-  void appliedRecipeIsOrdinaryConfiguration() {
+  void appliedRecipeCanBeEditedLikeAnyConfiguration() {
     ok("recipe", "apply", "web", "ip=10.0.0.100", "--yes");
     assertTrue(ok("configure", "show", "web").contains("group web web-ip web-server"), output);
     ok("resource", "param", "web-ip", "ip=10.0.0.101");

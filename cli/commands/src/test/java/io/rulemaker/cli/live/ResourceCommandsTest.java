@@ -188,7 +188,7 @@ class ResourceCommandsTest extends LiveConnectionTest {
   @Test
   void givesUpAfterRepeatedConflicts() {
     cluster.meanwhile = cluster::touch;
-    assertTrue(refused(75, "resource", "move", "web", "n2").contains("holds meanwhile"));
+    assertTrue(refused(75, "resource", "move", "web", "n2").contains("is now current"));
     assertEquals(10, cluster.receivedCommands.size());
   }
 
@@ -203,7 +203,7 @@ class ResourceCommandsTest extends LiveConnectionTest {
   @Test
   void rejectsChangeThatIntroducesErrorsUnlessForced() {
     String error = refused(78, "resource", "meta", "db", "is-managed=maybe");
-    assertTrue(error.contains("nothing was changed") && error.contains("[maybe]"), error);
+    assertTrue(error.contains("nothing was changed") && error.contains("'maybe'"), error);
     assertTrue(cluster.receivedCommands.isEmpty());
     ok("resource", "meta", "db", "is-managed=maybe", "--force");
     assertEquals(1, cluster.receivedCommands.size());

@@ -133,7 +133,7 @@ class StatusHintsTest extends LiveConnectionTest {
     cluster.quorate = false;
     assertTrue(ok("status").contains(command), output);
     cluster.links.add(new PeerLink(PeerLink.WITNESS, 0, "w:7820", false, 0, "refused"));
-    assertFalse(ok("status").contains(command), "one vote of three does not help");
+    assertFalse(ok("status").contains(command), "one vote of three is no quorum");
     assertTrue(output.contains("No quorum without n2 or the witness"), output);
     cluster.links.clear();
     cluster.cib = FakeCluster.read(FakeCluster.DOCUMENT);

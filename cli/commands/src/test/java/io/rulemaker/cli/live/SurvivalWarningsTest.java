@@ -16,7 +16,7 @@ class SurvivalWarningsTest extends LiveConnectionTest {
    * node failure anyway.
    */
   @BeforeEach
-  void oneNodeIsEnough() {
+  void ignoreQuorum() {
     ok("property", "set", "no-quorum-policy=ignore");
   }
 
@@ -25,7 +25,7 @@ class SurvivalWarningsTest extends LiveConnectionTest {
     ok("configure", "location", "not-on-n2", "web", "-inf:", "n2");
     assertTrue(errors.startsWith(WORSE), errors);
     ok("resource", "meta", "web", "priority=5");
-    assertEquals("", errors, "that made nothing worse");
+    assertEquals("", errors, "this change does not reduce fault tolerance");
   }
 
   @Test

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class TypedCommandsTest extends LiveConnectionTest {
   private static final Pattern CODE = Pattern.compile("`([^`]+)`");
 
-  private static final String WELL =
+  private static final String VALID_CIB =
       """
 <cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0" have-quorum="1">
   <configuration>
@@ -262,7 +262,7 @@ class TypedCommandsTest extends LiveConnectionTest {
 
   @Test
   void acceptsFirstResourceAndExplainsMissingFenceDevice() {
-    cluster.cib = FakeCluster.read(WELL.replaceAll("<primitive id=\"f\".*", ""));
+    cluster.cib = FakeCluster.read(VALID_CIB.replaceAll("<primitive id=\"f\".*", ""));
     ok("configure", "primitive", "web", "ocf:heartbeat:apache", "op", "monitor", "interval=20s");
     assertTrue(section("resources").contains("id=\"web\""));
     String outputText = ok("explain", "--live", "web");
@@ -275,7 +275,7 @@ class TypedCommandsTest extends LiveConnectionTest {
   void crmVerifyPrintsNothingForValidConfiguration() {
     ok("crm_verify", "-LV");
     assertTrue(output.contains("no monitor"), output);
-    cluster.cib = FakeCluster.read(WELL);
+    cluster.cib = FakeCluster.read(VALID_CIB);
     assertEquals("", ok("crm_verify", "-LV"));
   }
 
@@ -314,17 +314,19 @@ class TypedCommandsTest extends LiveConnectionTest {
   }
 
   @Test
-  void runsCommandAtCurrentLevel() {
+  void shellRunsCommandAtCurrentLevel() {
     String outputText =
         typed("resource\nstatus vip\nup\nconfigure\nproperty a=b\nshow changed\nend\n");
     assertTrue(outputText.contains("resource vip is running on: n1"), outputText);
     assertTrue(
         outputText.contains("property cib-bootstrap-options: stonith-enabled=false"), outputText);
-    assertTrue(section("crm_config").contains("name=\"a\" value=\"b\""), "leaving commits");
+    assertTrue(
+        section("crm_config").contains("name=\"a\" value=\"b\""),
+        "leaving the level commits the changes");
   }
 
   @Test
-  void supportsShadowCib() {
+  void shadowCibHasNoEffectUntilCommitted() {
     String outputText =
         typed(
             """

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class WaitingTest extends LiveConnectionTest {
 
   @BeforeEach
-  void theClusterDoesWhatFollows() {
+  void simulateActions() {
     cluster.carriesOut = true;
   }
 

@@ -103,13 +103,13 @@ class AgentCheckTest {
 
   @Test
   void reportsNothingForValidResources() throws Exception {
-    String inOrder =
+    String valid =
         primitive("p", "ocf:test:x", "ip", "nic", "trace_ra")
             + primitive("l", "lsb:nmb")
             + primitive("u", "systemd:anything")
             + primitive("r", "ocf:pacemaker:remote", "server")
             + primitive("f", "stonith:fence_x", "ip", "pcmk_host_list");
-    assertEquals(List.of(), findingsFor("", inOrder));
+    assertEquals(List.of(), findingsFor("", valid));
   }
 
   @Test
@@ -139,7 +139,9 @@ class AgentCheckTest {
         List.of("resource 'f' is missing parameter 'ip', which agent 'stonith:fence_x' requires"),
         findingsFor("", primitive("f", "stonith:fence_x")));
     assertEquals(
-        List.of(), findingsFor("", primitive("f", "stonith:fence_x", "ipaddr")), "by its old name");
+        List.of(),
+        findingsFor("", primitive("f", "stonith:fence_x", "ipaddr")),
+        "the deprecated name satisfies the requirement");
   }
 
   @Test

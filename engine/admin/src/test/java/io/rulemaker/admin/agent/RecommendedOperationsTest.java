@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class RecommendedOperationsTest {
-  private static final List<Operation> ADVISED =
+  private static final List<Operation> RECOMMENDED =
       List.of(
           new Operation("start", null, "60s", null, null, null),
           new Operation("monitor", "Master", "40s", "9s", null, "0"),
@@ -17,7 +17,7 @@ class RecommendedOperationsTest {
           new Operation("meta-data", null, "5s", null, null, null));
 
   @Test
-  void replacesDefaultMonitorWithAdvisedOperations() {
+  void replacesDefaultMonitorWithRecommendedOperations() {
     assertEquals(
         "start 0s 60s null, monitor 9s 40s Promoted", completed(List.of("fs", "Filesystem")));
   }
@@ -34,7 +34,7 @@ class RecommendedOperationsTest {
     resource
         .getOrCreateChild("operations")
         .add(new Element("op").set("name", "monitor").set("interval", "10s"));
-    RecommendedOperations.complete(resource, typed, ADVISED);
+    RecommendedOperations.complete(resource, typed, RECOMMENDED);
     return resource.child("operations").children().stream()
         .map(
             op ->
