@@ -140,7 +140,7 @@ class NodeConfigReaderTest {
     ConfigException refused = assertThrows(ConfigException.class, () -> read(secret));
     assertEquals(
         file()
-            + ":11: [ssl.keystore.password] is a secret, but the file is world-readable;"
+            + ":11: 'ssl.keystore.password' is a secret, but the file is world-readable;"
             + " run: chmod 600 "
             + file(),
         refused.getMessage());
