@@ -101,7 +101,7 @@ class ScenarioReaderTest {
           service-fails: {resource: a, rc: 9999999999} | 3: Numeric value (9999999999) out of range
           operation-fails: {resource: a, operation: dance} | 3: 'operation-fails': unknown operation
           operation-hangs: {resource: a, operation: stop, rc: 1} | 3: unknown key 'rc'
-          expect:@  nodes: {a: down} | 4: unknown node state [down]; expected one of: maintenance,
+          expect:@  nodes: {a: down} | 4: unknown node state 'down'; expected one of: maintenance,
           expect:@  runing: {a: b}@  stopped: c | 4: unknown key 'runing' (did you mean 'running'?)
           expect:@  running: a | 4: 'running' must be a mapping
           expect:@  nothing-moved: | 4: 'nothing-moved' must be true or false
