@@ -302,10 +302,7 @@ public final class Element {
 
   /** Returns the elements with the given tag in this subtree, including its root, in pre-order. */
   public List<Element> descendants(String tag) {
-    List<Element> found = new ArrayList<>();
-    walk(found::add);
-    found.removeIf(element -> !element.is(tag));
-    return found;
+    return findAll(element -> element.is(tag));
   }
 
   /** Returns a deep copy that has no parent. */

@@ -12,7 +12,6 @@ import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Role;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,9 +56,9 @@ final class View {
   }
 
   private static Stream<Element> find(Element cib, String id) {
-    List<Element> elements = new ArrayList<>();
-    CibQueries.section(cib, "resources").walk(elements::add);
-    return elements.stream().filter(element -> id.equals(element.id()));
+    return CibQueries.section(cib, "resources")
+        .findAll(element -> id.equals(element.id()))
+        .stream();
   }
 
   private static List<String> primitives(Element resource) {

@@ -102,13 +102,12 @@ final class IndependentParts {
   /** Returns whether any resource may affect any other, so that all of them form a single part. */
   private static boolean isSinglePart(Cluster cluster) {
 
-    List<Element> configured = new ArrayList<>();
-    cluster.cib.getOrCreateChild("configuration").walk(configured::add);
+    Element configuration = cluster.cib.getOrCreateChild("configuration");
     return cluster.policies.user().isPresent()
         || cluster.options().placementStrategy != Options.Placement.DEFAULT
         || cluster.nodes.stream().anyMatch(node -> node.remote)
         || cluster.primitives().stream().anyMatch(IndependentParts::movesForBalance)
-        || configured.stream().anyMatch(IndependentParts::isOnFailStandby);
+        || !configuration.findAll(IndependentParts::isOnFailStandby).isEmpty();
   }
 
   /** Matches {@code on-fail=standby}, with which one failure moves all resources of a node. */
