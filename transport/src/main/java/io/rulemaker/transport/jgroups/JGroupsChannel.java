@@ -76,7 +76,8 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
   public void open(Consumer<Arrival> arrivalListener) throws LinkException {
     if (settings.lossDetectionMs() < LinkSettings.MIN_FAILURE_TIMEOUT_MS) {
       throw new LinkException(
-          "loss-detection of %s ms is below the minimum of %s ms: a busy host would be declared lost"
+          ("loss-detection of %s ms is below the minimum of %s ms: a busy host would be"
+                  + " declared lost")
               .formatted(settings.lossDetectionMs(), LinkSettings.MIN_FAILURE_TIMEOUT_MS),
           null);
     }

@@ -89,7 +89,8 @@ final class BrokerErrors {
     } else if (cause instanceof AuthorizationException) {
       return forbidden(settings, cause, operation);
     } else if (cause instanceof InvalidReplicationFactorException) {
-      return "cannot provide replication factor %s: %s; start more brokers, or lower replication in node.yaml"
+      return ("cannot provide replication factor %s: %s; start more brokers, or lower"
+              + " replication in node.yaml")
           .formatted(settings.replication(), message);
     }
     return "cannot be used: %s; check bootstrap and properties of the bus in node.yaml"

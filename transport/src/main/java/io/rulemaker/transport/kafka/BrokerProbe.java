@@ -50,16 +50,19 @@ record BrokerProbe(KafkaSettings settings) {
     try {
       return firstByte() == (usesTls() ? RESPONSE_FIRST_BYTE : TLS_ALERT)
           ? mismatch()
-          : "are not responding; check bootstrap and security.protocol in node.yaml, and the broker logs";
+          : "are not responding; check bootstrap and security.protocol in node.yaml, and"
+              + " the broker logs";
     } catch (IOException e) {
-      return "are unreachable (%s); check bootstrap in node.yaml, that the brokers are running, and any firewalls"
+      return ("are unreachable (%s); check bootstrap in node.yaml, that the brokers are"
+              + " running, and any firewalls")
           .formatted(e.getMessage());
     }
   }
 
   private String mismatch() {
     String sasl = protocol().startsWith("SASL_") ? "SASL_" : "";
-    return "%s TLS on this port; check bootstrap in node.yaml, or set security.protocol of the bus to '%s'"
+    return ("%s TLS on this port; check bootstrap in node.yaml, or set security.protocol"
+            + " of the bus to '%s'")
         .formatted(usesTls() ? "do not use" : "require", sasl + (usesTls() ? "PLAINTEXT" : "SSL"));
   }
 

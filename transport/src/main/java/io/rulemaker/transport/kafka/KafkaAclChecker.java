@@ -85,7 +85,8 @@ record KafkaAclChecker(KafkaSettings settings) {
   private String text(
       Set<AclOperation> missing, String target, Set<AclOperation> add, String option) {
     String command =
-        "kafka-acls.sh --bootstrap-server %s --add --allow-principal %s --operation %s %s %s --resource-pattern-type prefixed"
+        ("kafka-acls.sh --bootstrap-server %s --add --allow-principal %s --operation"
+                + " %s %s %s --resource-pattern-type prefixed")
             .formatted(
                 settings.brokers(),
                 principal(),

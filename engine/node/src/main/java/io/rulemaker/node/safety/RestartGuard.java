@@ -43,7 +43,8 @@ public record RestartGuard(Path marker) implements AutoCloseable {
     if (!active.isEmpty() && storageFencing.getAsBoolean()) {
       throw new CommandFailure(
           ExitCodes.UNAVAILABLE,
-          "Cannot rejoin: the service failed while %s ran here, and the cluster uses storage fencing. Reboot this node, or stop these resources manually and delete %s."
+          ("Cannot rejoin: the service failed while %s ran here, and the cluster uses"
+                  + " storage fencing. Reboot this node, or stop these resources manually and delete %s.")
               .formatted(active, marker));
     }
   }

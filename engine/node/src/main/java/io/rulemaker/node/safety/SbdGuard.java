@@ -72,7 +72,8 @@ public final class SbdGuard implements AutoCloseable {
         && SbdDaemon.find().filter(sbd -> sbd.usesWatchdog(watchdog)).isPresent()) {
       throw new CommandFailure(
           ExitCodes.BAD_CONFIGURATION,
-          "Watchdog %s is in use by the sbd daemon. Remove 'watchdog' from node.yaml, or specify another device."
+          ("Watchdog %s is in use by the sbd daemon. Remove 'watchdog' from node.yaml,"
+                  + " or specify another device.")
               .formatted(watchdog));
     }
   }
