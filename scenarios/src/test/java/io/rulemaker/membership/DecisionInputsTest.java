@@ -57,7 +57,7 @@ class DecisionInputsTest {
     for (String node : List.of("a", "b")) {
       List<String> notes = cluster.machine(node).state().notes();
       assertEquals(
-          1, notes.stream().filter(note -> note.contains("[perhaps]")).count(), notes.toString());
+          1, notes.stream().filter(note -> note.contains("'perhaps'")).count(), notes.toString());
     }
   }
 
