@@ -7,16 +7,17 @@ import io.rulemaker.scheduler.model.Cluster;
 import java.util.function.Supplier;
 
 /**
- * Identifies the changed rule that caused a scheduler phase to fail. The built-in rules derive the
- * facts that the phases need; a rule that an operator changed may derive anything, or nothing.
+ * Identifies the overridden built-in rule that caused a scheduler phase to fail. The phases rely on
+ * the conclusions of the built-in rules, but a rule that an operator changed may produce invalid
+ * conclusions or none.
  */
 final class ChangedRuleGuard {
   private ChangedRuleGuard() {}
 
   /**
-   * Runs scheduler phases.
+   * Runs the given scheduler phases and returns their result.
    *
-   * @throws PolicyFailure if they fail because of a changed rule
+   * @throws PolicyFailure if a phase fails because of a changed rule
    */
   static <T> T run(Cluster cluster, Supplier<T> steps) {
     try {
@@ -31,7 +32,7 @@ final class ChangedRuleGuard {
               .findFailingOverride(policies -> decides(policies, snapshot))
               .orElse(null);
       if (culprit == null) {
-        throw e; // no changed rule is at fault, so this is a bug in Rulemaker
+        throw e; // No changed rule is at fault, so this is a bug in Rulemaker.
       }
       throw new PolicyFailure(
           culprit.file(),

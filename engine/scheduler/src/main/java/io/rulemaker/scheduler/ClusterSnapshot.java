@@ -7,6 +7,6 @@ import io.rulemaker.cib.Element;
  *
  * @param cib the root element {@code <cib>}, upgraded to the newest schema; the scheduler does not
  *     change it
- * @param now the time of the decision, epoch seconds
+ * @param now the time of the decision, in epoch seconds
  */
 public record ClusterSnapshot(Element cib, long now) {}

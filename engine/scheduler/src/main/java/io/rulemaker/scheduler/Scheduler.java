@@ -43,14 +43,14 @@ public final class Scheduler {
   }
 
   /**
-   * Like {@link #observe(ClusterSnapshot)}, but with a recorder for placement reasons, the first of
-   * which arise while failures are read.
+   * Like {@link #observe(ClusterSnapshot)}, but records placement reasons. The recorder is needed
+   * this early because reading failures already bans nodes.
    */
   public Cluster observe(ClusterSnapshot snapshot, PlacementRecorder recorder) {
     return observe(newCluster(snapshot, recorder));
   }
 
-  /** Returns the user rules, which the caller reuses across decisions. */
+  /** Creates user rule evaluators that the caller can reuse across decisions. */
   UserRules userRules() {
     return new UserRules(policies);
   }

@@ -36,7 +36,10 @@ public final class SchedulerSession {
     return scheduler.decide(cluster, scores);
   }
 
-  /** Like {@link Scheduler#observe(ClusterSnapshot, PlacementRecorder)}. */
+  /**
+   * Reads a snapshot like {@link Scheduler#observe(ClusterSnapshot, PlacementRecorder)}, but reuses
+   * this session's cached histories and rules.
+   */
   public Cluster observe(ClusterSnapshot snapshot, PlacementRecorder recorder) {
     Cluster cluster = scheduler.newCluster(snapshot, recorder);
     histories.begin();

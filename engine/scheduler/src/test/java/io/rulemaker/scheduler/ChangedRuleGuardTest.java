@@ -16,7 +16,7 @@ import io.rulemaker.rules.UserPolicies;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests that a changed built-in rule that makes a decision fail is identified in the error. */
+/** Tests that a scheduling failure caused by a changed built-in rule identifies that rule. */
 class ChangedRuleGuardTest {
   private static final String HARMLESS =
       """
@@ -75,7 +75,7 @@ class ChangedRuleGuardTest {
   }
 
   @Test
-  void identifiesRuleThatDerivesInvalidValue() throws CibException, PolicyException {
+  void identifiesChangedRuleThatProducesInvalidValue() throws CibException, PolicyException {
     PolicyFailure failure =
         failure(
             """

@@ -117,7 +117,7 @@ class DifferentialFindingsTest {
 
   /** F-29: a device's history on one node does not cause other nodes to be unfenced. */
   @Test
-  void changedDeviceUnfencesOnlyNodeWhereItRuns() throws Exception {
+  void unfencesOnlyNodeRunningChangedDevice() throws Exception {
     String device = "class='stonith' type='fence_xvm'";
     String stopped = operation("s", "monitor", 0, 7, 7, 1, DIGEST);
     Decision decision =
@@ -147,7 +147,7 @@ class DifferentialFindingsTest {
    * device has changed.
    */
   @Test
-  void unchangedDeviceOnLostNodeUnfencesNoOtherNode() throws Exception {
+  void doesNotUnfenceOtherNodesIfDeviceOnLostNodeIsUnchanged() throws Exception {
     String device = "class='stonith' type='fence_xvm'";
     String stopped = operation("s", "monitor", 0, 7, 7, 1, DIGEST);
     String lost =
@@ -196,8 +196,8 @@ class DifferentialFindingsTest {
   }
 
   /**
-   * ST-47, AC-26: an operation's first history entry determines whether an expired failure
-   * reschedules it.
+   * ST-47, AC-26: an expired failure reschedules an operation only if the failure is the
+   * operation's first history entry.
    */
   @Test
   void doesNotRescheduleMonitorIfExpiredFailureIsLaterEntry() throws Exception {
@@ -209,9 +209,12 @@ class DifferentialFindingsTest {
     assertTrue(actions(afterExpiredFailure(3, 2), "p_monitor_10000").get(0).required());
   }
 
-  /** CL-42: a group whose members are on different nodes does not count as being on any of them. */
+  /**
+   * CL-42: when choosing an instance to probe, a group split across nodes does not count as
+   * assigned to any node.
+   */
   @Test
-  void probesNodeWithInstanceAssignedThereAsWholeGroup() throws Exception {
+  void probesGroupInstanceThatIsFullyAssignedToNode() throws Exception {
     String resources =
         """
         <clone id="c"><group id="g">
@@ -230,7 +233,7 @@ class DifferentialFindingsTest {
     assertEquals("remote4", probes.get(0).node().name);
   }
 
-  /** OG-39.2: otherwise the stop would wait forever for a connection that never starts. */
+  /** OG-39.2: a stop that waited for a connection that cannot start would never run. */
   @Test
   void stopDoesNotWaitForConnectionThatCannotStart() throws Exception {
     String anywhere =
@@ -347,8 +350,8 @@ class DifferentialFindingsTest {
   }
 
   /**
-   * OG-20.2: probes are ordered before flags are propagated, while all instances are still assigned
-   * to a node.
+   * OG-20.2: probe orderings use the assignments from before flag propagation, when every instance
+   * still has a node.
    */
   @Test
   void ordersProbeBeforeStopOfBlockedInterleavedInstance() throws Exception {

@@ -13,8 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests a new leader that finds a pending promotion, begun by the previous leader, that may still
- * fail.
+ * Tests scheduling by a new leader that finds a promotion still pending from the previous leader.
  */
 class PendingPromotionTest {
   private static final String CIB =
@@ -63,7 +62,7 @@ class PendingPromotionTest {
     assertEquals(List.of("files start"), firstOperations("call-id='2' op-status='0'"));
   }
 
-  /** Returns the agent operations that begin before any of them has completed. */
+  /** Returns the agent operations that start immediately, without waiting for another operation. */
   private static List<String> firstOperations(String promotion) throws CibException {
     ClusterSnapshot snapshot =
         new ClusterSnapshot(CibReader.parse(CIB.formatted(promotion), "test"), 1_700_000_000);

@@ -25,7 +25,7 @@ import java.util.TreeSet;
 public final class Steps {
   private static final long NOW = 1_700_000_000L;
 
-  /** Two nodes without fencing. */
+  /** The configuration of a two-node cluster with fencing disabled. */
   public static final String TWO_NODES =
       """
       node 1: a
@@ -34,7 +34,7 @@ public final class Steps {
       rsc_defaults resource-stickiness=100
       """;
 
-  /** Three nodes and a fence device. */
+  /** The configuration of a three-node cluster with a fence device. */
   public static final String FENCED =
       """
       node 1: a
@@ -193,8 +193,8 @@ public final class Steps {
   }
 
   /**
-   * Returns the step number of an action: one more than the highest among its inputs.
-   * Pseudo-actions add no step.
+   * Returns an action's step number, which is one more than the highest step number of its inputs.
+   * Pseudo-actions do not add a step.
    */
   private static int step(int id, Map<Integer, Synapse> synapses, Map<Integer, Integer> known) {
     if (!known.containsKey(id)) {

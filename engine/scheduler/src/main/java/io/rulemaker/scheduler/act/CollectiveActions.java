@@ -81,7 +81,10 @@ final class CollectiveActions {
         .anyMatch(start -> start.required() && start.runnable());
   }
 
-  /** A stop that is implied by fencing is a pseudo-action, and counts too. */
+  /**
+   * Returns whether the primitive will stop. A stop implied by fencing counts, even though it is a
+   * pseudo-action.
+   */
   private static boolean stops(Primitive primitive) {
     return Actions.withTask(primitive, Task.STOP, null).stream()
         .anyMatch(stop -> stop.required() && (stop.runnable() || stop.pseudo()));

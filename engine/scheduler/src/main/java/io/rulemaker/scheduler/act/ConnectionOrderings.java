@@ -74,7 +74,10 @@ final class ConnectionOrderings {
     }
   }
 
-  /** Resources in a guest restart with the guest, not with its connection (BR-41). */
+  /**
+   * Orders an action on a guest node. Resources in a guest restart when the guest restarts, but not
+   * when only its connection restarts (BR-41).
+   */
   private void addOnGuest(Action action, Primitive connection) {
     boolean failed = connection.launcher().hasFailed();
     if (failed) {
@@ -114,7 +117,7 @@ final class ConnectionOrderings {
 
   /**
    * Orders a moving resource's stop after the start of the target's connection, so that the
-   * resource stays where it is if the connection fails (BR-39).
+   * resource stays on its current node if the connection fails (BR-39).
    */
   private void orderStopAfterConnectionStart(Action start) {
     for (Action stop : Actions.withTask(start.resource, Task.STOP, null)) {

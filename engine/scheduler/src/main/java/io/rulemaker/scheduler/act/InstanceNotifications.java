@@ -25,8 +25,8 @@ final class InstanceNotifications {
   /**
    * Creates a builder for the notifications of one task.
    *
-   * @param events the notification pseudo-actions of the task; the pre-notification ones are null
-   *     if only post-notifications are sent
+   * @param events the notification pseudo-actions of the task; the pre-notification actions are
+   *     null if only post-notifications are sent
    * @param variables the notification variables passed to the instances
    */
   InstanceNotifications(
@@ -37,7 +37,10 @@ final class InstanceNotifications {
     this.variables = variables;
   }
 
-  /** Adds the variables to an instance's own required role changes (step 3). */
+  /**
+   * Adds the notification variables to an instance's required start, stop, promote and demote
+   * actions (AC-51 step 3).
+   */
   void addNotifyVariables(Primitive primitive) {
     for (Action action : primitive.plan.actions) {
       if (action.required() && action.node() != null && Tasks.changesRole(action.task())) {
@@ -46,7 +49,7 @@ final class InstanceNotifications {
     }
   }
 
-  /** Creates the notify actions of an instance (steps 4 to 6). */
+  /** Creates the notify actions of an instance (AC-51 steps 4 to 6). */
   void create(Primitive primitive) {
     if (Tasks.deactivates(task)) {
       if (primitive.role() != Role.STOPPED) {
@@ -68,8 +71,8 @@ final class InstanceNotifications {
   }
 
   /**
-   * Creates an instance's pre-notification, unless it is being started, and its post-notification,
-   * unless it is being stopped.
+   * Creates an instance's pre-notification if {@code before} is set, and its post-notification if
+   * {@code after} is set.
    */
   private void create(Primitive primitive, Node node, boolean before, boolean after) {
     if (before && events.before() != null) {
@@ -104,7 +107,7 @@ final class InstanceNotifications {
     Orderings.link(notification, done, Kind.ORDER);
   }
 
-  /** Orders recurring operations after the post-notifications have completed (step 6). */
+  /** Orders recurring operations after the post-notifications have completed (AC-51 step 6). */
   private void orderRecurringAfterNotify(Primitive primitive) {
     for (Action action : primitive.plan.actions) {
       if (action.intervalMs > 0 && !action.is(Task.CANCEL)) {

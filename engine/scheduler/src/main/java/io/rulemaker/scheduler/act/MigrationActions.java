@@ -15,7 +15,7 @@ import io.rulemaker.scheduler.request.Orderings;
 /**
  * Creates the actions for live migration (AC-41 to AC-43): the start becomes a pseudo-action, and
  * {@code migrate_to} and {@code migrate_from} replace it. Whether the migration actually happens is
- * determined later, when flags are propagated along the gated orderings.
+ * determined later, when flags are propagated along the {@link Kind#MIG_GATE} orderings.
  */
 final class MigrationActions {
   private static final int GATED = Kind.ORDER | Kind.MIG_GATE;
@@ -35,7 +35,9 @@ final class MigrationActions {
     return !cluster.policies.ask(Phase.ACT, candidate, MayMigrate.class).isEmpty();
   }
 
-  /** Creates a migration from the current to the assigned node, or resumes a partial one. */
+  /**
+   * Creates a migration from the current to the assigned node, or resumes an interrupted migration.
+   */
   static void create(Cluster cluster, Primitive resource, Node current) {
     Node target = resource.placement.assigned();
     Action start = ActionFactory.request(cluster, resource, Task.START, target, true);

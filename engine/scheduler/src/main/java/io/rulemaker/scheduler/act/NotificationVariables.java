@@ -24,7 +24,10 @@ import java.util.stream.Stream;
  * actions planned for it (AC-51 step 1, AC-52).
  */
 final class NotificationVariables {
-  /** The lists of resources. Each but the inactive one has a matching list of nodes. */
+  /**
+   * The names of the resource lists. Every list except {@code inactive} has a matching list of
+   * nodes.
+   */
   private static final List<String> LISTS =
       List.of("start", "stop", "promote", "demote", "active", "unpromoted", "promoted", "inactive");
 
@@ -85,7 +88,10 @@ final class NotificationVariables {
     }
   }
 
-  /** Writes one list. A resource that is listed several times appears with its first node. */
+  /**
+   * Sets the resource and node variables of one list. A resource with several entries is listed
+   * once, with its first node.
+   */
   private void write(String name, List<Entry> entries) {
     Map<String, Node> nodes = new LinkedHashMap<>();
     entries.sort(Entry.BY_ID);

@@ -67,9 +67,9 @@ final class PrimitiveActions {
   }
 
   /**
-   * A pending promotion counts as the promoted role, so that no other instance is promoted. It is
-   * requested again, or its dependents would start before it has completed. The node runs the
-   * repetition after the pending operation.
+   * Requests a pending promotion again, so that dependents do not start before it completes.
+   * Otherwise no promotion would be scheduled, because a pending promotion already counts as the
+   * Promoted role. The node runs the repeated promotion after the pending one.
    */
   private void repeatPendingPromotion() {
     if (resource.seen.pendingTask() == Task.PROMOTE
@@ -86,8 +86,8 @@ final class PrimitiveActions {
   }
 
   /**
-   * Resumes or abandons an interrupted migration, and handles a resource that is multiple active
-   * (AC-14 steps 4 and 5).
+   * Resumes or abandons an interrupted migration, and handles a resource that is active on multiple
+   * nodes (AC-14 steps 4 and 5).
    */
   private void resumeOrAbandonMigration() {
     Node source = resource.migrationSource();

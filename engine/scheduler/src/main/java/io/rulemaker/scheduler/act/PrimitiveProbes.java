@@ -26,7 +26,10 @@ final class PrimitiveProbes {
     this.cluster = cluster;
   }
 
-  /** Probes a primitive on an online, clean node if needed and allowed; returns whether it did. */
+  /**
+   * Creates a probe of a primitive on an online, clean node if a probe is needed and allowed.
+   * Returns true if a probe was created.
+   */
   boolean probe(Primitive resource, Node node) {
     if (resource.seen.knownOn(node) || isExempt(resource, node)) {
       return false;
@@ -95,8 +98,8 @@ final class PrimitiveProbes {
   }
 
   /**
-   * Sets the exit code that the cluster expects; any other is an unexpected result (AC-38). The
-   * probes of a resource share their meta-attributes across nodes.
+   * Sets the exit code that a probe is expected to return (AC-38). The probes of a resource share
+   * their meta-attributes across nodes.
    */
   private static void expect(Primitive resource, Action probe, String code) {
     resource.plan.keyed(probe.key).putMeta(probe, "op_target_rc", code);

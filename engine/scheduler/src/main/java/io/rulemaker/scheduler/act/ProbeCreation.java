@@ -43,7 +43,10 @@ final class ProbeCreation {
     }
   }
 
-  /** Probes can be disabled only on a remote or guest node that has a recorded history. */
+  /**
+   * Returns whether {@code resource-discovery-enabled} disables probes on a node. The attribute
+   * applies only to a remote or guest node whose history has been read.
+   */
   private boolean isDiscoveryDisabled(Node node) {
     String discovery = node.attribute("resource-discovery-enabled");
     return node.remote

@@ -18,7 +18,10 @@ final class ProbedInstances {
   private final Map<Node, Resource> known = new HashMap<>();
   private final Map<Node, Resource> assigned = new HashMap<>();
 
-  /** Also sorts the instances by number, which determines the order of their actions. */
+  /**
+   * Indexes a clone's instances by node. Also sorts the instances by number, which determines the
+   * order of their actions.
+   */
   ProbedInstances(Clone clone) {
     this.clone = clone;
     clone.sortInstances();
@@ -33,7 +36,10 @@ final class ProbedInstances {
     }
   }
 
-  /** Returns the instance that is known on a node, else one assigned to it, else the first. */
+  /**
+   * Returns the instance to probe on a node. Prefers an instance whose state is known there, then
+   * an instance assigned there, then the first instance.
+   */
   Resource on(Node node) {
     return known.getOrDefault(node, assigned.getOrDefault(node, clone.instances.get(0)));
   }

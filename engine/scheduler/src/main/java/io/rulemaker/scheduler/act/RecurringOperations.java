@@ -44,7 +44,10 @@ final class RecurringOperations {
   private final Cluster cluster;
   private final Primitive resource;
 
-  /** The start on the assigned node, on which the operations of an active resource depend. */
+  /**
+   * The start action on the assigned node, or null if the resource will not run there. Recurring
+   * operations for active roles depend on this action.
+   */
   private final Action start;
 
   private RecurringOperations(Cluster cluster, Primitive resource) {
@@ -71,7 +74,10 @@ final class RecurringOperations {
     }
   }
 
-  /** Returns whether an operation can recur. Duplicate operations are all ignored (AC-29). */
+  /**
+   * Returns whether an operation can recur. Operations that share a name and an interval are all
+   * ignored (AC-29).
+   */
   private static boolean isValid(List<OperationDefinition> all, OperationDefinition operation) {
     if (operation.intervalMs() <= 0
         || !operation.enabled()
@@ -103,8 +109,9 @@ final class RecurringOperations {
   }
 
   /**
-   * Schedules an operation for an active role, or cancels it if it is for a different role, since
-   * it would report a failure after the role change (AC-31).
+   * Schedules a recurring operation for an active role. If the operation's role differs from the
+   * resource's next role, cancels the operation instead, because it would report a failure after
+   * the role change (AC-31).
    */
   private void scheduleForActiveRole(OperationDefinition operation, Role role, String key) {
     Node node = resource.placement.assigned();
@@ -136,7 +143,10 @@ final class RecurringOperations {
     }
   }
 
-  /** Returns the role change that must wait for a monitor's cancellation, or null. */
+  /**
+   * Returns the role-changing task that must wait until a monitor is cancelled, or null if there is
+   * none.
+   */
   private Task roleChangeTask() {
     return switch (resource.role()) {
       case PROMOTED -> Task.DEMOTE;
@@ -192,7 +202,10 @@ final class RecurringOperations {
     }
   }
 
-  /** Returns the placeholder of an operation that is running on exactly this node (AC-30). */
+  /**
+   * Returns the placeholder action of a recurring operation that is running on the node, or null if
+   * it is not running there (AC-30).
+   */
   private Action runningOn(String key, Node node) {
     KeyedActions known = resource.plan.keyed(key);
     return known == null ? null : known.oldestExactlyOn(node);

@@ -34,7 +34,10 @@ public final class RemoteConnections {
     }
   }
 
-  /** Returns the cluster node that routes an action to its remote node, or null (BR-42). */
+  /**
+   * Returns the cluster node that forwards an action to its remote node, or null if there is none
+   * (BR-42).
+   */
   public static Node router(Action action) {
     if (!hasConnection(action.node())) {
       return null;

@@ -61,7 +61,10 @@ public final class ResourceActions {
     }
   }
 
-  /** Clears the fail counts of removed resources, since no later event would (M-5). */
+  /**
+   * Clears the fail counts of resources that are no longer configured, because nothing else would
+   * clear them (M-5).
+   */
   private static void clearFailuresOfRemoved(Cluster cluster) {
     for (Resource resource : cluster.resources) {
       if (!resource.seen.removed()) {

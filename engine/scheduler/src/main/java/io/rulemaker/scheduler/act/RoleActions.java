@@ -24,7 +24,7 @@ final class RoleActions {
     this.resource = resource;
   }
 
-  /** Requests the actions of a step. */
+  /** Requests the actions for one start, stop, promote or demote step. */
   void perform(Task task, boolean optional) {
     switch (task) {
       case START -> start(optional);
@@ -88,8 +88,8 @@ final class RoleActions {
   }
 
   /**
-   * Returns whether a node is where a multiple-active resource keeps running while its unexpected
-   * instances are stopped (AC-22).
+   * Returns whether a resource that is active on multiple nodes keeps running on this node while
+   * its unexpected instances are stopped (AC-22).
    */
   private boolean isExpected(Node node) {
     return resource.plan.hasUnexpectedStop()

@@ -22,7 +22,10 @@ record RoleStep(Task task, Role reached) {
   private static final RoleStep PROMOTE = new RoleStep(Task.PROMOTE, PROMOTED);
   private static final RoleStep DEMOTE = new RoleStep(Task.DEMOTE, UNPROMOTED);
 
-  /** Rows are the current role; columns the target: Stopped, Started, Unpromoted, Promoted. */
+  /**
+   * The next step, indexed by current role (rows) and target role (columns: Stopped, Started,
+   * Unpromoted, Promoted).
+   */
   private static final RoleStep[][] MATRIX = {
     /* unknown    */ {STOP, STOP, STOP, STOP},
     /* Stopped    */ {null, START, START_UNPROMOTED, START_UNPROMOTED},

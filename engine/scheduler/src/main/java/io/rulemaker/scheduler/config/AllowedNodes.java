@@ -11,7 +11,7 @@ import io.rulemaker.scheduler.model.Resource;
 final class AllowedNodes {
   private static final int BUNDLE_INSTANCE_SCORE = 500;
 
-  /** The cached initial table; null if nodes or base scores may have changed. */
+  /** The cached initial table; null after a possible change to the nodes or their base scores. */
   private NodeTable initial;
 
   private AllowedNodes() {}
@@ -35,8 +35,8 @@ final class AllowedNodes {
       if (cache.initial == null) {
         cache.initial = initial(cluster, false);
       }
-      // Copy the cached table: filling a thousand entries for each of many instances would dominate
-      // the run time.
+      // Copy the cached table. With many nodes and instances, filling each table separately would
+      // dominate the run time.
       resource.placement.allow(cache.initial.copy());
       return;
     }
@@ -67,7 +67,7 @@ final class AllowedNodes {
     }
   }
 
-  /** Binds the inner instance of a replica to its bundle node. */
+  /** Restricts the inner instance of a replica to the replica's bundle node. */
   static void bindInstance(Resource instance, Node node) {
     instance.placement.enableExclusiveDiscovery();
     for (Resource part : instance.primitives()) {

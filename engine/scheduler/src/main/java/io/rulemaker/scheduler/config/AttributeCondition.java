@@ -60,7 +60,7 @@ final class AttributeCondition {
     return holds(operation, compare(type.toLowerCase(Locale.ROOT), actual, reference));
   }
 
-  /** Returns why a comparison is malformed; null if it is not. */
+  /** Returns why a comparison is malformed, or null if it is valid. */
   private static String findSyntaxError(Element condition) {
     if (!condition.has("value")) {
       return "the expression has no 'value'";
@@ -104,7 +104,10 @@ final class AttributeCondition {
     };
   }
 
-  /** Compares as the given type, or as text if that fails. An absent value sorts first. */
+  /**
+   * Compares two values as the given type, or as text if either cannot be parsed. A null value
+   * sorts first.
+   */
   private static int compare(String type, String actual, String reference) {
     if (actual == null || reference == null) {
       return Boolean.compare(actual != null, reference != null);

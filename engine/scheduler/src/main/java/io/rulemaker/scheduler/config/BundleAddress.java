@@ -23,7 +23,10 @@ public final class BundleAddress {
         && HOST_ADDRESS_PLACEHOLDER.equals(Parameters.of(cluster, resource, null).get(PARAMETER));
   }
 
-  /** Replaces the placeholder in a modifiable copy of the connection's parameters. */
+  /**
+   * Replaces the {@code #uname} placeholder in {@code parameters} with the name of the container's
+   * host, if that host is known.
+   */
   public static void resolve(Primitive connection, Map<String, String> parameters) {
     if (!HOST_ADDRESS_PLACEHOLDER.equals(parameters.get(PARAMETER))
         || connection.launcher() == null

@@ -16,7 +16,10 @@ final class BundleContainer {
   private final List<String> addresses;
   private final String hosts;
 
-  /** Creates a builder for one bundle, given one address or null per replica. */
+  /**
+   * Creates a builder for one bundle. {@code addresses} has one entry per replica, which is null if
+   * the replica has no address.
+   */
   BundleContainer(String bundle, BundleSpec spec, List<String> addresses) {
     this.bundle = bundle;
     this.spec = spec;
@@ -62,7 +65,7 @@ final class BundleContainer {
             .add("monitor_cmd", "/bin/true"));
   }
 
-  /** Returns the per-replica directories that a replica mounts, comma-separated. */
+  /** Returns the source directories of a replica's per-replica mounts, separated by commas. */
   private String mountPoints(int replica) {
     return spec.mounts.stream()
         .filter(BundleSpec.Mount::perReplica)

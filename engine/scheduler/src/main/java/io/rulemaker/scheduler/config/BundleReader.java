@@ -81,7 +81,7 @@ final class BundleReader {
     return inner;
   }
 
-  /** Reads the parts of a replica. Returns null if one of them is invalid. */
+  /** Reads the parts of a replica. Returns null if any part is invalid. */
   private Bundle.Replica readReplica(int number, Element containerXml, String address) {
     Primitive container = part(containerXml);
     Primitive ip = address == null ? null : part(addressXml(address));
@@ -128,7 +128,10 @@ final class BundleReader {
             .add("cidr_netmask", spec.netmask == null ? "32" : spec.netmask));
   }
 
-  /** Returns an id for the connection and its node that no existing resource has. */
+  /**
+   * Returns an id for the connection and its node that does not collide with an existing resource
+   * id.
+   */
   private String connectionId(int number, Primitive instance) {
     String id = bundle.id + "-" + number;
     return cluster.resource(id) == null ? id : "pcmk-internal-" + instance.id + "-remote-" + number;

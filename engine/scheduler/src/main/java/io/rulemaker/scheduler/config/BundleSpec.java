@@ -15,8 +15,8 @@ final class BundleSpec {
           "((25[0-5]|2[0-4]\\d|1?\\d?\\d)(\\.(?!$)|$)){4}|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*");
 
   /**
-   * The maximum number of replicas. Each container's definition lists all replicas, so many more
-   * would exhaust memory. A larger number is assumed to be a mistake.
+   * The maximum number of replicas. Each container's definition lists all replicas, so memory use
+   * grows quadratically. A larger configured value is assumed to be a mistake.
    */
   static final int MAX_REPLICAS = 1000;
 
@@ -34,7 +34,7 @@ final class BundleSpec {
 
   record Port(String source, String target) {}
 
-  /** {@code docker} or {@code podman}. */
+  /** The container runtime: {@code docker} or {@code podman}. */
   String technology;
 
   String image;

@@ -18,8 +18,8 @@ public final class CibRuleEvaluator {
   private CibRuleEvaluator() {}
 
   /**
-   * Returns whether a {@code <rule>} passes. As a side effect, reports to the cluster the times at
-   * which the result may change.
+   * Returns whether a {@code <rule>} passes. As a side effect, requests a recheck at each time when
+   * the result may change.
    */
   public static boolean passes(Cluster cluster, Element rule, RuleInput input) {
     return rule(cluster, rule, input, 0);

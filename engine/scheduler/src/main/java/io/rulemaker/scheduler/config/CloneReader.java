@@ -75,7 +75,7 @@ final class CloneReader {
     return config.unique() && !forcedAnonymous;
   }
 
-  /** Creates the instances of a clone. Returns false if they are invalid. */
+  /** Creates the instances of a clone. Returns false if the cloned resource is invalid. */
   static boolean createInstances(Cluster cluster, Clone clone) {
     int max = clone.settings.max();
     for (int i = 0; i < Math.max(1, max); i++) {
@@ -98,7 +98,10 @@ final class CloneReader {
         "add a primitive or group");
   }
 
-  /** Returns the child with all templates expanded. This is done once for all instances. */
+  /**
+   * Returns the cloned primitive or group with its templates expanded. All instances share the
+   * result.
+   */
   private Element expanded(Element child) {
     if (child.is("primitive")) {
       return TemplateExpansion.expand(cluster, child);
@@ -217,10 +220,10 @@ final class CloneReader {
   }
 
   /**
-   * Propagates anonymity in a clone that was forced to be anonymous. A primitive whose agent does
-   * not allow unique instances makes itself and all earlier instances anonymous; other members of
-   * the newest instance stay unique until the next instance is created. The history and display of
-   * such clones depend on this behavior.
+   * Propagates anonymity in a clone that was forced to be anonymous. All earlier instances become
+   * anonymous. In the newest instance, only primitives whose agents do not support unique instances
+   * become anonymous; the other members stay unique until the next instance is created. The history
+   * and display of such clones depend on this behavior.
    */
   private static void propagateAnonymity(Clone clone, Resource latest) {
     for (Resource earlier : clone.instances) {

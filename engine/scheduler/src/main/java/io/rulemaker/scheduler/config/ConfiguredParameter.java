@@ -6,7 +6,9 @@ import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 import java.util.List;
 
-/** Reads the configured values of a parameter, ignoring any rules that apply to them. */
+/**
+ * Reads the configured values of a parameter, ignoring any rules attached to their attribute sets.
+ */
 public final class ConfiguredParameter {
   private ConfiguredParameter() {}
 

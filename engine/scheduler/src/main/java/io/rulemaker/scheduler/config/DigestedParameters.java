@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The parameters of resources from which digests are calculated (AC-26). */
+/** Selects the resource parameters from which digests are calculated (AC-26). */
 public final class DigestedParameters {
   private static final Set<String> NEVER =
       Set.of("id", "crm_feature_set", "op-digest", "on_node", "on_node_uuid", "pcmk_external_ip");
@@ -32,8 +32,8 @@ public final class DigestedParameters {
   }
 
   /**
-   * Returns whether a {@code crm_feature_set}, which may be null, computes the secure digest
-   * without operation and fencer parameters.
+   * Returns whether the given {@code crm_feature_set}, which may be null, uses the old secure
+   * digest, which omits operation and fencer parameters.
    */
   public static boolean usesOldSecureDigest(String featureSet) {
     return featureSet == null || Versions.compare(featureSet, "3.16.0") < 0;

@@ -6,18 +6,18 @@ import java.util.function.UnaryOperator;
 
 /**
  * The cluster-wide failure timeout: how long a node may be silent before the others consider it
- * lost. The timeouts that must be consistent with it are derived here.
+ * lost. Dependent timeouts are derived from this value.
  *
- * @param ms the timeout, which is also the lease of a leader
+ * @param ms the timeout in ms, which is also the duration of the leader's lease
  */
 public record FailureTimeout(long ms) {
   /** The cluster property that sets the timeout. */
   public static final String PROPERTY = "loss-detection";
 
-  /** The timeout of a cluster that does not configure one. */
+  /** The timeout used when none is configured. */
   public static final FailureTimeout DEFAULT = new FailureTimeout(1_000);
 
-  /** The shortest timeout, in ms: below it a busy host would be considered lost. */
+  /** The minimum timeout, in ms. With a shorter timeout, a busy host would be considered lost. */
   public static final long MIN_MS = 300;
 
   /** The longest timeout, in ms. */
@@ -26,12 +26,13 @@ public record FailureTimeout(long ms) {
   /** The interval at which a node feeds its watchdog, in ms. */
   public static final long WATCHDOG_FEED_INTERVAL_MS = 1_000;
 
-  /** The shortest time that a node without quorum gets to stop its resources, in ms. */
+  /** The minimum time that a node without quorum is given to stop its resources, in ms. */
   private static final long MIN_GRACE_MS = 3_000;
 
   /**
-   * How long a healthy member can be without a quorate leader, in leases. The slowest election
-   * takes two rounds of one witness lease each, and a wait for the previous holder's witness lease.
+   * The longest time that a healthy member can be without a quorate leader, in lease periods. The
+   * slowest election takes three witness lease periods: two voting rounds, plus the wait for the
+   * previous holder's witness lease to expire.
    */
   private static final int ELECTION_LEASES = 6;
 
@@ -55,14 +56,17 @@ public record FailureTimeout(long ms) {
     return ms / 3;
   }
 
-  /** Returns how long the witness grants its vote, in ms. It allows for a distant witness. */
+  /**
+   * Returns how long a witness's vote remains valid, in ms. The period is twice the failure timeout
+   * to allow for a distant witness.
+   */
   public long witnessLeaseMs() {
     return 2 * ms;
   }
 
   /**
    * Returns how long a node that runs resources keeps feeding its watchdog without a quorate
-   * leader, in ms. Together with the device timeout, this outlasts an election.
+   * leader, in ms. This period plus the device timeout is long enough for an election to finish.
    *
    * @param deviceMs the timeout of the watchdog device
    */
@@ -71,13 +75,14 @@ public record FailureTimeout(long ms) {
   }
 
   /**
-   * Returns how long after the start of a fencing the target's watchdog has reset it, in ms.
+   * Returns how long to wait after fencing starts until the target's watchdog is guaranteed to have
+   * reset the target, in ms.
    *
-   * <p>A deposed leader can believe in its quorum for one lease, and the target can trust that
-   * leader's last heartbeat for another. Until its reset the target can join another quorum, and
-   * the fencing leader may not notice that for a third lease. The device timeout counts twice,
-   * because a process that is paused or killed can feed the device once more just before it
-   * expires.
+   * <p>The wait includes three lease periods. A deposed leader can assume that it has quorum for
+   * one period, and the target can trust that leader's last heartbeat for a second. Until it is
+   * reset, the target can also join another quorum, which the fencing leader may not notice for a
+   * third period. The device timeout counts twice, because a process that is paused or killed can
+   * feed the device once more just before it expires.
    *
    * @param deviceMs the timeout of the target's watchdog device
    */
@@ -85,7 +90,7 @@ public record FailureTimeout(long ms) {
     return 3 * ms + selfFencingGraceMs(deviceMs) + WATCHDOG_FEED_INTERVAL_MS + 2 * deviceMs;
   }
 
-  /** Returns the timeout as a property value. */
+  /** Returns the timeout formatted as a property value, such as {@code 1s} or {@code 300ms}. */
   @Override
   public String toString() {
     return ms % 1000 == 0 ? ms / 1000 + "s" : ms + "ms";

@@ -15,7 +15,7 @@ final class ImplicitDefinitions {
       xml = new Element(tag).set("id", id);
     }
 
-    /** Adds a pair; a null value adds nothing. */
+    /** Adds a name-value pair, unless the value is null. */
     Block add(String name, String value) {
       if (value != null) {
         xml.add(new Element("nvpair"))

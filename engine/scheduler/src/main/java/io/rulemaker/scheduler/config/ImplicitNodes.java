@@ -82,7 +82,10 @@ final class ImplicitNodes {
     connections.add(ImplicitDefinitions.connection(name, primitive.id(), meta));
   }
 
-  /** Returns the resource's own literal meta-attributes; the last duplicate wins (CF-32). */
+  /**
+   * Returns the meta-attributes written directly on the resource, ignoring rules and references.
+   * The last duplicate wins (CF-32).
+   */
   private static Map<String, String> literalMeta(Element primitive) {
     Map<String, String> meta = new HashMap<>();
     for (Element block : primitive.children("meta_attributes")) {

@@ -5,7 +5,7 @@ import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 
-/** Links resources to those that launch them, and connections to their nodes (CF-33, BR-28). */
+/** Links resources to their launchers, and connections to their nodes (CF-33, BR-28). */
 public final class LauncherLinker {
   private LauncherLinker() {}
 
@@ -34,7 +34,10 @@ public final class LauncherLinker {
     launcher.launch(primitive);
   }
 
-  /** Links a connection to the remote node with its id; reports an error if there is none. */
+  /**
+   * Links a connection to the remote node that has the same id. Reports an error if there is no
+   * such node.
+   */
   public static void linkNode(Cluster cluster, Primitive connection) {
     Node node = cluster.nodes.withId(connection.id);
     if (node == null) {

@@ -6,7 +6,10 @@ import io.rulemaker.cib.Element;
 public final class Lifetime {
   private Lifetime() {}
 
-  /** Returns the raw end date that bounds a constraint's single rule, or null if there is none. */
+  /**
+   * Returns the unparsed end date of a constraint's rule, or null if there is no end date or the
+   * constraint does not have exactly one rule.
+   */
   public static String end(Element constraint) {
     Element rule = constraint.child("rule");
     return rule == null || constraint.children("rule").size() > 1 ? null : ruleExpiry(rule);

@@ -70,7 +70,10 @@ final class OperationMeta {
     return task == Task.MONITOR && intervalMs == 0;
   }
 
-  /** A probe gets the timeout of the most frequent monitor of any role (chapter 01, trap 7). */
+  /**
+   * Gives a probe the timeout of the most frequent recurring monitor, regardless of role (chapter
+   * 01, trap 7).
+   */
   private void applyDefaultProbeTimeout() {
     OperationDefinition shortest = null;
     for (OperationDefinition operation : operations()) {
@@ -84,7 +87,7 @@ final class OperationMeta {
     }
   }
 
-  /** Returns the configured operations; a collective has none. */
+  /** Returns the configured operations, or an empty list for a group, clone or bundle. */
   private List<OperationDefinition> operations() {
     return resource instanceof Primitive primitive ? primitive.operations : List.of();
   }

@@ -59,7 +59,10 @@ public final class OperationSettings {
     return new OperationMeta(cluster, resource, definition, task, intervalMs).table();
   }
 
-  /** Returns an operation's own parameters on a node, which may be null (AC-13). */
+  /**
+   * Returns the parameters defined on an operation itself, evaluated for a node. The node may be
+   * null (AC-13).
+   */
   public static Map<String, String> parameters(
       Cluster cluster, Primitive resource, OperationDefinition definition, Node node) {
     if (definition == null) {
@@ -126,7 +129,10 @@ public final class OperationSettings {
         : Task.of(task) == Task.PROMOTE ? Role.UNPROMOTED : Role.STARTED;
   }
 
-  /** Returns the {@code on-fail} that a user policy sets for an instance, or else for its clone. */
+  /**
+   * Returns the {@code on-fail} value that a user policy sets for the resource. For a clone
+   * instance, falls back to the value set for the cloned resource.
+   */
   public static Optional<String> policyOnFail(Cluster cluster, Primitive resource, String task) {
     String ofClone =
         cluster.policyOnFail.get(InstanceIds.stripInstanceNumber(resource.id) + "/" + task);

@@ -27,8 +27,8 @@ public final class ResourceReader {
 
   /**
    * Creates a removed top-level primitive from a history entry, registers it unless a configured
-   * resource has its ID, and appends it to the resource list. This is ST-21 without the placement
-   * ban and without creating a node for a connection.
+   * resource has the same ID, and appends it to the resource list (ST-21). The caller is
+   * responsible for banning the resource and for creating the node of a connection.
    *
    * @return the primitive, or null if the entry specifies no agent
    */

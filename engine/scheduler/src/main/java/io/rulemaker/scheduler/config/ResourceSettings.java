@@ -42,7 +42,7 @@ final class ResourceSettings {
   }
 
   /**
-   * Reads all settings that do not depend on children.
+   * Reads all settings of a resource that do not depend on its children.
    *
    * @param definition the resource definition, with templates expanded
    * @param number the instance number; null outside clones
@@ -98,7 +98,10 @@ final class ResourceSettings {
     return threshold;
   }
 
-  /** Instances are unique by default if a node may run several of them (CF-43). */
+  /**
+   * Returns whether the instances are globally unique. The default is true if {@code
+   * clone-node-max} exceeds 1 (CF-43).
+   */
   private boolean isUnique() {
     return flag("globally-unique", Integers.parse(meta.get("clone-node-max"), 1) > 1);
   }
@@ -227,7 +230,7 @@ final class ResourceSettings {
     invalid(name, meta.get(name), remedy);
   }
 
-  /** Reports an invalid value on the resource that sets it, not on those that inherit it. */
+  /** Reports an invalid value, unless the resource only inherits the value from its parent. */
   private void invalid(String name, String value, String remedy) {
     if (!inherited(name)) {
       cluster.error(definition, name + " '" + value + "' is invalid; the default applies", remedy);

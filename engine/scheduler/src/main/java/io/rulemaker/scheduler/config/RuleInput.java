@@ -31,7 +31,9 @@ public record RuleInput(
     return new RuleInput(null, null, null, AgentName.NONE, null, null, null);
   }
 
-  /** Returns an input with only the attributes of a node, or without any data if it is null. */
+  /**
+   * Returns an input that holds only a node's attributes, or an empty input if the node is null.
+   */
   static RuleInput of(Node node) {
     return node == null
         ? none()

@@ -58,7 +58,10 @@ final class TemplateExpansion {
     return operations == null ? null : cluster.document.resolve(operations);
   }
 
-  /** A resource's own operations override those of the template with the same key. */
+  /**
+   * Merges a resource's operations with its template's. The resource's own operation wins if both
+   * have the same {@link #key}.
+   */
   private static Element mergeOperations(Cluster cluster, Element own, Element inherited) {
     if (own == null) {
       return inherited.copy();

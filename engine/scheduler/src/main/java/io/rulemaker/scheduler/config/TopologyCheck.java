@@ -4,7 +4,10 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.cib.value.Integers;
 import io.rulemaker.scheduler.model.Cluster;
 
-/** Validates {@code fencing-topology}; decisions do not depend on it (phase P8). */
+/**
+ * Validates the {@code fencing-topology} section (phase P8). The result does not affect scheduling
+ * decisions.
+ */
 final class TopologyCheck {
   private static final int LEVELS = 9;
 

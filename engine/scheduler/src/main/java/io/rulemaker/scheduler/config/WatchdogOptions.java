@@ -10,7 +10,10 @@ import java.util.function.UnaryOperator;
  * @param properties returns the value of a cluster property, or null if it is not set
  */
 public record WatchdogOptions(UnaryOperator<String> properties) {
-  /** Returns the name of the property that enables watchdog fencing, as this cluster spells it. */
+  /**
+   * Returns the name of the watchdog timeout property: the current name if it is set, and otherwise
+   * the legacy name.
+   */
   public String property() {
     String current = "fencing-watchdog-timeout";
     return properties.apply(current) == null ? "stonith-watchdog-timeout" : current;
@@ -22,8 +25,9 @@ public record WatchdogOptions(UnaryOperator<String> properties) {
   }
 
   /**
-   * Returns whether nodes fence themselves, and may be assumed to do so. Maintenance mode suspends
-   * this, because an isolated node could not stop its resources and would always be reset.
+   * Returns whether watchdog fencing is in effect, so that a lost node can be assumed to reset
+   * itself. Maintenance mode suspends watchdog fencing, because an isolated node could not stop its
+   * resources and would always be reset.
    */
   public boolean isActive() {
     return isEnabled() && !inMaintenance() && !noQuorumPolicyIs("ignore");
@@ -34,7 +38,9 @@ public record WatchdogOptions(UnaryOperator<String> properties) {
     return Booleans.isTrue(properties.apply("maintenance-mode"));
   }
 
-  /** Returns the shortest wait for a watchdog that the operator allows, in ms; 0 for no limit. */
+  /**
+   * Returns the configured minimum wait for a watchdog reset, in ms, or 0 if there is no minimum.
+   */
   public long minWaitMs() {
     return Durations.intervalMs(value());
   }

@@ -86,7 +86,10 @@ public final class OrderConstraints {
     return text == null ? otherwise : Task.of(text);
   }
 
-  /** Returns how many instances must be runnable; 0 to order the clone as a whole (CL-41). */
+  /**
+   * Returns how many instances of {@code first} must be runnable, or 0 if the resource is ordered
+   * as a whole (CL-41).
+   */
   private static int minimum(Element constraint, Resource first) {
     if (!(first instanceof Clone clone)) {
       return 0;
@@ -154,8 +157,8 @@ public final class OrderConstraints {
   }
 
   /**
-   * Orders two resources that must never share a node: one may start on a node only after the other
-   * has left it (OG-11).
+   * Orders the two resources of a mandatory anti-colocation, so that each starts on a node only
+   * after the other has left that node (OG-11).
    */
   public static void addForAntiColocation(Cluster cluster, Colocation by) {
     orderHandover(cluster, by.dependent(), by.dependentRole(), by.primary(), by.primaryRole());

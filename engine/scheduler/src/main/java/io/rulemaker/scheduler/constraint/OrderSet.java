@@ -13,7 +13,7 @@ import java.util.List;
 /**
  * A resource set of an ordering constraint, with its references resolved (OG-8, OG-9).
  *
- * @param id the set ID, which names the counting pseudo-action of a set that needs only one member
+ * @param id the set ID, also used in the name of the pseudo-action for {@code require-all=false}
  * @param members the resources, in order
  * @param action the ordered action, such as {@code start}
  * @param sequential the attribute as written; null if absent, which counts as true within the set
@@ -80,7 +80,7 @@ record OrderSet(
       Task thenAction,
       OrderingSemantics constraint,
       boolean inverse) {
-    // Between sets, the second task determines whether an unrunnable first action blocks it.
+    // Between sets, the task of the "then" set determines whether the ordering is blocking.
     int kinds = constraint.kinds(inverse, thenAction);
     if (!first.requireAll && !Tasks.deactivates(firstAction)) {
       Action any = atLeast(cluster, "one-or-more:" + first.id, 1, first.members, firstAction);
@@ -98,7 +98,7 @@ record OrderSet(
 
   /**
    * Returns the members that are ordered against the adjacent set: the first or last member of a
-   * sequential set, otherwise all.
+   * sequential set, or all members of any other set.
    */
   private List<Resource> boundary(boolean atStart) {
     if (!Boolean.TRUE.equals(sequential) || members.isEmpty()) {

@@ -17,7 +17,10 @@ import java.util.Map;
 public final class DeviceResources {
   private DeviceResources() {}
 
-  /** Returns one primitive for each device, highest priority first; a clone counts once. */
+  /**
+   * Returns one primitive for each fence device, highest priority first. A cloned device is listed
+   * once.
+   */
   public static List<Primitive> all(Cluster cluster) {
     Map<String, Primitive> devices = new LinkedHashMap<>();
     for (Primitive primitive : cluster.primitives()) {
@@ -40,7 +43,10 @@ public final class DeviceResources {
     return device.config.requestedRole() != Role.STOPPED;
   }
 
-  /** Returns the id by which fencing levels name a device: without a clone's instance number. */
+  /**
+   * Returns the id that fencing levels use for a device: its resource id without the clone instance
+   * number.
+   */
   public static String id(Resource device) {
     return id(device.id);
   }
@@ -64,7 +70,10 @@ public final class DeviceResources {
         .toList();
   }
 
-  /** Returns false if a constraint gives the device, its group or its clone a negative score. */
+  /**
+   * Returns whether a node may use a device. It may not if a location constraint gives the device,
+   * its group or its clone a negative score there.
+   */
   public static boolean isUsableBy(Cluster cluster, Primitive device, String node) {
     Element constraints = cluster.document.configuration("constraints");
     if (constraints == null) {

@@ -29,7 +29,7 @@ public final class FenceDeviceCoverage {
   private static final Set<String> NON_FENCING_ACTIONS =
       Set.of("on", "status", "monitor", "list", "metadata", "validate-all");
 
-  /** The least time that an agent needs to start and to reach its device, in ms. */
+  /** The minimum time that a fence agent needs to start and to reach its device, in ms. */
   private static final long MIN_AGENT_TIMEOUT_MS = 1_000;
 
   private final Cluster cluster;
@@ -55,7 +55,10 @@ public final class FenceDeviceCoverage {
         : levels.stream().allMatch(level -> obstacle(level, node).isPresent());
   }
 
-  /** Returns whether a node is unfenceable only because no member may use a whole level. */
+  /**
+   * Returns whether a node is unfenceable only because no single member may use all devices of a
+   * fencing level.
+   */
   public boolean needsSeveralFencers(Node node) {
     return isUnfenceable(node)
         && levels(node).stream()
@@ -117,7 +120,10 @@ public final class FenceDeviceCoverage {
     return obstacle(named, node);
   }
 
-  /** Returns what must change before the devices can jointly fence a node; empty if nothing. */
+  /**
+   * Returns the remedy needed before the devices can jointly fence a node, or empty if they already
+   * can.
+   */
   private Optional<String> obstacle(List<Primitive> together, Node node) {
     for (Primitive device : together) {
       Optional<String> own = obstacle(device, node);
@@ -163,7 +169,11 @@ public final class FenceDeviceCoverage {
     }
   }
 
-  /** A reboot falls back to {@code off} in a level, or if the agent lacks the action. */
+  /**
+   * Returns a remedy if the device maps the fencing action or {@code off} to an action that does
+   * not fence. {@code off} is checked because a reboot falls back to it within a level or if the
+   * agent cannot reboot.
+   */
   private Optional<String> findNonFencingAction(Primitive device) {
     for (String requested : List.of(cluster.options().fencingAction, "off")) {
       String setting = "pcmk_" + requested + "_action";
@@ -177,7 +187,10 @@ public final class FenceDeviceCoverage {
     return Optional.empty();
   }
 
-  /** The agent's own {@code delay}, unlike {@code pcmk_delay_base}, counts against its timeout. */
+  /**
+   * Returns a remedy if the device's timeout is too short for its agent. The agent's own {@code
+   * delay}, unlike {@code pcmk_delay_base}, counts against the timeout.
+   */
   private Optional<String> findInsufficientTimeout(Primitive device) {
     String setting = "pcmk_" + cluster.options().fencingAction + "_timeout";
     long timeoutMs =

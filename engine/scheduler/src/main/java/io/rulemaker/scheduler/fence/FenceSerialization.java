@@ -8,13 +8,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Orders fencings and shutdowns relative to each other (F-17). The designated controller goes last,
- * because it must execute the others.
+ * Orders fencing and shutdown actions relative to each other (F-17). The designated controller is
+ * fenced or shut down last, because it must execute the other actions.
  */
 final class FenceSerialization {
   private final Cluster cluster;
 
-  /** Fencings of other nodes: all of them if fencing is concurrent, otherwise only the last one. */
+  /**
+   * The fencing actions for nodes other than the designated controller. Holds only the latest
+   * action unless fencing is concurrent.
+   */
   private final List<Action> fencings = new ArrayList<>();
 
   private final List<Action> shutdowns = new ArrayList<>();
@@ -47,7 +50,7 @@ final class FenceSerialization {
     }
   }
 
-  /** Orders the controller's own fencing or shutdown after the others. */
+  /** Orders the designated controller's own fencing or shutdown after those of the other nodes. */
   void finish() {
     if (controllerAction == null) {
       return;

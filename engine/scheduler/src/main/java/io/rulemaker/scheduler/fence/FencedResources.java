@@ -20,8 +20,9 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Applies the effects of a fencing to resource actions (F-18): starts on other nodes wait for it,
- * and stops on the fenced node become pseudo-actions because the node can no longer execute them.
+ * Applies the effects of a fencing action to resource actions (F-18). Starts on other nodes wait
+ * for the fencing, and stops on the fenced node become pseudo-actions because the node can no
+ * longer execute them.
  */
 final class FencedResources {
   private final Cluster cluster;
@@ -35,7 +36,10 @@ final class FencedResources {
     this.cluster = cluster;
   }
 
-  /** Orders the actions of all resources relative to the fencing of any kind of node. */
+  /**
+   * Orders the actions of all resources relative to a fencing action for a cluster, remote or guest
+   * node.
+   */
   void order(Action fencing) {
     if (affectedResources.isEmpty()) {
       cluster.primitives().stream().filter(Resource::isManaged).forEach(this::addAffected);
@@ -77,7 +81,8 @@ final class FencedResources {
               !always && isUnknownOn(affected.resource, target));
       WaitForFencing wait = cluster.policies.askOne(Phase.FENCE, situation, WaitForFencing.class);
       if (wait != null) {
-        // GUEST_OK: a guest's launcher starts only after the guest has been fenced.
+        // GUEST_OK keeps this link, so that a guest's launcher starts only after the guest is
+        // fenced.
         int kinds = Kind.ORDER | Kind.GUEST_OK | (wait.blocking() ? Kind.BLOCK : Kind.NONE);
         Orderings.link(fencing, action, kinds);
       }
@@ -85,9 +90,9 @@ final class FencedResources {
   }
 
   /**
-   * Returns whether a resource's state on a node is unknown. An anonymous instance counts as known
-   * if its clone is (F-18). This does not apply to group members: a probe of one member does not
-   * show whether another is running.
+   * Returns whether a resource's state on a node is unknown. The state of an anonymous instance
+   * counts as known if its clone's state is known (F-18). This does not apply to group members: a
+   * probe of one member does not show whether another is running.
    */
   private static boolean isUnknownOn(Primitive resource, Node node) {
     if (resource.seen.knownOn(node)) {

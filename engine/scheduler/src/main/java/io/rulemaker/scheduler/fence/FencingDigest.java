@@ -38,7 +38,10 @@ public final class FencingDigest {
     return Integer.toHexString(text.toString().hashCode());
   }
 
-  /** Returns whether a resource is or contains a device, and adds the ids of all such resources. */
+  /**
+   * Returns whether a resource is or contains a fence device. Adds the id of each such resource to
+   * {@code ids}.
+   */
   private static boolean collectDevices(Element resource, Set<String> ids) {
     boolean found =
         "stonith".equals(resource.get("class")) || ids.contains(resource.get("template"));

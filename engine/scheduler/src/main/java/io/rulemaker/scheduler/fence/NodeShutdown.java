@@ -19,7 +19,10 @@ import java.util.Map;
 final class NodeShutdown {
   private final Cluster cluster;
 
-  /** The stops by node, oldest first. Built once, because all nodes may shut down together. */
+  /**
+   * The stop actions by node, oldest first. The index is built once to stay fast when all nodes
+   * shut down together.
+   */
   private Map<Node, List<Action>> stops;
 
   NodeShutdown(Cluster cluster) {

@@ -66,7 +66,10 @@ final class ActionRecords {
     };
   }
 
-  /** Returns whether a record names its node; pseudo-actions do only for a guest's fencing. */
+  /**
+   * Returns whether an action's record includes its node. The only pseudo-action that includes a
+   * node is the fencing of a guest.
+   */
   static boolean includesNode(Action action) {
     return action.node() != null && (!action.pseudo() || action.is(Task.STONITH));
   }
@@ -77,7 +80,10 @@ final class ActionRecords {
         : RemoteConnections.router(action);
   }
 
-  /** Returns the key with the instance's name in the history; null if that name is its id. */
+  /**
+   * Returns the action's key based on the instance's history name, or null if the instance has no
+   * separate history name.
+   */
   static String historyKey(Action action) {
     String name = action.resource == null ? null : action.resource.seen.historyName();
     if (name == null) {

@@ -55,7 +55,10 @@ final class AffectedNodes {
         .anyMatch(link -> link.other.resource == stop.resource && link.other.is(Task.MIGRATE_FROM));
   }
 
-  /** Returns the maintenance changes of remote nodes that an action carries, by node id. */
+  /**
+   * Returns the new maintenance state of each remote node whose state changed, by node id. The map
+   * is empty unless this is the maintenance action.
+   */
   static Map<String, Boolean> maintenance(Cluster cluster, Action action) {
     Map<String, Boolean> changed = new LinkedHashMap<>();
     if (action.is(Task.MAINTENANCE_NODES)) {

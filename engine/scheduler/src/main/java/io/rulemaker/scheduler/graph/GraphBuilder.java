@@ -74,7 +74,10 @@ public final class GraphBuilder {
     }
   }
 
-  /** A bundle's own actions are added last, together with the node actions (BR-23). */
+  /**
+   * Adds the actions of a bundle's parts. The bundle's own actions are added later, together with
+   * the node actions (BR-23).
+   */
   private void addBundle(Bundle bundle) {
     if (bundle.inner() != null) {
       add(bundle.inner());
@@ -109,7 +112,10 @@ public final class GraphBuilder {
     synapses.accept(new Synapse(priority, records.full(action), inputs));
   }
 
-  /** Completion events of clones and bundles, and post-notifications, have top priority. */
+  /**
+   * Returns whether an action has top priority: a completion event of a clone or bundle, or a
+   * post-notification.
+   */
   private static boolean hasTopPriority(Action action) {
     return switch (action.task()) {
       case RUNNING, STOPPED, PROMOTED, DEMOTED -> !(action.resource instanceof Group);

@@ -9,7 +9,10 @@ import java.util.function.Supplier;
 
 /** An operation to execute, or an anchor for orderings (chapter 06 §2). */
 public final class Action {
-  /** Outputs are indexed from this count on, because a fencing may precede every action. */
+  /**
+   * The number of output links at which they are indexed. One fencing action may precede every
+   * other action.
+   */
   private static final int OUTPUT_INDEX_THRESHOLD = 16;
 
   /** The sequence number in creation order, starting at 1. */
@@ -18,7 +21,10 @@ public final class Action {
   /** {@code <resource>_<task>_<interval>}, or the name of a pseudo-action (AC-1). */
   public final String key;
 
-  /** The resource it belongs to; null for node-level and counting actions. */
+  /**
+   * The resource that this action belongs to; null for node-level actions and for actions that
+   * count runnable predecessors.
+   */
   public final Resource resource;
 
   /** Interval in ms, from the key; 0 for one-time operations. */
@@ -42,7 +48,9 @@ public final class Action {
   /** Meta-attributes of the operation, printed as {@code CRM_meta_*}. */
   public final CopyOnWriteSortedMap meta = new CopyOnWriteSortedMap();
 
-  /** The links to predecessors, oldest first. The rules of chapter 07 traverse them in reverse. */
+  /**
+   * The links to predecessors, oldest first. The rules of chapter 07 traverse this list in reverse.
+   */
   public final List<Link> inputs = new ArrayList<>();
 
   /** The links to this action's successors, oldest first. */
@@ -58,7 +66,10 @@ public final class Action {
     this.node = node;
   }
 
-  /** Returns the combined kinds of all links to an action, or {@link Kind#NONE} (OG-3). */
+  /**
+   * Returns the combined kinds of all links from this action to {@code then}, or {@link Kind#NONE}
+   * if there is no link (OG-3).
+   */
   public int outputKinds(Action then) {
     if (outputIndex != null) {
       return outputIndex.getOrDefault(then, Kind.NONE);
@@ -88,7 +99,7 @@ public final class Action {
     outputIndex.merge(link.other, link.kinds(), (a, b) -> a | b);
   }
 
-  /** Returns the task. A recurring operation may be turned into its own cancellation. */
+  /** Returns the task, which is {@code CANCEL} once {@link #cancel} has been called. */
   public Task task() {
     return task;
   }
@@ -152,7 +163,7 @@ public final class Action {
     runnable = true;
   }
 
-  /** Turns a pseudo-action into one that is actually executed. */
+  /** Turns this pseudo-action into a real action that is executed. */
   public void makeReal() {
     pseudo = false;
   }
@@ -207,8 +218,8 @@ public final class Action {
   }
 
   /**
-   * Returns the action's prerequisite. Only starts and promotions have one, because only they can
-   * make a resource active twice (CF-58).
+   * Returns the action's prerequisite. Only starts and promotions have a prerequisite, because no
+   * other task can make a resource active on multiple nodes (CF-58).
    */
   public ActionPrerequisite needs() {
     boolean up = task == Task.START || task == Task.PROMOTE;
@@ -222,12 +233,12 @@ public final class Action {
     return reason;
   }
 
-  /** Sets the reason, replacing any previous one; null clears it. */
+  /** Sets the reason shown to operators, replacing any previous reason; null clears it. */
   public void explain(String why) {
     reason = why;
   }
 
-  /** Sets the reason, unless one is already recorded. */
+  /** Sets the reason shown to operators, unless a reason is already recorded. */
   public void setReasonIfAbsent(String why) {
     reason = reason == null ? why : reason;
   }

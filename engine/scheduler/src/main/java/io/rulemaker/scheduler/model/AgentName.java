@@ -10,7 +10,7 @@ import io.rulemaker.cib.Element;
  * @param type the type, such as {@code Dummy}
  */
 public record AgentName(String agentClass, String provider, String type) {
-  /** The empty agent name, used by collectives. */
+  /** The empty agent name, used by groups, clones and bundles. */
   public static final AgentName NONE = new AgentName(null, null, null);
 
   /** Reads the agent of a {@code <primitive>} or an {@code <lrm_resource>}. */

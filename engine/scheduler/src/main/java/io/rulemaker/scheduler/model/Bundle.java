@@ -26,7 +26,9 @@ public final class Bundle extends Resource {
       Primitive instance,
       Node node,
       String ipAddress) {
-    /** Returns the address, container and connection, in start order, as far as they exist. */
+    /**
+     * Returns the address, container and connection resources in start order, omitting absent ones.
+     */
     public List<Primitive> parts() {
       return existing(address, container, connection);
     }
@@ -34,7 +36,7 @@ public final class Bundle extends Resource {
 
   public final List<Replica> replicas = new ArrayList<>();
 
-  /** The containers in their current order, which placement changes by sorting. */
+  /** The container resources. Placement sorts this list in place. */
   public final List<Primitive> containers = new ArrayList<>();
 
   private Settings settings;
@@ -90,7 +92,10 @@ public final class Bundle extends Resource {
     return null;
   }
 
-  /** Returns the IP address of an inner instance; null if it has none or is another part. */
+  /**
+   * Returns the IP address of an inner instance, or null if it has no address or is not an inner
+   * instance.
+   */
   public String addressOf(Primitive instance) {
     for (Replica replica : replicas) {
       if (replica.instance() == instance) {

@@ -5,9 +5,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Several instances of one primitive or group (chapter 04). */
+/** A resource that runs several instances of one primitive or group (chapter 04). */
 public final class Clone extends Resource {
-  /** The instances. Their order matters, and placement sorts them (chapter 04, trap 2). */
+  /**
+   * The clone's instances. Their order affects decisions, and placement sorts this list (chapter
+   * 04, trap 2).
+   */
   public final List<Resource> instances = new ArrayList<>();
 
   public final Settings settings;
@@ -44,7 +47,10 @@ public final class Clone extends Resource {
     return instances;
   }
 
-  /** The clone in a bundle inherits this setting from its inner primitive. */
+  /**
+   * Returns whether notifications are enabled. A bundle's clone inherits the setting from its
+   * primitive.
+   */
   @Override
   public boolean notifies() {
     return config.notifies()

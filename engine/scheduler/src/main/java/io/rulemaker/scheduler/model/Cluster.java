@@ -46,7 +46,7 @@ public final class Cluster {
   /** The conclusions of the built-in placement rules. */
   public final Conclusions placeConclusions = new Conclusions();
 
-  /** The derivations of the conclusions of built-in rules that the user changed. */
+  /** Maps each conclusion of a built-in rule that the user overrode to its derivation. */
   public final Map<Object, Derivation> changedRules = new IdentityHashMap<>();
 
   /** The {@code on-fail} values set by user policies, keyed by {@code resource/operation}. */
@@ -55,7 +55,7 @@ public final class Cluster {
   /** The {@code migration-threshold} values set by user policies, by resource. */
   public final Map<Resource, Integer> policyThresholds = new HashMap<>();
 
-  /** Records placement reasons, the first of which arise while the status is being read. */
+  /** Records the reasons for placement decisions, starting while the status is being read. */
   public final PlacementRecorder placementRecorder;
 
   /** The nodes whose fencing is blocked by user policies. */
@@ -87,7 +87,7 @@ public final class Cluster {
   public final List<LocationPreference> locations = Collections.unmodifiableList(locationList);
   public final List<Colocation> colocations = Collections.unmodifiableList(colocationList);
 
-  /** Stored orderings in creation order. */
+  /** The stored orderings, in creation order. */
   public final List<Ordering> orderings = Collections.unmodifiableList(orderingList);
 
   /** All actions, oldest first. AC-2 lists them newest first, so phases read them in reverse. */
@@ -96,7 +96,10 @@ public final class Cluster {
   /** Failed operations to be shown (ST-32). */
   public final List<FailedOperationEntry> failedOperations = new ArrayList<>();
 
-  /** Parameter checks that must wait for assignment (BR-10.6), in the order found. */
+  /**
+   * The parameter checks that are deferred until after assignment (BR-10.6), in the order in which
+   * they were found.
+   */
   public final List<DeferredCheck> deferredChecks = new ArrayList<>();
 
   /** Configuration errors and warnings found while reading, for the log and for verify. */
@@ -117,7 +120,7 @@ public final class Cluster {
     this(cib, now, policies, PlacementRecorder.NONE);
   }
 
-  /** Creates an empty working set. The parameters are described at the fields. */
+  /** Creates an empty working set that reports placement reasons to {@code recorder}. */
   public Cluster(Element cib, long now, PolicySet policies, PlacementRecorder recorder) {
     this.cib = cib;
     this.document = new CibDocument(cib);
@@ -210,7 +213,10 @@ public final class Cluster {
     return id != null && named(id) == null && (templates.containsKey(id) || tags.containsKey(id));
   }
 
-  /** Returns the member ids of a template or tag in order, or otherwise the id itself (CF-60). */
+  /**
+   * Returns the member ids of a template or tag, in order. Any other id is returned as a
+   * one-element list (CF-60).
+   */
   public List<String> expand(String id) {
     return isTemplateOrTag(id)
         ? templates.getOrDefault(id, tags.get(id))
@@ -228,14 +234,20 @@ public final class Cluster {
     return status == null ? List.of() : status.children("node_state");
   }
 
-  /** Lists an operation that failed on an online node, once per key and node (ST-32). */
+  /**
+   * Adds a failed operation to the displayed list, once per key and node. Failures on offline nodes
+   * are skipped (ST-32).
+   */
   public void addFailedOperation(String key, Node node, Element entry) {
     if (node.online() && listedFailures.add(Map.entry(key, node))) {
       failedOperations.add(new FailedOperationEntry(key, node.name, entry));
     }
   }
 
-  /** Parses a configured score. An absent score is 0; so is an invalid one, which is reported. */
+  /**
+   * Parses a configured score. Returns 0 if the score is absent, or reports an error and returns 0
+   * if it is invalid.
+   */
   public int score(Element where, String text) {
     OptionalInt score = options.score(text);
     if (text != null && score.isEmpty()) {
@@ -247,7 +259,7 @@ public final class Cluster {
     return score.orElse(0);
   }
 
-  /** Returns the number of failures that bans a resource from a node; 0 means never. */
+  /** Returns the number of failures that bans a resource from a node, or 0 if there is no limit. */
   public int migrationThreshold(Resource resource) {
     return policyThresholds.getOrDefault(resource, resource.config.migrationThreshold());
   }
@@ -264,7 +276,7 @@ public final class Cluster {
     return recheckAt == Long.MAX_VALUE ? 0 : recheckAt;
   }
 
-  /** Returns whether any node is of a remote type. */
+  /** Returns whether the cluster has any remote, guest or bundle node. */
   public boolean hasRemoteNodes() {
     return nodes.stream().anyMatch(node -> node.remote);
   }
@@ -281,7 +293,7 @@ public final class Cluster {
     orderingList.add(ordering);
   }
 
-  /** Returns the action with this key that belongs to no resource, or null. */
+  /** Returns the action that has this key and belongs to no resource, or null if there is none. */
   public Action actionWithoutResource(String key) {
     return actionsWithoutResource.get(key);
   }
@@ -308,7 +320,8 @@ public final class Cluster {
   }
 
   /**
-   * Records that a configured value is overridden or ignored. Duplicates are recorded only once.
+   * Records an error: a configured value is overridden or ignored. Duplicates are recorded only
+   * once.
    *
    * @param where the affected element; null for the whole CIB
    */
@@ -316,7 +329,7 @@ public final class Cluster {
     problem(Severity.ERROR, where, message, remedy);
   }
 
-  /** Records that a configured value is probably not what the user intended. */
+  /** Records a warning: a configured value is probably not what the user intended. */
   public void warn(Element where, String message, String remedy) {
     problem(Severity.WARNING, where, message, remedy);
   }

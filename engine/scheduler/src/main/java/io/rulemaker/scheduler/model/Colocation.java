@@ -34,9 +34,10 @@ public record Colocation(
   }
 
   /**
-   * Returns whether the dependent's preferences influence the primary, or the given instance of it
-   * (PL-25). An inactive primary can always be influenced, because nothing has to move. A healthy,
-   * running bundle container is never moved to suit its connection (BR-13).
+   * Returns whether the dependent's preferences influence {@code target}, which is the primary or
+   * one of its instances (PL-25). An inactive target can always be influenced, because it does not
+   * have to move. A healthy, running bundle container is never moved to satisfy its connection's
+   * preferences (BR-13).
    */
   public boolean influences(Resource target) {
     boolean isRunningContainer =

@@ -6,8 +6,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * A sorted copy-on-write map. A resource probed on a thousand nodes has a thousand actions with the
- * same meta-attributes: they share one table, and an action gets its own copy on its first change.
+ * A sorted copy-on-write map for meta-attributes. A resource probed on a thousand nodes has a
+ * thousand actions with identical meta-attributes. These actions share one table, which an action
+ * copies only when it changes a value.
  */
 public final class CopyOnWriteSortedMap extends AbstractMap<String, String> {
   private Map<String, String> current = Map.of();

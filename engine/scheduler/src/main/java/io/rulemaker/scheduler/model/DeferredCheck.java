@@ -4,7 +4,7 @@ import io.rulemaker.cib.Element;
 
 /**
  * A deferred comparison of the recorded and configured parameters of a bundle's connection, whose
- * address is not known until it is assigned (BR-10.6).
+ * address is not known until its container is assigned (BR-10.6).
  *
  * @param resource the connection
  * @param node the node where the operation was recorded

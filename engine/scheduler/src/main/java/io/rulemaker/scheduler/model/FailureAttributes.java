@@ -17,7 +17,7 @@ public final class FailureAttributes {
   private static final String COUNT_PREFIX = "fail-count-";
   private static final String TIME_PREFIX = "last-failure-";
 
-  /** What follows the prefix: {@code NAME#TASK_INTERVAL}. */
+  /** Matches the rest of an attribute name after the prefix: {@code NAME#TASK_INTERVAL}. */
   private static final Pattern OPERATION = Pattern.compile("([^#]+)#.+_[0-9]+");
 
   /**
@@ -53,7 +53,10 @@ public final class FailureAttributes {
     return find(byNameWithoutNumber, InstanceIds.stripInstanceNumber(name));
   }
 
-  /** Looks up a name as a pattern in which a dot matches any character (ST-40). */
+  /**
+   * Returns the combined failures of all entries that match a name, where a dot in the name matches
+   * any character (ST-40).
+   */
   private static Failures find(Map<String, Failures> map, String name) {
     if (map.isEmpty()) {
       return Failures.NONE;
@@ -103,7 +106,10 @@ public final class FailureAttributes {
     return Score.clamp(Integers.parse(value).orElse(0));
   }
 
-  /** Adds an attribute, unless it names no operation. */
+  /**
+   * Adds the failures from one node attribute. Ignores an attribute whose name does not include an
+   * operation.
+   */
   private void add(String attribute, String prefix, Failures failures) {
     Matcher matcher = OPERATION.matcher(attribute.substring(prefix.length()));
     if (matcher.matches()) {

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
  * a lookup by node must not scan them.
  */
 public final class KeyedActions {
-  /** Up to this many actions, a scan is cheaper than the index. */
+  /** The largest number of actions for which a linear scan is cheaper than an index lookup. */
   private static final int MAX_SCANNED = 8;
 
   public final String key;
@@ -52,7 +52,10 @@ public final class KeyedActions {
     return settings;
   }
 
-  /** Sets a meta-attribute on one of these actions. Equal changes share one table. */
+  /**
+   * Sets a meta-attribute on one of these actions. Actions that receive the same change share one
+   * table.
+   */
   public void putMeta(Action action, String name, String value) {
     if (!action.meta.refersTo(settings.meta())) {
       action.meta.put(name, value);
@@ -90,7 +93,10 @@ public final class KeyedActions {
     return all.isEmpty() ? null : all.get(0);
   }
 
-  /** Returns the newest action on exactly this node (any if null), or null if there is none. */
+  /**
+   * Returns the newest action assigned to the node, or null if there is none. A null node matches
+   * all actions.
+   */
   public Action newestOn(Node node) {
     List<Action> candidates = node == null ? all : candidates(node);
     for (int i = candidates.size() - 1; i >= 0; i--) {
@@ -101,7 +107,9 @@ public final class KeyedActions {
     return null;
   }
 
-  /** Returns the actions on a node, oldest first. One without a node matches any node (AC-2). */
+  /**
+   * Returns the actions on a node, oldest first, including actions that have no node yet (AC-2).
+   */
   public List<Action> matching(Node node) {
     List<Action> matches = new ArrayList<>(candidates(node));
     matches.removeIf(action -> action.node() != null && action.node() != node);
@@ -123,7 +131,7 @@ public final class KeyedActions {
     return null;
   }
 
-  /** Returns the oldest action on exactly this node, or null if there is none. */
+  /** Returns the oldest action already assigned to the node, or null if there is none. */
   public Action oldestExactlyOn(Node node) {
     for (Action action : candidates(node)) {
       if (action.node() == node) {
@@ -142,7 +150,10 @@ public final class KeyedActions {
     return there == null ? List.of() : List.of(there);
   }
 
-  /** Indexes the new actions. Returns false unless every action has a node to itself. */
+  /**
+   * Indexes newly added actions by node. Returns false if an action has no node or two actions
+   * share a node.
+   */
   private boolean updateIndex() {
     for (; indexed < all.size(); indexed++) {
       Node node = all.get(indexed).node();

@@ -13,16 +13,25 @@ public final class Kind {
   /** If {@code first} is required, {@code then} becomes required. */
   public static final int FORCE = 1 << 1;
 
-  /** {@code then} needs {@code first}. */
+  /**
+   * {@code then} depends on {@code first}. If {@code then} is required and cannot migrate, {@code
+   * first} cannot migrate either.
+   */
   public static final int NEED = 1 << 2;
 
-  /** Like NEED, for a currently promoted resource. */
+  /**
+   * If {@code then} is required and its resource is currently promoted, {@code first} becomes
+   * required.
+   */
   public static final int NEED_PROMOTED = 1 << 3;
 
   /** If {@code first} is unrunnable, {@code then} becomes unrunnable. */
   public static final int BLOCK = 1 << 4;
 
-  /** Couples the two actions for restarts. */
+  /**
+   * Couples a stop ({@code first}) to a later action, so that a resource that must restart or
+   * cannot start is stopped (OG-32).
+   */
   public static final int RESTART = 1 << 5;
 
   /** A user-configured asymmetric mandatory ordering. */
@@ -31,22 +40,27 @@ public final class Kind {
   /** The two actions must not run concurrently. */
   public static final int SERIAL = 1 << 7;
 
-  /** {@code then} is runnable once enough of its predecessors are. */
+  /** {@code then} becomes runnable once a minimum number of its predecessors are runnable. */
   public static final int MIN = 1 << 8;
 
-  /** Ignored if both nodes are known and differ. */
+  /** The ordering is ignored if the two actions are assigned to different nodes. */
   public static final int SAME_NODE = 1 << 9;
 
-  /** Becomes FORCE, limited to the node of {@code first}. */
+  /** Like FORCE, but applies only to actions on the same node as {@code first}. */
   public static final int FORCE_SAME_NODE = 1 << 10;
 
-  /** Applies only on the same node or on the migration target. */
+  /**
+   * The ordering applies only if {@code first} is on the node of {@code then} or, for a migration,
+   * on the target node.
+   */
   public static final int LOAD = 1 << 11;
 
-  /** Applies only if {@code first} is required and on the same node. */
+  /**
+   * The ordering applies only if {@code first} is required and both actions are on the same node.
+   */
   public static final int ANTI = 1 << 12;
 
-  /** Applies only if {@code first} is not migratable. */
+  /** The ordering applies only if {@code first} is not migratable. */
   public static final int IF_UNMIG = 1 << 13;
 
   /** {@code first} is runnable only if {@code then} is runnable and migratable. */
@@ -67,7 +81,7 @@ public final class Kind {
   /** If {@code then} is required, {@code first} becomes optional. */
   public static final int CANCEL_FIRST = 1 << 19;
 
-  /** Exempt from the guest inversion check (OG-35). */
+  /** The ordering is exempt from the guest inversion check (OG-35). */
   public static final int GUEST_OK = 1 << 20;
 
   private Kind() {}

@@ -18,7 +18,7 @@ public final class Link {
     this.kinds = kinds;
   }
 
-  /** Returns the kinds of this copy. */
+  /** Returns the {@link Kind} flags at this end of the link. */
   public int kinds() {
     return kinds;
   }

@@ -9,13 +9,17 @@ import java.util.Optional;
 /** Reads the time zone for date rules and policies from the CIB (CF-9). */
 public final class LocalTime {
   /**
-   * The option's name. A leader sets the option if it is missing, to make decisions reproducible.
+   * The name of the cluster option. The leader sets the option if it is missing, so that decisions
+   * are reproducible.
    */
   public static final String OPTION = "time-zone";
 
   private LocalTime() {}
 
-  /** Returns the first valid zone. Rules on its set are ignored, since they may need the zone. */
+  /**
+   * Returns the first valid configured time zone. Rules on property sets are ignored, because
+   * evaluating them may require the zone.
+   */
   static Optional<ZoneId> zone(CibDocument document) {
     Element section = document.section("crm_config");
     return section == null

@@ -17,7 +17,7 @@ public final class Node {
 
   public final String name;
 
-  /** The node's position in creation order, used as its slot in every {@link NodeTable}. */
+  /** The node's position in creation order, used as its array index in every {@link NodeTable}. */
   public final int index;
 
   /** True for remote, guest and bundle nodes; false for members of the cluster. */
@@ -34,7 +34,7 @@ public final class Node {
   /** The remaining capacity, by utilization attribute; initially a copy of {@link #utilization}. */
   public final Map<String, Integer> remaining = new HashMap<>();
 
-  /** The primitives active on this node, in the order in which their history was read. */
+  /** The primitives active on this node, in the order in which their histories were read. */
   public final List<Primitive> active = new ArrayList<>();
 
   Primitive connection;
@@ -65,12 +65,17 @@ public final class Node {
     this.remote = remote;
   }
 
-  /** Returns whether this is a guest or bundle node, which a resource brings up (BR-26). */
+  /**
+   * Returns whether this is a guest or bundle node, that is, a node launched by a resource (BR-26).
+   */
   public boolean isGuest() {
     return remote && connection != null && connection.launcher() != null;
   }
 
-  /** Returns whether this is a remote node with no launcher, including one with no connection. */
+  /**
+   * Returns whether this is a remote node other than a guest or bundle node. It need not have a
+   * connection resource.
+   */
   public boolean isRemoteNode() {
     return remote && !isGuest();
   }
@@ -79,7 +84,7 @@ public final class Node {
     return isGuest() && connection.enclosingBundle() != null;
   }
 
-  /** Returns whether the node may be given resources (PL-2). */
+  /** Returns whether resources may be assigned to the node (PL-2). */
   public boolean available() {
     return online && !shuttingDown && !unclean && !standby && !maintenance;
   }
@@ -115,7 +120,10 @@ public final class Node {
     return connection;
   }
 
-  /** Returns the initial score in every table; -INFINITY while offline or shutting down. */
+  /**
+   * Returns the node's initial score for every resource; -INFINITY while the node is offline or
+   * shutting down.
+   */
   public int baseScore() {
     return baseScore;
   }
@@ -182,12 +190,15 @@ public final class Node {
     maintenance = true;
   }
 
-  /** Returns whether a remote executor has yet to learn of a maintenance change (M-7). */
+  /**
+   * Returns whether this is a remote-type node whose executor has not yet been notified of a
+   * maintenance mode change (M-7).
+   */
   public boolean maintenanceChanged() {
     return remote && maintenance != recordedMaintenance;
   }
 
-  /** Records the maintenance state last known to a remote-type node's executor. */
+  /** Records the maintenance mode that was last reported to the executor of a remote-type node. */
   public void recordMaintenance(boolean is) {
     recordedMaintenance = is;
   }
@@ -201,7 +212,10 @@ public final class Node {
     shuttingDown = true;
   }
 
-  /** Returns whether no state was read. The fencing of an unseen remote node can be revoked. */
+  /**
+   * Returns whether no status has been read for this node. Fencing of such a remote node can still
+   * be revoked.
+   */
   public boolean unseen() {
     return unseen;
   }
@@ -219,7 +233,7 @@ public final class Node {
     resetNeeded = is;
   }
 
-  /** Returns whether the state of a remote-type node records a completed fencing. */
+  /** Returns whether the status of this remote-type node records that it was fenced. */
   public boolean wasFenced() {
     return wasFenced;
   }

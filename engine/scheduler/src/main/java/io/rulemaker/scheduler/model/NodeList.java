@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** All nodes, always sorted by name (CF-1). */
+/** The list of all nodes, kept sorted by name (CF-1). */
 public final class NodeList extends AbstractList<Node> {
   private final List<Node> sorted = new ArrayList<>();
   private final Map<String, Node> byName = new HashMap<>();
@@ -55,7 +55,7 @@ public final class NodeList extends AbstractList<Node> {
 
   /**
    * Returns all nodes in the iteration order of Pacemaker's hash tables (see {@link HashOrder}),
-   * which breaks ties between equally good nodes.
+   * which is used to break ties between equally ranked nodes.
    */
   public List<Node> hashed() {
     if (hashed == null) {

@@ -23,12 +23,17 @@ public final class NodeScores {
     }
   }
 
-  /** Adds -INFINITY, as by {@link #add}. */
+  /**
+   * Bans a resource and its descendants from a node, or from all nodes if the node is null, by
+   * adding -INFINITY.
+   */
   public static void ban(Cluster cluster, Resource resource, Node node, String source) {
     add(cluster, resource, node, -Score.INFINITY, source);
   }
 
-  /** Overwrites a node's score with -INFINITY, for the resource alone. */
+  /**
+   * Sets a resource's score on a node to -INFINITY without changing the scores of its descendants.
+   */
   public static void exclude(Cluster cluster, Resource resource, Node node, String source) {
     resource.placement.allowed().put(node, -Score.INFINITY);
     cluster.placementRecorder.replaced(resource, node, -Score.INFINITY, source);

@@ -6,8 +6,9 @@ import java.util.Collections;
 import java.util.Iterator;
 
 /**
- * A set of nodes of one cluster, stored as a bit set. Every resource has one for the nodes where
- * its state is known, which is usually all of them. Iterates in node list order.
+ * A set of nodes of one cluster, stored as a bit set and iterated in node list order. The compact
+ * form matters because every resource tracks the nodes on which its state is known, usually all
+ * nodes.
  */
 final class NodeSet extends AbstractSet<Node> {
   private final BitSet members = new BitSet();

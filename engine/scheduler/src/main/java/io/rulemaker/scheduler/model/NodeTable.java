@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.NoSuchElementException;
 
 /**
- * Maps nodes to a score, a probe mode and an instance counter (PL-3). Array-based, because a run
- * has an entry for every resource and node. Iterates in node list order. A node that is absent from
- * the table cannot be chosen and contributes nothing.
+ * Maps nodes to a score, a probe mode and an instance counter (PL-3). The table uses arrays,
+ * because a scheduler run has an entry for every resource and node. Iterates in node list order. A
+ * node that is absent from the table cannot be chosen and contributes nothing.
  */
 public final class NodeTable implements Iterable<Node> {
   private static final byte ABSENT = 0;
@@ -109,7 +109,7 @@ public final class NodeTable implements Iterable<Node> {
     count = null;
   }
 
-  /** Iterates over the nodes that are present. Scores may be changed meanwhile. */
+  /** Iterates over the nodes in the table. Scores may be changed during iteration. */
   @Override
   public Iterator<Node> iterator() {
     return new Iterator<>() {
@@ -133,14 +133,14 @@ public final class NodeTable implements Iterable<Node> {
     };
   }
 
-  /** Returns a modifiable list of the nodes that are present. */
+  /** Returns a new, modifiable list of the nodes in the table. */
   public List<Node> present() {
     List<Node> list = new ArrayList<>(size);
     forEach(list::add);
     return list;
   }
 
-  /** Returns whether a node is available and present with a score of at least 0 (PL-2). */
+  /** Returns whether a node is available and has a score of at least 0 in this table (PL-2). */
   public boolean isUsable(Node node) {
     return scoreOrBanned(node) >= 0 && node.available();
   }

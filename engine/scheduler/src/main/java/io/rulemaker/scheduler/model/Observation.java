@@ -17,7 +17,7 @@ public final class Observation {
   private final List<Node> dangling = new ArrayList<>();
   private final List<Element> expired = new ArrayList<>(0);
 
-  /** The nodes where the resource is active, in the order in which their history was read. */
+  /** The nodes where the resource is active, in the order in which their histories were read. */
   public final List<Node> activeOn = Collections.unmodifiableList(active);
 
   /** The nodes where the resource's state is known (ST-48). */
@@ -27,8 +27,8 @@ public final class Observation {
   public final List<Node> danglingSources = Collections.unmodifiableList(dangling);
 
   /**
-   * The expired results of recurring operations, which must be reissued (ST-47); their restart
-   * digest is treated as changed.
+   * The expired results of recurring operations. Their restart digests are treated as changed, so
+   * that the operations are reissued (ST-47).
    */
   public final List<Element> expiredResults = Collections.unmodifiableList(expired);
 
@@ -88,7 +88,10 @@ public final class Observation {
     role = now;
   }
 
-  /** Returns the instance's name in the operation history, or null if that is its id (ST-20). */
+  /**
+   * Returns the instance's name in the operation history, or null if that name equals its id
+   * (ST-20).
+   */
   public String historyName() {
     return historyName;
   }
@@ -163,7 +166,7 @@ public final class Observation {
     return pendingNode;
   }
 
-  /** Records a pending operation, unless one is already recorded. */
+  /** Records a pending operation, unless another pending operation is already recorded. */
   public void expect(Task task, Node node) {
     if (pendingTask == null) {
       pendingTask = task;

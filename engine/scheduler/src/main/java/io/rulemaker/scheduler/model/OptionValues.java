@@ -29,13 +29,19 @@ record OptionValues(Map<String, String> texts, BiConsumer<String, String> proble
     return Booleans.parse(texts.get(written)).orElse(otherwise);
   }
 
-  /** Returns one of the allowed words, ignoring case; defaults to the first. */
+  /**
+   * Returns the option's value if it is in {@code allowed}, ignoring case, and otherwise the first
+   * allowed value.
+   */
   String word(String name, List<String> allowed) {
     String text = texts.get(name);
     return choose(name, text == null ? null : text.toLowerCase(Locale.ROOT), allowed);
   }
 
-  /** Returns one of the allowed words, matching case; defaults to the first. */
+  /**
+   * Returns the option's value if it is in {@code allowed}, matching case, and otherwise the first
+   * allowed value.
+   */
   String exactWord(String name, String olderName, List<String> allowed) {
     return choose(written(name, olderName), texts.get(written(name, olderName)), allowed);
   }

@@ -30,13 +30,13 @@ public final class Options {
   public final boolean fencingEnabled;
   public final String fencingAction;
 
-  /** The raw value, which is copied to the graph unchanged. */
+  /** The fencing timeout as configured; it is copied to the graph unchanged. */
   public final String fencingTimeout;
 
   public final boolean haveWatchdog;
   public final boolean concurrentFencing;
 
-  /** True only if fencing is also enabled. */
+  /** Whether unseen nodes are fenced at startup; always false if fencing is disabled. */
   public final boolean startupFencing;
 
   public final long priorityFencingDelayMs;
@@ -54,7 +54,7 @@ public final class Options {
   /** The scores of the words {@code red}, {@code yellow} and {@code green} (CF-27). */
   public final HealthScores healthColours;
 
-  /** The raw value, which is copied to the graph unchanged. */
+  /** The {@code cluster-delay} as configured; it is copied to the graph unchanged. */
   public final String clusterDelay;
 
   public final String batchLimit;

@@ -25,7 +25,9 @@ public final class Placement {
   /** Whether the resource is blocked until an operator intervenes or a ticket changes (T-4). */
   boolean blocked;
 
-  /** Whether the Started role counts as Unpromoted, as it does in a promotable clone (CL-30). */
+  /**
+   * Whether the Started role counts as Unpromoted, which is the case in a promotable clone (CL-30).
+   */
   boolean countsAsUnpromoted;
 
   /** Colocations in which this resource is the dependent, most important first (PL-27). */
@@ -34,7 +36,7 @@ public final class Placement {
   /** Colocations in which this resource is the primary, most important first (PL-27). */
   public final List<Colocation> primaryColocations = new ArrayList<>();
 
-  /** Promoted-role location constraints (CL-30). */
+  /** The location constraints that apply to the Promoted role (CL-30). */
   public final List<LocationPreference> locations = new ArrayList<>();
 
   Placement(ResourceConfig config) {
@@ -70,7 +72,7 @@ public final class Placement {
     return assignedScore;
   }
 
-  /** Returns whether assignment is finished, possibly without a node. */
+  /** Returns whether assignment is finished, even if no node was chosen. */
   public boolean decided() {
     return decided;
   }
@@ -90,12 +92,15 @@ public final class Placement {
     decided = false;
   }
 
-  /** Returns the assigned node, even if orderings later removed the resource from it (CL-40). */
+  /**
+   * Returns the node that was originally assigned, even if an ordering later unassigned the
+   * resource (CL-40).
+   */
   public Node initiallyAssigned() {
     return unassignedFrom == null ? assigned : unassignedFrom;
   }
 
-  /** Records that orderings removed the resource from its assigned node. */
+  /** Records that an ordering has unassigned the resource from its node. */
   public void markUnassigned() {
     unassignedFrom = assigned;
   }
@@ -109,7 +114,10 @@ public final class Placement {
     lock = to;
   }
 
-  /** Returns the configured priority, later replaced by the promotion priority (CL-29). */
+  /**
+   * Returns the configured priority or, once role selection has computed it, the promotion priority
+   * (CL-29).
+   */
   public int priority() {
     return priority;
   }
@@ -127,7 +135,10 @@ public final class Placement {
     exclusiveDiscovery = true;
   }
 
-  /** Returns what forbids promotion on all nodes, such as a ticket (CL-33 step 3), or null. */
+  /**
+   * Returns the source of a ban on promotion on all nodes, such as a ticket, or null if there is no
+   * ban (CL-33 step 3).
+   */
   public String promotionVeto() {
     return promotionVeto;
   }

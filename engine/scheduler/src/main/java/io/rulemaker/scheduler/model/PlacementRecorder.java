@@ -6,12 +6,14 @@ package io.rulemaker.scheduler.model;
  * are also reported, between {@link #trial} and {@link #tentativePlacementEnded}.
  */
 public interface PlacementRecorder {
-  /** A no-op recorder; when it is used, no reasons are computed. */
+  /**
+   * A no-op recorder. The scheduler skips computing placement reasons when this recorder is used.
+   */
   PlacementRecorder NONE = new PlacementRecorder() {};
 
   /** The criterion that ranked the chosen node above the next best (PL-39, PL-40). */
   enum Criterion {
-    /** There was no other node. */
+    /** The chosen node was the only candidate. */
     ONLY_NODE,
     /** The node has the higher score, or the other node is unavailable. */
     SCORE,
@@ -23,9 +25,9 @@ public interface PlacementRecorder {
     CURRENT_NODE,
     /** The node's name sorts first. */
     NAME,
-    /** The node was preferred, and no other is better. */
+    /** The node was the preferred node, and no other node ranks higher. */
     PREFERRED,
-    /** The resource is unmanaged and stays where it is. */
+    /** The resource is unmanaged and stays on its current node. */
     UNMANAGED,
     /** No node is available with a score of at least 0. */
     NONE_USABLE,
@@ -69,8 +71,8 @@ public interface PlacementRecorder {
   default void chosen(Resource resource, Node node, Node runnerUp, Criterion by) {}
 
   /**
-   * Called when a tentative assignment of an instance to its current node begins; it may be undone
-   * (CL-19).
+   * Called when an instance is about to be tentatively assigned to its current node. The assignment
+   * may be undone (CL-19).
    */
   default void trial(Resource instance, Node node) {}
 

@@ -14,7 +14,7 @@ import java.util.Set;
 public final class Plan {
   private boolean stopsUnexpected;
 
-  /** Whether the resource is restarted to reset the node that it brings up (F-8). */
+  /** Whether the resource is restarted in order to reset the guest node that it launches (F-8). */
   boolean resetsNode;
 
   /** Whether a migration in progress is abandoned (AC-14). */
@@ -23,10 +23,12 @@ public final class Plan {
   /** Whether promotion is denied for lack of quorum, regardless of placement. */
   boolean notPromoted;
 
-  /** The nodes that exclusive discovery excludes from probing. */
+  /** The nodes on which the resource is not probed because of exclusive discovery. */
   final Set<Node> unprobed = new HashSet<>();
 
-  /** The actions of this resource, oldest first; appended to by {@link Cluster#newAction} only. */
+  /**
+   * The actions of this resource, oldest first. Only {@link Cluster#newAction} adds to this list.
+   */
   public final List<Action> actions = new ArrayList<>();
 
   private final List<KeyedActions> byKey = new ArrayList<>();
@@ -41,7 +43,7 @@ public final class Plan {
     return null;
   }
 
-  /** Returns the actions for a non-recurring task, or null if none was ever requested. */
+  /** Returns the actions for a non-recurring task, or null if no such action has been requested. */
   public KeyedActions oneTime(Task task) {
     for (KeyedActions keyed : byKey) {
       if (keyed.intervalMs == 0 && keyed.task == task) {
@@ -51,7 +53,10 @@ public final class Plan {
     return null;
   }
 
-  /** Returns the actions with this key, ignoring case, creating an empty group if necessary. */
+  /**
+   * Returns the actions with this key, ignoring case, creating an empty {@link KeyedActions} if
+   * necessary.
+   */
   public KeyedActions getOrCreateKeyed(String key, Task task) {
     KeyedActions known = keyed(key);
     if (known != null) {
@@ -97,7 +102,7 @@ public final class Plan {
     stopsUnexpected = true;
   }
 
-  /** Marks the resource for a restart that resets the node that it brings up. */
+  /** Marks the resource for a restart, in order to reset the guest node that it launches. */
   public void resetNode() {
     resetsNode = true;
   }

@@ -5,7 +5,9 @@ import java.util.List;
 
 /** A resource that is managed by a single resource agent. */
 public final class Primitive extends Resource {
-  /** Configured operations in order, templates merged (CF-35, CF-53). */
+  /**
+   * The configured operations in order, including those inherited from a template (CF-35, CF-53).
+   */
   public final List<OperationDefinition> operations = new ArrayList<>();
 
   private Node connectsTo;

@@ -11,7 +11,10 @@ import java.util.Locale;
  * @param remedy how to fix it
  */
 public record Problem(Severity severity, String where, String message, String remedy) {
-  /** Returns whether a user-defined rule caused the problem, which the message then names. */
+  /**
+   * Returns whether a user-defined rule caused the problem. The message of such a problem starts
+   * with the rule's name.
+   */
   public boolean isCausedByPolicy() {
     return message.startsWith("rule \"");
   }

@@ -9,10 +9,10 @@ import java.util.List;
  * configuration, observed status, placement, and planned actions.
  */
 public abstract sealed class Resource permits Primitive, Group, Clone, Bundle {
-  /** The id; that of a clone instance includes its number ({@code X:1}). */
+  /** The resource id. The id of a clone instance includes the instance number ({@code X:1}). */
   public final String id;
 
-  /** The collective this belongs to; null at the top level. */
+  /** The group, clone or bundle that contains this resource; null at the top level. */
   public final Resource parent;
 
   private Resource launcher;
@@ -41,7 +41,7 @@ public abstract sealed class Resource permits Primitive, Group, Clone, Bundle {
     return config.unique() && !anonymous;
   }
 
-  /** Makes the instances anonymous even though unique ones are configured (CF-44). */
+  /** Makes the instances anonymous even though they are configured as globally unique (CF-44). */
   public void makeAnonymous() {
     anonymous = true;
   }
@@ -97,7 +97,7 @@ public abstract sealed class Resource permits Primitive, Group, Clone, Bundle {
 
   /**
    * Returns whether the resource is active on several nodes. Unclean and offline nodes count only
-   * if it requires fencing (F-21).
+   * if the resource requires fencing (F-21).
    */
   public boolean isMultipleActive() {
     return seen.activeOn.size() > 1
@@ -105,7 +105,10 @@ public abstract sealed class Resource permits Primitive, Group, Clone, Bundle {
             || seen.activeOn.stream().filter(Node::isOnlineAndClean).count() > 1);
   }
 
-  /** Returns the role after the transition; at most Unpromoted if promotion lacks quorum. */
+  /**
+   * Returns the role after the transition, capped at Unpromoted if promotion is denied for lack of
+   * quorum.
+   */
   public Role nextRole() {
     Role placed = placement.nextRole();
     return plan.notPromoted && placed.above(Role.UNPROMOTED) ? Role.UNPROMOTED : placed;
@@ -113,7 +116,7 @@ public abstract sealed class Resource permits Primitive, Group, Clone, Bundle {
 
   /**
    * Returns the priority written to the graph. Instances of a promotable clone use the clone's
-   * priority, because role selection reuses their own (CL-36).
+   * priority, because role selection overwrites each instance's priority (CL-36).
    */
   public int priority() {
     return parent instanceof Clone clone && clone.config.promotable()
@@ -121,7 +124,10 @@ public abstract sealed class Resource permits Primitive, Group, Clone, Bundle {
         : placement.priority();
   }
 
-  /** Returns the allowed nodes with any score, except those where it is not probed. */
+  /**
+   * Returns the nodes in the allowed-node table regardless of score, except nodes excluded from
+   * probing.
+   */
   public List<Node> eligibleNodes() {
     NodeTable allowed = placement.allowed();
     List<Node> nodes = allowed == null ? new ArrayList<>() : allowed.present();
@@ -209,7 +215,7 @@ public abstract sealed class Resource permits Primitive, Group, Clone, Bundle {
     return Integers.parse(id.substring(Math.max(id.lastIndexOf(':'), id.lastIndexOf('-')) + 1), 0);
   }
 
-  /** Returns the name used in the operation history: the recorded name, or else the id. */
+  /** Returns the name recorded in the operation history, or the id if no other name is recorded. */
   public String historyId() {
     return seen.historyName() == null ? id : seen.historyName();
   }
@@ -219,7 +225,7 @@ public abstract sealed class Resource permits Primitive, Group, Clone, Bundle {
     return config.migratable() && !seen.migrationRuledOut;
   }
 
-  /** Returns whether this is a collective, i.e. anything other than a primitive. */
+  /** Returns whether this is a collective resource: a group, clone or bundle. */
   public boolean isCollective() {
     return !(this instanceof Primitive);
   }
@@ -246,7 +252,7 @@ public abstract sealed class Resource permits Primitive, Group, Clone, Bundle {
     return top() instanceof Clone clone && clone.config.promotable();
   }
 
-  /** Returns whether this resource, or its {@link #top}, uses exclusive discovery. */
+  /** Returns whether this resource or its {@link #top} ancestor uses exclusive discovery. */
   public boolean hasExclusiveDiscovery() {
     return placement.exclusiveDiscovery() || top().placement.exclusiveDiscovery();
   }

@@ -27,7 +27,10 @@ public final class Tasks {
     return inverse(task) != null;
   }
 
-  /** Returns the task that an event completes, such as {@code start} for {@code running}. */
+  /**
+   * Returns the task that a completion event belongs to, such as {@code start} for {@code running}.
+   * Other tasks are returned unchanged.
+   */
   public static Task atomic(Task task) {
     return switch (task) {
       case RUNNING -> Task.START;
@@ -53,7 +56,7 @@ public final class Tasks {
     return task == Task.NOTIFY || task == Task.NOTIFIED;
   }
 
-  /** Returns whether a task is a promotion or demotion, or the completion of one. */
+  /** Returns whether a task is a promotion or demotion, or the completion event of either. */
   public static boolean isPromoteOrDemote(Task task) {
     return atomic(task) == Task.PROMOTE || atomic(task) == Task.DEMOTE;
   }

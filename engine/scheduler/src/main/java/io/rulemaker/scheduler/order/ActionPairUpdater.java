@@ -55,7 +55,7 @@ final class ActionPairUpdater {
         | (Changes.flags(then) == thenBefore ? 0 : THEN);
   }
 
-  /** OG-33: blocks an action that is asymmetrically ordered after an unrunnable one. */
+  /** Blocks {@code then} if it is asymmetrically ordered after an unrunnable action (OG-33). */
   private void blockAsymmetric(Action first, Action then) {
     if (first.runnable() || then.resource == null || isNoOp(then)) {
       return;
@@ -66,7 +66,7 @@ final class ActionPairUpdater {
 
   /**
    * Returns whether the action is a no-op: an optional stop of a stopped resource, or an optional
-   * start on the node where it already runs.
+   * start on the node where the resource already runs.
    */
   private static boolean isNoOp(Action then) {
     Resource resource = then.resource;
@@ -120,7 +120,10 @@ final class ActionPairUpdater {
     }
   }
 
-  /** OG-32: a resource that must restart, or cannot start at all, must stop first. */
+  /**
+   * Requires {@code first}, a stop, if {@code then} is required or is an unrunnable start of the
+   * same resource (OG-32).
+   */
   private void coupleRestart(Action first, Action then) {
     boolean cannotRun =
         !then.runnable() && then.resource.isManaged() && then.resource == first.resource;

@@ -67,7 +67,10 @@ public final class ActionViews {
         : anywhere;
   }
 
-  /** Returns the view of an instance's action for its clone, on a node (any if null). */
+  /**
+   * Returns the view of an instance's action as its clone sees it on a node. A null node matches
+   * all nodes.
+   */
   int instanceView(Action action, Node node) {
     if (action.resource instanceof Group group) {
       return node == null ? cached(action) : groupView(action, group, node);
@@ -128,8 +131,8 @@ public final class ActionViews {
     boolean runnable = node != null && below.hasInstanceWithNothingToStop(node);
     for (Action instance : node == null ? below.all : below.on(node)) {
       if (required && runnable && !below.ofGroups) {
-        // The remaining actions cannot change the result. Groups are not skipped, because viewing
-        // also updates them.
+        // The remaining actions cannot change the result. Group actions are never skipped, because
+        // computing their views also updates their flags.
         break;
       }
       int view = instanceView(instance, node);
@@ -164,7 +167,10 @@ public final class ActionViews {
     }
   }
 
-  /** The actions of a clone's or bundle's instances that correspond to one of its own. */
+  /**
+   * The actions of a clone's or bundle's instances that correspond to one action of the clone or
+   * bundle.
+   */
   private static final class InstanceActions {
     private final List<Action> all = new ArrayList<>();
     private final Map<Node, List<Action>> byNode = new HashMap<>();

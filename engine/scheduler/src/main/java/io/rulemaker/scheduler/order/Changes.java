@@ -9,9 +9,9 @@ import java.util.Map;
 
 /**
  * Changes action flags, records the reasons (AC-55), and maintains a logical clock of changes. A
- * link need not be applied again if neither of its actions has changed since, which saves the
- * fixed-point iteration most of its work. The view of a collective's action depends on all its
- * descendants, so each change is also recorded on all ancestors.
+ * link need not be applied again if neither of its actions has changed since the link was last
+ * applied, which avoids most of the work of the fixed-point iteration. The view of a collective's
+ * action depends on all its descendants, so each change is also recorded on all ancestors.
  */
 final class Changes {
   private int clock;

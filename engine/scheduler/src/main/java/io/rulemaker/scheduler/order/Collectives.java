@@ -25,7 +25,10 @@ final class Collectives {
     return about == null ? action.task() : Task.of(about);
   }
 
-  /** Returns the newest non-recurring action for a task on a node (any if null), or null. */
+  /**
+   * Returns the newest non-recurring action for a task on a node, or null if there is none. A null
+   * node matches all nodes.
+   */
   static Action newest(Resource resource, Task task, Node node) {
     KeyedActions keyed = resource.plan.oneTime(task);
     return keyed == null ? null : keyed.newestOn(node);
@@ -57,7 +60,7 @@ final class Collectives {
     return action.resource != null && action.resource.hasInstances();
   }
 
-  /** Returns whether the instances of a clone or bundle are paired with those of others. */
+  /** Returns whether a resource is a clone or bundle with {@code interleave} enabled. */
   static boolean interleaves(Resource resource) {
     if (resource instanceof Clone clone) {
       return clone.settings.interleave();
@@ -66,7 +69,10 @@ final class Collectives {
     return resource instanceof Bundle && Booleans.isTrue(interleave);
   }
 
-  /** Returns an action's node; for a group's start, that of all its members (OG-25.1). */
+  /**
+   * Returns an action's node. For a group's start, returns the node shared by the group's members,
+   * if there is one (OG-25.1).
+   */
   static Node node(Action action) {
     boolean startsGroup = action.resource instanceof Group && action.is(Task.START);
     Node ofMembers = startsGroup ? Instances.onlyAssigned(action.resource) : null;

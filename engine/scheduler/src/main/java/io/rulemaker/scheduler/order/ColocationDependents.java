@@ -27,7 +27,7 @@ final class ColocationDependents {
       return;
     }
     Resource top = action.resource.rootIncludingBundle();
-    // For a group this includes its members' colocations, since all members share a node.
+    // A group's list includes its members' colocations, because all members share a node.
     List<Colocation> colocations = ColocationLists.primaryColocations(top);
     if (colocations.isEmpty() || someChildMayStillRun(top, action.task())) {
       return;

@@ -10,9 +10,9 @@ import java.util.IdentityHashMap;
 import java.util.Map;
 
 /**
- * Maps a collective's action to its completion event, such as {@code start} to {@code running},
- * which is what other resources wait for (OG-23, CL-39). Results are cached, since no actions are
- * created in this phase.
+ * Maps a collective's action to its completion event, such as {@code start} to {@code running}.
+ * Other resources wait for the completion event (OG-23, CL-39). Results are cached, because no
+ * actions are created in this phase.
  */
 final class CompletionEvents {
   private final Map<Action, Action> known = new IdentityHashMap<>();

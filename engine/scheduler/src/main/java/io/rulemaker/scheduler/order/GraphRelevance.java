@@ -38,8 +38,8 @@ final class GraphRelevance {
   }
 
   /**
-   * Returns whether an action waits for an input (OG-39). Disables the link if it does not apply
-   * because of where its actions run.
+   * Returns whether {@code then} waits for an input link (OG-39). Disables the link if it does not
+   * apply to the nodes on which the two actions run.
    */
   static boolean includes(Link link, Action then) {
     Action first = link.other;
@@ -81,7 +81,10 @@ final class GraphRelevance {
     return !Changes.differ(first.node(), then.node()) && first.required();
   }
 
-  /** The stop of a failed, unmanaged resource does not block a clone. */
+  /**
+   * Returns whether {@code first} is the stop of a failed, unmanaged resource and {@code then}
+   * belongs to a clone instance. Such a stop does not block the clone.
+   */
   private static boolean isAbandonedStop(Action first, Action then) {
     Resource stopped = first.resource;
     return first.is(Task.STOP)

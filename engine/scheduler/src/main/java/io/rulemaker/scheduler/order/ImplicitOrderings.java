@@ -28,9 +28,9 @@ import java.util.List;
 
 /**
  * Phase 10 (B of chapter 07): adds the orderings implied by resource structure, in resource order.
- * A collective's start precedes those of its children, and its {@code running} event follows them,
- * so that anything waiting for the collective waits for all of them. The sequence in which
- * orderings are stored affects the result (OG-18) and follows the specification.
+ * A collective's start precedes the starts of its children, and its {@code running} event follows
+ * those starts, so an action that waits for the collective waits for all its children. The sequence
+ * in which orderings are stored affects the result (OG-18) and follows the specification.
  */
 public final class ImplicitOrderings {
   private final Cluster cluster;
@@ -72,7 +72,7 @@ public final class ImplicitOrderings {
       order(x, Task.DEMOTE, x, Task.STOP, NEED_PROMOTED);
       order(x, Task.START, x, Task.PROMOTE, BLOCK);
     }
-    // A probe makes clearing the history on its node unnecessary.
+    // A required probe cancels the deletion of the resource's history on the same node.
     order(x, Task.LRM_DELETE, x, Task.MONITOR, SAME_NODE | CANCEL_FIRST);
     Unfencing.addImplicit(cluster, x);
     CapacityOrderings.add(cluster, x);
@@ -97,7 +97,9 @@ public final class ImplicitOrderings {
     }
   }
 
-  /** OG-14: members start in order and stop in reverse. */
+  /**
+   * Adds the orderings of a group, whose members start in order and stop in reverse order (OG-14).
+   */
   private void addGroup(Group g) {
     order(g, Task.STOP, g, Task.STOPPED, BLOCK);
     order(g, Task.STOPPED, g, Task.START, ORDER);
@@ -151,7 +153,10 @@ public final class ImplicitOrderings {
     }
   }
 
-  /** Adds a clone's orderings (OG-15, CL-38), and sorts the instances of an ordered one. */
+  /**
+   * Adds the orderings of a clone (OG-15, CL-38). If the clone is ordered, also sorts its
+   * instances.
+   */
   private void addClone(Clone c) {
     order(c, Task.STOPPED, c, Task.START, ORDER);
     order(c, Task.START, c, Task.RUNNING, BLOCK);

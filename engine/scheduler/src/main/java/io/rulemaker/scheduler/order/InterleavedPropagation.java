@@ -21,7 +21,7 @@ final class InterleavedPropagation {
   private final Changes changes;
   private final ActionViews views;
 
-  /** Cache of partner instances; cleared when an instance is unassigned. */
+  /** A cache of partner instances, cleared whenever an instance is unassigned. */
   private final Map<Pairing, Resource> partners = new HashMap<>();
 
   /** Identifies the partner of an instance in a collective, by current or by assigned node. */
@@ -35,7 +35,10 @@ final class InterleavedPropagation {
     this.views = views;
   }
 
-  /** Applies one link kind; the result is as for {@link LinkPropagation#push}. */
+  /**
+   * Applies one link kind to each pair of instances. Returns which actions changed, like {@link
+   * LinkPropagation#push}.
+   */
   int push(Action first, Action then, Node node, int kind) {
     boolean current = first.key.endsWith("_stopped_0") || first.key.endsWith("_demoted_0");
     PairingBasis basis = current ? PairingBasis.CURRENT : PairingBasis.ASSIGNED;
@@ -59,7 +62,7 @@ final class InterleavedPropagation {
     return partners.get(pairing);
   }
 
-  /** Unassigns an instance that depends on a partner instance on its node and has none. */
+  /** Unassigns an instance that requires a partner instance on its node but has no partner. */
   private int propagateWithoutPartner(Resource instance, boolean current, int kind) {
     if (current || (kind != Kind.BLOCK && kind != Kind.FORCE)) {
       return 0;
@@ -74,7 +77,8 @@ final class InterleavedPropagation {
 
   private int propagateToPair(
       Action first, Resource partner, Action then, Resource instance, Node node, int kind) {
-    // In a bundle, wait for the resource inside the container, unless the container stops.
+    // In a bundle, wait for the resource inside the container. For a stop, wait for the container
+    // itself.
     Task firstTask = Tasks.atomic(Collectives.subject(first));
     Action firstBelow = below(partner, firstTask, node, firstTask != Task.STOP);
     Action thenBelow = below(instance, then.task(), node, Tasks.isPromoteOrDemote(then.task()));
@@ -89,7 +93,10 @@ final class InterleavedPropagation {
     return changed | links.push(instance, firstBelow, thenBelow, node, view, kind);
   }
 
-  /** Returns an instance's newest action or, if requested, that of the resource inside it. */
+  /**
+   * Returns an instance's newest action for a task. If {@code inside} is set and the instance is a
+   * bundle container, returns the action of its inner resource.
+   */
   private static Action below(Resource instance, Task task, Node node, boolean inside) {
     if (inside && instance.parent instanceof Bundle bundle && bundle.inner() != null) {
       return Collectives.newest(bundle.instanceIn(instance), task, null);

@@ -31,8 +31,8 @@ final class InvalidLinks {
   }
 
   /**
-   * OG-35: a guest's launcher does not wait for actions on that guest node. Links marked GUEST_OK,
-   * such as those of its fencing, are exempt.
+   * Disables links that make a guest's launcher wait for actions on that guest node (OG-35). Links
+   * marked GUEST_OK, such as those for fencing the guest, are exempt.
    */
   private static void disableGuestInversions(Action then) {
     if (then.resource == null || then.resource.launched.isEmpty()) {
@@ -50,7 +50,10 @@ final class InvalidLinks {
     }
   }
 
-  /** OG-36: two migrations that wait for each other's capacity would deadlock. */
+  /**
+   * Disables capacity links that form a cycle, because two migrations that wait for each other's
+   * capacity would deadlock (OG-36).
+   */
   private void disableLoadLoops(Action migration) {
     List<Link> inputs = migration.inputs;
     for (int i = inputs.size() - 1; i >= 0; i--) {
@@ -63,7 +66,7 @@ final class InvalidLinks {
     }
   }
 
-  /** Returns whether an action waits, directly or indirectly, for another. */
+  /** Returns whether {@code from} waits, directly or indirectly, for {@code target}. */
   private boolean leadsTo(Action from, Action target) {
     visit++;
     ArrayDeque<Action> toVisit = new ArrayDeque<>();

@@ -23,7 +23,10 @@ final class LinkEffects {
   private final ActionViews views;
   private final LinkPropagation links;
 
-  /** The runnable predecessors counted so far for each action that needs a minimum number. */
+  /**
+   * The number of runnable predecessors counted so far for each action that requires a minimum
+   * number of them.
+   */
   private final Map<Action, Integer> runnablePredecessorCounts = new HashMap<>();
 
   LinkEffects(Changes changes, ActionViews views, LinkPropagation links) {
@@ -131,7 +134,7 @@ final class LinkEffects {
   }
 
   /**
-   * Blocks actions that depend on the stop of a blocked resource, which is left untouched
+   * Blocks actions that depend on the stop of a blocked resource, because that stop will not run
    * (OG-26.15). No reason is recorded: the resource is already shown as blocked, and any other
    * reason for the action is more informative.
    */

@@ -18,7 +18,10 @@ final class LinkPropagation {
   private final ActionPairUpdater pairs;
   private final InterleavedPropagation interleaved;
 
-  /** A cache, which stays valid because no actions are created while flags propagate. */
+  /**
+   * The cached child actions of each collective action. No actions are created while flags
+   * propagate, so entries stay valid.
+   */
   private final Map<Action, List<Action>> childActions = new IdentityHashMap<>();
 
   LinkPropagation(Cluster cluster, Propagation propagation, Changes changes, ActionViews views) {
@@ -88,12 +91,12 @@ final class LinkPropagation {
     return changed;
   }
 
-  /** Returns the children's actions for the same task, on a node (any if null). */
+  /** Returns the children's actions for the same task on a node. A null node matches all nodes. */
   private List<Action> childActions(Action action, Node node) {
     List<? extends Resource> parts = action.resource == null ? List.of() : action.resource.parts();
     boolean isCompletion = Tasks.atomic(action.task()) != action.task();
     if (parts.isEmpty() || (isCompletion && parts.get(0) instanceof Primitive)) {
-      return List.of(); // only collectives have completion events
+      return List.of(); // Primitives have no completion events.
     }
     return node == null
         ? childActions.computeIfAbsent(

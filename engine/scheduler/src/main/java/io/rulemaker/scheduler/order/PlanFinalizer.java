@@ -44,13 +44,16 @@ public final class PlanFinalizer {
     } else if (resource instanceof Clone clone) {
       List<Action> own = clone.plan.actions;
       for (int i = own.size() - 1; i >= 0; i--) {
-        views.of(own.get(i), null); // updates the flags of the clone's action
+        views.of(own.get(i), null); // Computing the view updates the action's flags.
       }
       Notifications.createForInstances(cluster, clone);
     }
   }
 
-  /** M-7: adds the action that informs the executors of remote nodes about maintenance changes. */
+  /**
+   * Adds the action that notifies the executors of remote nodes about maintenance mode changes
+   * (M-7).
+   */
   private void addMaintenanceAction() {
     if (cluster.nodes.stream().anyMatch(Node::maintenanceChanged)) {
       ActionFactory.pseudo(cluster, Task.MAINTENANCE_NODES.toString()).keepInGraph();

@@ -40,7 +40,7 @@ final class ProbeOrderings {
     return Actions.withTask(resource, Task.MONITOR, null);
   }
 
-  /** OG-20.1: an unrunnable probe blocks the starts of inactive instances. */
+  /** Makes an unrunnable probe block the starts of inactive instances (OG-20.1). */
   private static void orderBeforeInstances(Action probe, Link link) {
     Resource collective = link.other.resource;
     if (link.has(Kind.BLOCK)
@@ -61,7 +61,10 @@ final class ProbeOrderings {
     }
   }
 
-  /** OG-21: what waits for a stop also waits for the probes that may find something to stop. */
+  /**
+   * Makes actions that wait for a resource's stop also wait for its probes, because a probe may
+   * find the resource active (OG-21).
+   */
   private static void addForStop(Ordering ordering) {
     Resource first = ordering.firstResource();
     if (ordering.kinds() == Kind.NONE
@@ -95,7 +98,10 @@ final class ProbeOrderings {
         && ordering.thenTask() == Task.STOP;
   }
 
-  /** Unfencing the probe's node and shutting down another node need not wait for the probe. */
+  /**
+   * Returns whether {@code then} need not wait for the probe because it unfences the probe's node
+   * or shuts down another node.
+   */
   private static boolean isIndependentOfProbe(Action probe, Action then) {
     if (then.is(Task.DO_SHUTDOWN)) {
       return then.node() != probe.node();

@@ -15,10 +15,9 @@ import java.util.List;
  * change immediately triggers further updates. The update order affects the result, because the
  * first recorded reason is kept.
  *
- * <p>Two measures keep this fast and safe without changing the result. An input is skipped if
- * nothing that it depends on has changed since it was last applied. And the recursion is bounded:
- * beyond a depth that only long chains of changes reach, an update is deferred until the stack has
- * unwound.
+ * <p>Two optimizations leave the result unchanged. To save time, an input is skipped if nothing
+ * that it depends on has changed since it was last applied. To avoid a stack overflow on long
+ * chains, updates beyond a maximum depth are deferred until the stack has unwound.
  */
 final class Propagation {
   /** The maximum depth of nested updates; each uses about six stack frames. */
@@ -37,7 +36,7 @@ final class Propagation {
     dependents = new ColocationDependents(this, changes);
   }
 
-  /** Phase E: unrunnable starts and promotions block their colocation dependents (OG-19). */
+  /** Phase E: blocks the colocation dependents of unrunnable starts and promotions (OG-19). */
   void blockDependents(List<Action> actions) {
     for (int i = actions.size() - 1; i >= 0; i--) {
       blockColocatedDependents(actions.get(i));
@@ -89,7 +88,7 @@ final class Propagation {
     depth--;
   }
 
-  /** Updates all actions that wait for an action, newest link first. */
+  /** Updates all actions that wait for {@code first}, newest link first. */
   void updateOutputs(Action first) {
     List<Link> outputs = first.outputs;
     for (int i = outputs.size() - 1; i >= 0; i--) {
@@ -101,7 +100,8 @@ final class Propagation {
   private boolean countInputs(Action then) {
     int before = Changes.flags(then);
     if (count(then)) {
-      // Count again to include the completion events that have just replaced starts.
+      // Count again: the first pass may have replaced links from starts with links from their
+      // completion events.
       count(then);
     }
     if (Changes.flags(then) == before) {
@@ -131,7 +131,7 @@ final class Propagation {
     return changed;
   }
 
-  /** Applies one input; returns whether {@code then} changed. */
+  /** Applies one input link. Returns true if {@code then} changed. */
   private boolean applyInput(Link link, Action then) {
     Action first = link.other;
     Node firstNode = Collectives.node(first);

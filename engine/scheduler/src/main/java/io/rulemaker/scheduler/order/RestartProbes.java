@@ -33,7 +33,7 @@ final class RestartProbes {
   private int visit;
   private BitSet relevantActions;
 
-  /** Records the current links, before flag propagation. */
+  /** Records the number of output links that each action has before flag propagation. */
   RestartProbes(Cluster cluster) {
     this.cluster = cluster;
     List<Action> actions = cluster.actions;
@@ -44,7 +44,10 @@ final class RestartProbes {
     }
   }
 
-  /** Adds the links; call once it is known which resources will stop. */
+  /**
+   * Adds the links from probes to stops and demotions. Call this once it is known which resources
+   * will stop.
+   */
   void add() {
     relevantActions = findActionsLeadingToRestart();
     if (!relevantActions.isEmpty()) {

@@ -15,7 +15,8 @@ import java.util.List;
 
 /**
  * Turns stored orderings into links, in creation order, and creates any missing {@code first}
- * actions (OG-18). A start that will never happen thereby blocks the actions that wait for it.
+ * actions (OG-18). A start that will never happen is thus created as an unrunnable action, which
+ * blocks the actions that wait for it.
  */
 final class StoredOrderings {
 
@@ -30,7 +31,8 @@ final class StoredOrderings {
     for (Action first : firsts(cluster, ordering)) {
       for (Action then : findThenActions(ordering)) {
         if (first == then) {
-          // This could never be satisfied, and a typo must not stall the cluster.
+          // An action cannot precede itself. Ignore the ordering so that a typo cannot stall the
+          // cluster.
           cluster.error(
               null,
               "the ordering of '" + first.key + "' before itself is ignored",
@@ -63,7 +65,10 @@ final class StoredOrderings {
     return List.of(ActionFactory.request(cluster, resource, task, null, true));
   }
 
-  /** Stopping a stopped resource, or demoting an unpromoted one, blocks nothing. */
+  /**
+   * Returns whether the task would stop a stopped resource or demote an unpromoted resource. Such a
+   * task must not block other actions.
+   */
   private static boolean isRedundantTask(Resource resource, Task task) {
     return switch (task) {
       case STOP -> currentRole(resource) == Role.STOPPED;

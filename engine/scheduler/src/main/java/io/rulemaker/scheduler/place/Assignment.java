@@ -56,7 +56,10 @@ public final class Assignment {
     return resource instanceof Primitive primitive && primitive.connectsTo() != null;
   }
 
-  /** Sets a next role that is still unknown: Started with a node, otherwise Stopped. */
+  /**
+   * Sets the next role if it is still unknown: Started if the primitive has a node, and otherwise
+   * Stopped.
+   */
   private static void chooseRole(Primitive primitive) {
     Placement placement = primitive.placement;
     if (placement.nextRole() == Role.UNKNOWN) {

@@ -26,10 +26,12 @@ final class AssignmentRun implements AutoCloseable {
   final ScoreTables tables;
   final ColocationEffects effects;
 
-  /** The resources being assigned. Re-entering one of them indicates a dependency loop. */
+  /**
+   * The resources currently being assigned. Reaching one of them again indicates a dependency loop.
+   */
   final Set<Resource> assigning = new HashSet<>();
 
-  /** The user constraints that depend on the placement so far; null if there are none. */
+  /** The user policy constraints that depend on earlier assignments; null if there are none. */
   private final PlacementDependentConstraints planned;
 
   private final PrimitiveAssignment primitives;
@@ -61,12 +63,15 @@ final class AssignmentRun implements AutoCloseable {
     return recorder != PlacementRecorder.NONE;
   }
 
-  /** Returns a copy of a table for {@link #recordColocation}; null if nothing is recorded. */
+  /**
+   * Returns a copy of the resource's score table for {@link #recordColocation}, or null if
+   * recording is disabled.
+   */
   NodeTable tableForRecording(Resource resource) {
     return recording() ? resource.placement.allowed().copy() : null;
   }
 
-  /** Reports how a colocation changed a table, as in {@link PlacementRecorder#colocated}. */
+  /** Reports each score that a colocation changed to {@link PlacementRecorder#colocated}. */
   void recordColocation(Resource resource, Colocation by, NodeTable before, boolean fromDependent) {
     if (!recording()) {
       return;
@@ -125,7 +130,10 @@ final class AssignmentRun implements AutoCloseable {
     return locationsOfGroups.getOrDefault(group, List.of());
   }
 
-  /** Returns whether the resource has no eligible node yet, and is therefore assigned last. */
+  /**
+   * Returns whether user policies currently ban the resource from all available nodes, in which
+   * case it is assigned last.
+   */
   boolean waits(Resource resource) {
     return planned != null && planned.isBannedEverywhere(resource);
   }
@@ -135,7 +143,10 @@ final class AssignmentRun implements AutoCloseable {
     locationsOfGroups = null;
   }
 
-  /** Returns true only once per key, so that a problem is not repeated for every instance. */
+  /**
+   * Returns true the first time that a key is seen, so that a problem is not reported again for
+   * every instance.
+   */
   boolean isFirstReport(String key) {
     return reported.add(key);
   }

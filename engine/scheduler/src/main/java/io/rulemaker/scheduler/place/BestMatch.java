@@ -36,9 +36,9 @@ final class BestMatch {
   }
 
   /**
-   * Returns the score table to use. Group members after the first do not inherit the group's
-   * location scores (PL-12), so these are added here if the member is itself the dependent of an
-   * explicit colocation.
+   * Returns the source's score table. Group members after the first do not inherit the group's
+   * location scores (PL-12), so those scores are added here if the member is itself the dependent
+   * of an explicit colocation.
    */
   private static NodeTable tableOf(AssignmentRun run, Resource source, Colocation by) {
     NodeTable table = source.placement.allowed();
@@ -84,7 +84,10 @@ final class BestMatch {
         best.getOrDefault(key(NodeAttributeResolver.of(target, node, attribute)), -Score.INFINITY);
   }
 
-  /** Returns the lookup key for a value. Missing values match each other but no actual string. */
+  /**
+   * Returns the lookup key for an attribute value. Unset values match each other, but never match a
+   * set value.
+   */
   private static String key(String value) {
     return value == null ? "\0" : value.toLowerCase(Locale.ROOT);
   }

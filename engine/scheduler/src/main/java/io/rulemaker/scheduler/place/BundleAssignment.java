@@ -11,8 +11,8 @@ import io.rulemaker.scheduler.model.Primitive;
 import io.rulemaker.scheduler.model.Resource;
 
 /**
- * Assigns the components of a bundle (BR-12). Every call repeats the assignment, which is visible
- * in the score lines; components that are already assigned keep their nodes.
+ * Assigns the components of a bundle (BR-12). Every call repeats the assignment and reports the
+ * scores again, but components that are already assigned keep their nodes.
  */
 final class BundleAssignment {
   private static final String NESTED = "#replica-remote-with-host-remote";

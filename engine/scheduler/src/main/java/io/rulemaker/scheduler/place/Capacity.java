@@ -5,7 +5,10 @@ import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Primitive;
 import java.util.Map;
 
-/** Tracks the remaining capacity of nodes (PL-47, PL-48). Sums saturate at 32 bits. */
+/**
+ * Tracks the remaining capacity of nodes (PL-47, PL-48). Sums are clamped to the range of an {@code
+ * int}.
+ */
 final class Capacity {
   private Capacity() {}
 

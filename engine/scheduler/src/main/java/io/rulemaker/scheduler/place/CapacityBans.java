@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Bans the nodes that lack capacity for a resource and those colocated with it (PL-49). */
+/** Bans a resource from nodes that lack the capacity for it and its colocated resources (PL-49). */
 final class CapacityBans {
   private static final String SOURCE = "__limit_utilization__";
 
@@ -113,7 +113,10 @@ final class CapacityBans {
     }
   }
 
-  /** Adds the utilization of the unassigned members that are not counted individually. */
+  /**
+   * Adds the utilization of a group's unassigned members to {@code need}, skipping members already
+   * in {@code together}.
+   */
   private static void addMembers(Group group, Set<Resource> together, Map<String, Integer> need) {
     for (Primitive member : group.members) {
       if (!member.placement.decided() && !together.contains(member)) {
@@ -122,7 +125,10 @@ final class CapacityBans {
     }
   }
 
-  /** Adds the utilization of one instance: the one known to share the node, or else the first. */
+  /**
+   * Adds the utilization of one clone instance to {@code need}: the instance that must share the
+   * node or, if there is no such instance, the first instance.
+   */
   private static void addInstance(Clone clone, Set<Resource> together, Map<String, Integer> need) {
     for (Resource instance : clone.instances) {
       if (together.contains(instance)) {

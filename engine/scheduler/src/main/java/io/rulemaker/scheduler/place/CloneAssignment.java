@@ -4,7 +4,7 @@ import io.rulemaker.cib.value.StableMergeSort;
 import io.rulemaker.scheduler.model.Clone;
 import io.rulemaker.scheduler.model.Colocation;
 
-/** Assigns the instances of a clone, and chooses the promoted ones (CL-15). */
+/** Assigns the instances of a clone, and chooses which instances to promote (CL-15). */
 final class CloneAssignment {
 
   private CloneAssignment() {}

@@ -74,9 +74,9 @@ final class ColocationConstraints {
   }
 
   /**
-   * Converts one side to a set, as required if either is a template or tag (PL-24). Members of a
-   * template or tag are resolved individually, so one that cannot be referenced, such as the child
-   * of a clone, does not affect the others.
+   * Converts one side of a constraint to a set, which is needed if either side is a template or tag
+   * (PL-24). Members of a template or tag are resolved individually, so an invalid member, such as
+   * the child of a clone, does not affect the others.
    */
   private ColocationSet asSet(String id, String role, int score) {
     return new ColocationSet(
@@ -159,7 +159,10 @@ final class ColocationConstraints {
     return set.members().subList(Math.max(0, size - 1), size);
   }
 
-  /** Adds a fact. The {@code critical} setting of {@code influencing} is its default influence. */
+  /**
+   * Adds a colocation fact. If the constraint does not set {@code influence}, the {@code critical}
+   * setting of {@code influencing} is used.
+   */
   private void add(
       Resource dependent,
       RoleFilter dependentRole,

@@ -13,9 +13,9 @@ import io.rulemaker.scheduler.model.Role;
 import java.util.function.Predicate;
 
 /**
- * Applies the placement of an assigned primary to a dependent primitive (PL-32 to PL-34). It
- * affects the dependent's node scores before the dependent is assigned, and its promotion priority
- * afterwards.
+ * Applies the placement of an assigned primary to a dependent primitive (PL-32 to PL-34). A
+ * colocation changes the node scores of an unassigned dependent, and the promotion priority of an
+ * assigned dependent.
  */
 final class ColocationEffects {
   private final AssignmentRun run;
@@ -28,7 +28,10 @@ final class ColocationEffects {
     this.instances = new InstanceColocation(run, this, promotion);
   }
 
-  /** Applies a colocation to its primary, or to the relevant instance of the primary. */
+  /**
+   * Applies a colocation to a dependent, based on the placement of the primary or of its relevant
+   * instance.
+   */
   void apply(Primitive dependent, Resource primary, Colocation by) {
     if (!primary.placement.decided()) {
       return;
@@ -46,8 +49,8 @@ final class ColocationEffects {
 
   /**
    * Applies a colocation with a group (PL-34). A mandatory positive colocation uses the last
-   * member, because the group is only fully up when that member is. Any other colocation uses the
-   * first member, which all others follow.
+   * member, because the group is fully active only when its last member is active. Any other
+   * colocation uses the first member, which determines the group's node.
    */
   private void applyGroup(Primitive dependent, Group group, Colocation by) {
     if (group.colocated) {

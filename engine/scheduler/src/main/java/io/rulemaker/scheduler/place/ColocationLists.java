@@ -20,7 +20,7 @@ import java.util.List;
  * dependent, and its last member those in which the group is the primary (PL-28).
  */
 public final class ColocationLists {
-  /** Resources whose placement matters more come first (PL-27). */
+  /** Orders resources by priority, then by resource type, then by id (PL-27). */
   private static final Comparator<Resource> BY_IMPORTANCE =
       Comparator.<Resource>comparingInt(resource -> -resource.placement.priority())
           .thenComparingInt(ColocationLists::rankOfVariant)
@@ -44,7 +44,10 @@ public final class ColocationLists {
     return resource instanceof Group ? 3 : 4;
   }
 
-  /** Stores a colocation, and the orderings of a mandatory anti-colocation (PL §5, OG-11). */
+  /**
+   * Stores a colocation. For a mandatory anti-colocation, also stores the implied orderings (PL §5,
+   * OG-11).
+   */
   static void store(Cluster cluster, Colocation colocation) {
     cluster.colocate(colocation);
     insert(colocation.dependent().placement.dependentColocations, colocation, BY_PRIMARY);
@@ -77,7 +80,7 @@ public final class ColocationLists {
             cluster.colocations.size()));
   }
 
-  /** Inserts in sort order, so that the newest of equal elements comes first. */
+  /** Inserts a colocation into a sorted list, before any elements that compare equal. */
   private static void insert(
       List<Colocation> list, Colocation colocation, Comparator<Colocation> order) {
     int low = 0;
@@ -93,17 +96,26 @@ public final class ColocationLists {
     list.add(low, colocation);
   }
 
-  /** Returns the own and inherited colocations of a dependent (PL-28, BR-15). */
+  /**
+   * Returns the colocations in which the resource is the dependent, including inherited ones
+   * (PL-28, BR-15).
+   */
   static List<Colocation> dependentColocations(Resource resource) {
     return new Collector(true).collect(resource);
   }
 
-  /** Returns the own and inherited colocations of a primary (PL-28, BR-15). */
+  /**
+   * Returns the colocations in which the resource is the primary, including inherited ones (PL-28,
+   * BR-15).
+   */
   public static List<Colocation> primaryColocations(Resource resource) {
     return new Collector(false).collect(resource);
   }
 
-  /** Builds one effective list. Avoids copying as long as only one list contributes. */
+  /**
+   * Builds the effective colocation list of one resource. Copies a list only if several lists must
+   * be combined.
+   */
   private static final class Collector {
     private final boolean dependentColocations;
     private List<Colocation> result;
@@ -177,7 +189,10 @@ public final class ColocationLists {
       }
     }
 
-    /** A bundle's colocations apply to its inner resource only during role selection (BR-15). */
+    /**
+     * Adds a bundle's colocations to its inner clone, to which they apply only during role
+     * selection (BR-15).
+     */
     private void addFromBundle(Clone inner, Resource instance) {
       if (inner.parent instanceof Bundle bundle
           && inner.config.promotable()
@@ -187,9 +202,10 @@ public final class ColocationLists {
     }
 
     /**
-     * Appends a list. Adding k colocations to a non-empty result inserts the first of them k times
-     * and none of the others. This reproduces a quirk of Pacemaker (PL-29), which determines the
-     * weight of a group's dependents relative to those of its last member.
+     * Adds a list of colocations to the result. Adding k colocations to a non-empty result inserts
+     * the first of them k times and none of the others. This reproduces a quirk of Pacemaker
+     * (PL-29), which determines the weight of a group's dependents relative to those of its last
+     * member.
      */
     private void addAll(List<Colocation> list) {
       if (list.isEmpty()) {

@@ -33,7 +33,10 @@ final class ConclusionApplier {
     this.cluster = cluster;
   }
 
-  /** Returns the resource that a conclusion names; reports an error and returns null if unknown. */
+  /**
+   * Returns the resource that a conclusion names. Reports an error and returns null if the resource
+   * does not exist.
+   */
   Resource resource(String source, String id) {
     Resource resource = cluster.resource(id);
     if (resource == null) {
@@ -42,7 +45,10 @@ final class ConclusionApplier {
     return resource;
   }
 
-  /** Returns the node that a conclusion names; reports an error and returns null if unknown. */
+  /**
+   * Returns the node that a conclusion names. Reports an error and returns null if the node does
+   * not exist.
+   */
   Node node(String source, String name) {
     Node node = cluster.nodes.named(name);
     if (node == null) {
@@ -52,7 +58,7 @@ final class ConclusionApplier {
   }
 
   private void reportUnknown(String source, String what, String name) {
-    // Omit the rule's reason from the source.
+    // Strip the reason text from the source, leaving only the rule's name and file.
     String rule =
         source.startsWith("rule \"")
             ? source.replaceFirst("(?<=\\)): .*", "")
@@ -88,7 +94,7 @@ final class ConclusionApplier {
     }
     if (cluster.userConclusions.derivationOf(location) != null
         && location.role() != RoleFilter.PROMOTED) {
-      // Rules often score all nodes, but only a bundle's own resources may run on its nodes.
+      // User rules often score every node, but a bundle node may run only its bundle's resources.
       scores.keySet().removeIf(Node::isBundleNode);
     }
     if (!scores.isEmpty() || location.probes() == ProbeMode.EXCLUSIVE) {

@@ -29,7 +29,10 @@ final class ConstraintIdResolver {
     return resource;
   }
 
-  /** Resolves a resource, template or tag up to the first missing resource, which is reported. */
+  /**
+   * Resolves a resource, template or tag. Stops at the first missing resource and reports it as an
+   * error.
+   */
   List<Resource> leading(Element constraint, String id) {
     return cluster.expand(id).stream()
         .map(member -> one(constraint, member))
@@ -45,7 +48,10 @@ final class ConstraintIdResolver {
         .toList();
   }
 
-  /** Resolves a {@code resource_set} up to the first reference that cannot be fully resolved. */
+  /**
+   * Resolves the members of a {@code resource_set}. Stops at the first reference that cannot be
+   * fully resolved.
+   */
   List<Resource> ofSet(Element constraint, Element set) {
     List<Resource> found = new ArrayList<>();
     for (Element reference : set.children("resource_ref")) {

@@ -13,8 +13,8 @@ final class GroupAssignment {
    * Assigns a group.
    *
    * @return the node of its first assigned member, or null if no member was assigned. Always null
-   *     for a group that is not colocated: as a clone instance it does not count toward any node,
-   *     so any number of such instances can share a node.
+   *     for a group that is not colocated: if such a group is a clone instance, it does not count
+   *     toward any node's instance limit, so any number of such instances can share a node.
    */
   static Node assign(AssignmentRun run, Group group, Node prefer, boolean last) {
     if (group.parent != null && !run.assigning.contains(group.parent)) {

@@ -36,7 +36,7 @@ public final class ImplicitColocations {
   /**
    * Adds the constraints implied by a primitive. Fence devices and connections must run on a full
    * cluster node. A launched resource runs on the same node as its launcher, or on the launcher's
-   * guest node if it has one.
+   * guest node if the launcher defines one.
    */
   private void addPrimitive(Primitive primitive) {
     if (!primitive.isManaged()) {
@@ -56,10 +56,10 @@ public final class ImplicitColocations {
     } else if (!connection) {
       colocate(launcher, primitive, Score.INFINITY);
     } else if (primitive.enclosingBundle() != null) {
-      // The container of a replica may run on a remote node.
+      // The colocation is optional because the replica's container may run on a remote node.
       colocate(launcher, primitive, BUNDLE_CONNECTION);
     } else {
-      // A guest node nested in another guest node could not be fenced.
+      // Keep the launcher off remote-type nodes: a nested guest node could not be fenced.
       ban(launcher, ImplicitColocations::isConnected);
       colocate(launcher, primitive, Score.INFINITY);
     }
@@ -70,7 +70,10 @@ public final class ImplicitColocations {
         cluster, "#resource-with-container", launched, launcher, score, true);
   }
 
-  /** Returns whether a remote node has a connection resource; a stale entry has none. */
+  /**
+   * Returns whether the node is a remote-type node with a connection resource. A stale node entry
+   * has no connection.
+   */
   private static boolean isConnected(Node node) {
     return node.remote && node.connection() != null;
   }
@@ -111,7 +114,9 @@ public final class ImplicitColocations {
     }
   }
 
-  /** Colocates each replica's address with its container, even if unmanaged (BR-20 row 6). */
+  /**
+   * Colocates each replica's address with its container, even if they are unmanaged (BR-20 row 6).
+   */
   private void addBundle(Bundle bundle) {
     for (Bundle.Replica replica : bundle.replicas) {
       if (replica.address() != null) {

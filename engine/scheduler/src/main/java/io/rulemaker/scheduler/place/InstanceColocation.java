@@ -53,7 +53,7 @@ final class InstanceColocation {
 
   void apply(Primitive dependent, Bundle bundle, Colocation by) {
     if (by.dependent().hasInstances()) {
-      // Applies regardless of the dependent's interleave meta-attribute.
+      // Instances are paired regardless of the dependent's interleave meta-attribute.
       applyPaired(dependent, bundle, by);
     } else if (by.score() >= Score.INFINITY) {
       restrictToInstances(dependent, bundle, by.primaryRole(), by);
@@ -75,8 +75,8 @@ final class InstanceColocation {
 
   /**
    * Applies a colocation with a role of the clone, after roles have been chosen (CL-25). Only
-   * instances in that role count. A mandatory colocation requires exactly their nodes, regardless
-   * of its node attribute.
+   * instances in that role count. A mandatory colocation restricts the dependent to the nodes of
+   * those instances, regardless of {@code node-attribute}.
    */
   private void applyRole(Primitive dependent, Clone clone, Colocation by) {
     boolean mandatory = by.score() >= Score.INFINITY;
@@ -132,7 +132,10 @@ final class InstanceColocation {
     return perNode == clone.settings.nodeMax();
   }
 
-  /** Bans the nodes without an unblocked instance; for PROMOTED, without a promoted one. */
+  /**
+   * Bans the dependent from nodes that have no unblocked instance of the primary. If {@code role}
+   * is PROMOTED, only promoted instances count.
+   */
   private void restrictToInstances(
       Primitive dependent, Resource primary, Role role, Colocation by) {
     Set<Node> nodes = new HashSet<>();

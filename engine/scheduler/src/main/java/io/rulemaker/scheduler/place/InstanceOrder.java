@@ -72,7 +72,10 @@ final class InstanceOrder implements Comparator<Resource> {
     return byColocation != 0 ? byColocation : Integer.compare(a.number(), b.number());
   }
 
-  /** Returns the score of the instance's current node with its colocations (CL-16 step 9). */
+  /**
+   * Returns the score of the instance's current node after the instance's colocations are applied
+   * (CL-16 step 9).
+   */
   private int colocationValue(Resource instance, Node node) {
     return colocationValues.computeIfAbsent(instance, key -> computeColocationValue(key, node));
   }

@@ -18,7 +18,7 @@ public final class InstancePairing {
     CURRENT,
     /** The node to which the resource is currently assigned. */
     ASSIGNED,
-    /** The assigned node from before orderings unassigned any resource (CL-40). */
+    /** The node to which the resource was assigned before any ordering unassigned it (CL-40). */
     INITIALLY_ASSIGNED
   }
 
@@ -95,7 +95,7 @@ public final class InstancePairing {
   /**
    * Unassigns a resource after assignment (OG-30, CL-40): clears its node, sets its next role to
    * Stopped, makes its stops required, and makes its starts and its recurring operations
-   * unrunnable, except those with expected result 7.
+   * unrunnable, except recurring operations that expect the resource to be stopped.
    *
    * @return whether any of its primitives was assigned
    */

@@ -21,9 +21,11 @@ final class InstancePlacement {
   private int assigned;
 
   /**
-   * Creates the placement for one clone or bundle, whose instances are in assignment order.
+   * Creates the placement for one clone or bundle, whose instances must already be sorted in
+   * assignment order.
    *
-   * @param collective its table determines the allowed nodes and holds the instance counts
+   * @param collective the clone or bundle, whose score table determines the allowed nodes and holds
+   *     the instance counts
    * @param max the maximum total number of instances
    */
   InstancePlacement(AssignmentRun run, Resource collective, int max) {
@@ -60,7 +62,10 @@ final class InstancePlacement {
     return available == 0 ? 1 : Math.max(1, max / available);
   }
 
-  /** Tries to keep an instance on its current node; leaves it unassigned otherwise (CL-19). */
+  /**
+   * Tries to keep an instance on its current node. Returns false and leaves the instance unassigned
+   * if that fails (CL-19).
+   */
   private boolean keep(Resource instance, int optimum) {
     Node current = instance.currentNode();
     if (current == null || !canKeepCurrentNode(instance, current, optimum)) {
@@ -83,10 +88,10 @@ final class InstancePlacement {
   }
 
   /**
-   * Tentatively assigns the instance until it chooses its current node. Each time it chooses
-   * another node, that node is reserved for another instance and the assignment is retried. The
-   * instance therefore keeps its node only if enough other instances remain to fill all the nodes
-   * it prefers.
+   * Repeats a tentative assignment until the instance is assigned to its current node. Whenever a
+   * different node is chosen, that node is reserved for another instance before the next attempt.
+   * The instance therefore keeps its node only if enough other instances remain to fill all the
+   * nodes that it prefers.
    */
   private boolean tryToKeep(Resource instance, Node current) {
     Map<Resource, NodeTable> saved = new HashMap<>();
@@ -102,7 +107,7 @@ final class InstancePlacement {
       }
       saved.forEach((part, table) -> part.placement.allow(table.copy()));
       if (chosen == null) {
-        // Group members remain assigned to no node and are not retried (CL-21).
+        // Release only the instance. Its group members stay decided and are not retried (CL-21).
         instance.placement.release();
         return false;
       }

@@ -24,12 +24,18 @@ public final class Instances {
     return resource;
   }
 
-  /** Returns the one node of all assigned members, or null if there is none or more than one. */
+  /**
+   * Returns the node to which the resource or its members are assigned, or null if there is no such
+   * node or more than one.
+   */
   public static Node onlyAssigned(Resource resource) {
     return only(resource, Placement::assigned);
   }
 
-  /** Like {@link #onlyAssigned}, but from before orderings unassigned any resource (CL-40). */
+  /**
+   * Like {@link #onlyAssigned}, but uses the assignments made before any ordering unassigned a
+   * resource (CL-40).
+   */
   static Node onlyInitiallyAssigned(Resource resource) {
     return only(resource, Placement::initiallyAssigned);
   }
@@ -66,7 +72,10 @@ public final class Instances {
     return highestRole(resource, Resource::role);
   }
 
-  /** A group has the highest role of its members, a container that of its instance (BR-17). */
+  /**
+   * Returns an instance's role. A group has the highest role of its members, and a bundle container
+   * has the role of its inner instance (BR-17).
+   */
   private static Role highestRole(Resource resource, Function<Resource, Role> roleOf) {
     Primitive inner = resource.parent instanceof Bundle bundle ? bundle.instanceIn(resource) : null;
     Role highest = Role.UNKNOWN;

@@ -72,7 +72,10 @@ final class LocationConstraints {
     }
   }
 
-  /** Reads a set. Returns false if a reference is unresolved, so that later sets are skipped. */
+  /**
+   * Reads a set. Returns false if a reference is unresolved, in which case the caller skips the
+   * remaining sets.
+   */
   private boolean readSet(Element constraint, Element written) {
     Element set = cluster.document.resolve(written);
     if (set == null) {
@@ -129,7 +132,10 @@ final class LocationConstraints {
     }
   }
 
-  /** Returns the score in a node attribute; empty if it is unset or invalid (PL-8). */
+  /**
+   * Returns the score stored in a node attribute, or empty if the attribute is unset or invalid
+   * (PL-8).
+   */
   private OptionalInt attributeScore(Resource resource, Node node, String attribute) {
     boolean onHost = node.isGuest() && NodeAttributeResolver.hasHostTarget(resource);
     Node where = onHost ? node.connection().launcher().currentNode() : node;

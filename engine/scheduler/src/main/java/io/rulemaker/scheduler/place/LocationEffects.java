@@ -43,8 +43,9 @@ final class LocationEffects {
   }
 
   /**
-   * In a colocated group, members after the first get score 0, which enables the nodes and passes
-   * on the probe mode; the actual score reaches them through their colocations.
+   * Applies a location preference to a group's members. In a colocated group, members after the
+   * first get a score of 0, which allows the nodes and sets the probe mode. Those members follow
+   * the first member through their colocations.
    */
   private void applyToMembers(Group group, LocationPreference location) {
     LocationPreference forOthers = group.colocated ? withoutScores(location) : location;

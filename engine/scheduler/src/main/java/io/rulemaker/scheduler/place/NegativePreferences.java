@@ -15,18 +15,21 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Keeps finite negative scores from user policies from acting as bans. Such a score only marks a
- * node as less preferred, but the scheduler treats any negative total as a ban (PL-20), so a
- * service that had failed once on every node could not run anywhere. Therefore every node that
- * would be allowed without these scores is raised by the resource's largest penalty, which
- * preserves the ranking and bans no node.
+ * Prevents finite negative scores from user policies from acting as bans. Such a score only marks a
+ * node as less preferred, but the scheduler treats any negative total as a ban (PL-20). A policy
+ * that penalizes failures could thus ban a service from every node. To avoid this, the resource's
+ * largest penalty is added to every node that would be allowed without the penalties, which
+ * preserves the ranking.
  */
 final class NegativePreferences {
   private static final String SOURCE = "offset so that policy penalties do not ban the node";
 
   private NegativePreferences() {}
 
-  /** Compensates for the finite negative scores in a list that has already been applied. */
+  /**
+   * Compensates for the finite negative scores in {@code scores}, which must already have been
+   * applied.
+   */
   static void compensateScores(Cluster cluster, List<LocationScore> scores) {
     Map<String, Map<String, Integer>> penalties = new TreeMap<>();
     for (LocationScore location : scores) {

@@ -51,8 +51,8 @@ final class NodeAssigner {
   }
 
   /**
-   * Updates the existing actions to match: requires stops, and makes starts and recurring
-   * operations that expect a running resource unrunnable.
+   * Updates the actions of a resource that will stop. Stops become required. Starts, and recurring
+   * operations that expect a running resource, become unrunnable.
    */
   private static void updateActionsForStop(Primitive resource) {
     for (Action action : resource.plan.actions) {

@@ -26,7 +26,10 @@ final class NodeAttributeResolver {
     this.cluster = cluster;
   }
 
-  /** Returns the value of an attribute for a colocation of the resource; null if it is unset. */
+  /**
+   * Returns a node attribute as seen by a resource for colocation purposes, or null if the
+   * attribute is unset.
+   */
   static String of(Resource resource, Node node, String attribute) {
     if (node.isGuest() && usesHostAttributes(resource)) {
       Node host = node.connection().launcher().placement.assigned();

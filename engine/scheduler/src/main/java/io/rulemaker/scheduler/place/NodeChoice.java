@@ -18,7 +18,7 @@ final class NodeChoice {
     this.cluster = run.cluster;
   }
 
-  /** Assigns the resource to the best node. If that node is unusable, no other is tried. */
+  /** Assigns the resource to the best node. If that node is unusable, the resource gets no node. */
   void choose(Primitive resource, Node prefer, boolean last) {
     Node preferred = prefer;
     if (cluster.options().placementStrategy != Options.Placement.DEFAULT) {

@@ -15,7 +15,10 @@ import io.rulemaker.scheduler.model.Resource;
 import java.util.Comparator;
 import java.util.List;
 
-/** Phase 9: locations, shutdown locks, stickiness, failure bans, exclusive discovery (PL-10). */
+/**
+ * Phase 9: applies locations, shutdown locks, stickiness, failure bans and exclusive discovery to
+ * node scores (PL-10).
+ */
 public final class NodeCriteria {
   private static final Comparator<Stickiness> BY_STICKINESS =
       Comparator.comparing(Stickiness::resource)
@@ -29,7 +32,7 @@ public final class NodeCriteria {
 
   private NodeCriteria() {}
 
-  /** Applies all node criteria to the tables. */
+  /** Applies all node criteria to the score tables of all resources. */
   public static void apply(Cluster cluster) {
     applyLocations(cluster);
     ShutdownLocking.apply(cluster);
@@ -94,9 +97,9 @@ public final class NodeCriteria {
   }
 
   /**
-   * Bans a resource with exclusive discovery from all other nodes (PL-16). Children are visited
-   * only if the parent itself is restricted, so exclusive discovery on a group member alone has no
-   * effect here.
+   * Bans a resource with exclusive discovery from all nodes that are not marked exclusive (PL-16).
+   * Children are visited only if the parent itself is restricted, so exclusive discovery on a group
+   * member alone has no effect here.
    */
   private static void restrictExclusive(Cluster cluster, Resource resource) {
     if (!resource.hasExclusiveDiscovery()) {

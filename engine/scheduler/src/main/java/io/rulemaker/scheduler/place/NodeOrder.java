@@ -74,7 +74,10 @@ final class NodeOrder {
     return bestExcept(null);
   }
 
-  /** Returns the best node other than {@code except}, which may be null. */
+  /**
+   * Returns the best node other than {@code except}, or null if there is none. {@code except} may
+   * be null.
+   */
   Node bestExcept(Node except) {
     Node best = null;
     for (Node node : table) {

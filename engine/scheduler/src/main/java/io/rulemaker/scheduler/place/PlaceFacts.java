@@ -92,7 +92,9 @@ final class PlaceFacts {
     return facts.facts.stream().map(LocationConstraint.class::cast).toList();
   }
 
-  /** Returns the next sequence number. Parts of constraints are numbered in CIB order. */
+  /**
+   * Returns the next sequence number, which keeps the facts derived from constraints in CIB order.
+   */
   int nextPosition() {
     return positions++;
   }

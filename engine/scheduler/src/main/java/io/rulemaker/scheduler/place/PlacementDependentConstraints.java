@@ -25,9 +25,9 @@ import java.util.stream.Collectors;
 /**
  * Applies user policy constraints that depend on where other resources run, such as "at most two in
  * a rack". These policies see assigned resources on their planned nodes and all others on their
- * current nodes. Each constraint is applied just before its resource is assigned. Applying all of
- * them at once would invalidate the state they were derived from, and resources would move on every
- * scheduler run.
+ * current nodes. Each constraint is applied just before its resource is assigned. Applying all
+ * constraints at once would invalidate the placement that they were derived from, and resources
+ * would move on every scheduler run.
  */
 public final class PlacementDependentConstraints implements AutoCloseable {
   private static final Set<Class<?>> PLACING =
@@ -58,7 +58,10 @@ public final class PlacementDependentConstraints implements AutoCloseable {
         && cluster.policies.user().orElseThrow().placementDependentRules().contains(rule);
   }
 
-  /** Returns null if no policy depends on where other resources run. */
+  /**
+   * Creates the constraints for an assignment run, or returns null if no policy depends on where
+   * other resources run.
+   */
   static PlacementDependentConstraints of(AssignmentRun run) {
     Cluster cluster = run.cluster;
     if (cluster
@@ -123,7 +126,7 @@ public final class PlacementDependentConstraints implements AutoCloseable {
         : ((Stickiness) conclusion).resource();
   }
 
-  /** Updates the facts about where a top-level resource has just been assigned. */
+  /** Updates the {@code Running} facts of a top-level resource that has just been assigned. */
   void after(Resource resource) {
     List<Running> gone = new ArrayList<>();
     List<Running> now = new ArrayList<>();

@@ -16,14 +16,16 @@ import java.util.function.ToIntFunction;
  * Merges the node scores of colocated resources into a table (PL-35 to PL-38), so that each
  * resource takes the preferences of its direct and transitive dependents into account. The
  * recursion stops only at resources on the current path, so every path through the colocation graph
- * counts, and a densely connected graph has exponentially many. A merge that exceeds its step
+ * counts, and a densely connected graph has exponentially many paths. A merge that exceeds its step
  * budget is restarted with a limit on path length, so that close dependents still count.
  *
  * <p>Factors are 32-bit floats, rounded after each operation, because placement can depend on the
  * last digit.
  */
 final class PreferenceMerge {
-  /** Internal marker for an unusable node, used while a merge keeps scores positive. */
+  /**
+   * Marks a node whose score would have turned negative during a merge that keeps scores positive.
+   */
   private static final int UNUSABLE = -100_000_000;
 
   private static final float FULL = Score.INFINITY;
@@ -34,10 +36,16 @@ final class PreferenceMerge {
     TO_PRIMARIES
   }
 
-  /** The maximum path length of each attempt. The last one always stays within the budget. */
+  /**
+   * The maximum path length for each successive merge attempt. The last attempt always stays within
+   * the budget.
+   */
   private static final int[] PATH_LIMITS = {Integer.MAX_VALUE, 5, 3, 1};
 
-  /** The step budget of a merge, to which a fixed number is added for each colocation. */
+  /**
+   * The base step budget of a merge. {@link #BUDGET_PER_COLOCATION} steps are added for each
+   * colocation.
+   */
   private static final int MIN_BUDGET = 2_000;
 
   private static final int BUDGET_PER_COLOCATION = 4;
@@ -48,7 +56,7 @@ final class PreferenceMerge {
   private final boolean positiveOnly;
   private int maxPath;
 
-  /** The resources on the current merge path. Re-entering one of them indicates a loop. */
+  /** The resources on the current merge path. Reaching one of them again indicates a loop. */
   private final Set<Resource> merging = new HashSet<>();
 
   private int path;
@@ -62,7 +70,10 @@ final class PreferenceMerge {
     this.positiveOnly = positiveOnly;
   }
 
-  /** Repeats a merge with ever shorter paths until it stays within the budget. */
+  /**
+   * Retries a merge with a decreasing path length limit until the merge stays within its step
+   * budget.
+   */
   private NodeTable withinBudget(Supplier<NodeTable> attempt) {
     NodeTable result = null;
     for (int limit : PATH_LIMITS) {
@@ -216,8 +227,8 @@ final class PreferenceMerge {
 
   /**
    * Returns whether a negative score of an anti-colocated dependent may attract the primary to that
-   * node. This requires that it outweighs the primary's stickiness and that the dependent has only
-   * one usable node left (PL-38.1).
+   * node. This requires that the score outweighs the primary's stickiness and that the dependent
+   * has only one usable node left (PL-38.1).
    */
   private static boolean canInvertNegativeScore(Colocation by, int best) {
     NodeTable table = by.dependent().placement.allowed();

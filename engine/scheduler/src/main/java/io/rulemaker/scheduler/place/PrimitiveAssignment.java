@@ -49,7 +49,10 @@ final class PrimitiveAssignment {
     return resource.placement.assigned();
   }
 
-  /** Applies mandatory colocations before optional ones, and primaries before dependents. */
+  /**
+   * Applies a resource's colocations: mandatory before optional and, within each class, those with
+   * its primaries before those with its dependents.
+   */
   private void applyColocations(Primitive resource) {
     List<Colocation> dependentColocations = ColocationLists.dependentColocations(resource);
     List<Colocation> primaryColocations = ColocationLists.primaryColocations(resource);
@@ -104,7 +107,7 @@ final class PrimitiveAssignment {
 
   private void choose(Primitive resource, Node prefer, boolean last) {
     if (cluster.options().fencingEnabled && !cluster.fencingAvailable()) {
-      // Without any fence device nothing may be started or stopped (F-11).
+      // Fencing is enabled but no device exists, so no resource may start or stop (F-11).
       resource.placement.markUnmanaged();
     }
     if (!resource.isManaged()) {
@@ -125,15 +128,18 @@ final class PrimitiveAssignment {
       NodeAssigner.assignToNoNode(resource, last);
       run.recorder.chosen(resource, null, null, Criterion.NOT_WANTED);
     } else {
-      // Use the node's base score: the resource's own table is ignored here, so a ban in it must
-      // not be passed on to dependents.
+      // Use the node's base score. An unmanaged resource ignores its own bans, so they must not be
+      // passed on to its dependents.
       NodeAssigner.place(resource, current, current.baseScore());
       run.scores.utilization(resource, current);
       run.recorder.chosen(resource, current, null, Criterion.UNMANAGED);
     }
   }
 
-  /** Makes a remote node reflect the plan for its connection (PL-30 step 10). */
+  /**
+   * Marks a remote node as online if its connection will run, and otherwise as shutting down (PL-30
+   * step 10).
+   */
   private static void updateConnectedNode(Primitive connection, Node node) {
     if (connection.placement.assigned() != null
         && connection.placement.nextRole() != Role.STOPPED) {

@@ -67,8 +67,8 @@ final class PromotionEffects {
   }
 
   /**
-   * Adds to the promotion priority. The first member of a group represents the whole instance, so
-   * the group's priority changes too.
+   * Adds a score to the dependent's promotion priority. If the dependent is a group member, it
+   * represents the whole instance, so the group's priority changes too.
    */
   private void change(Primitive dependent, Colocation by, int score) {
     dependent.placement.setPriority(Score.add(dependent.placement.priority(), score));

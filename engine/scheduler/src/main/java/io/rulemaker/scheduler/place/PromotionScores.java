@@ -106,7 +106,10 @@ final class PromotionScores {
     return text;
   }
 
-  /** Returns the node whose attributes apply: a guest's host if the resource is so configured. */
+  /**
+   * Returns the node that holds the promotion score. For a guest node, this is its host if {@code
+   * container-attribute-target} is {@code host}.
+   */
   private Node attributesOf(Primitive instance, Node node) {
     if (!node.isGuest() || !NodeAttributeResolver.hasHostTarget(instance)) {
       return node;

@@ -10,7 +10,9 @@ import java.util.List;
  */
 public record ResourcePattern(PosixPattern pattern, boolean inverted) {
 
-  /** Compiles a pattern; null if it is invalid. A leading {@code !} inverts the pattern. */
+  /**
+   * Compiles a pattern, or returns null if it is invalid. A leading {@code !} inverts the pattern.
+   */
   public static ResourcePattern compile(String text) {
     boolean inverted = text.startsWith("!");
     PosixPattern pattern = PosixPattern.compile(inverted ? text.substring(1) : text, false);

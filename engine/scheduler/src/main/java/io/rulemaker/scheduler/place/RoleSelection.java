@@ -64,7 +64,7 @@ final class RoleSelection {
       case UNKNOWN, STARTED -> instance.placement.setPriority(agentScore(instance, node));
       case UNPROMOTED, STOPPED -> instance.placement.setPriority(-Score.INFINITY);
       default -> {
-        // Unmanaged and promoted: it keeps its priority.
+        // An unmanaged, promoted instance keeps its priority.
       }
     }
     addLocations(instance, instance, node);
@@ -98,7 +98,10 @@ final class RoleSelection {
     }
   }
 
-  /** Adds each non-negative priority to the clone's score for that node (CL-33 step 1). */
+  /**
+   * Adds each instance's priority, unless negative, to the clone's score on that instance's node
+   * (CL-33 step 1).
+   */
   private void addPriorities() {
     NodeTable table = clone.placement.allowed();
     for (Resource instance : clone.instances) {
@@ -208,7 +211,9 @@ final class RoleSelection {
     return clone.placement.allowed().contains(node) ? null : "node not allowed";
   }
 
-  /** A guest node is available only if its container is also assigned. */
+  /**
+   * Returns whether a node is available. A guest node also requires its container to be assigned.
+   */
   private static boolean isAvailable(Node node) {
     return node.available()
         && (!node.isGuest() || node.connection().launcher().placement.assigned() != null);

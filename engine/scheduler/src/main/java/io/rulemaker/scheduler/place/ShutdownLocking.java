@@ -50,7 +50,7 @@ final class ShutdownLocking {
     }
     Lock recorded = resource.seen.lock();
     if (home.unclean() && (recorded == null || home != recorded.node())) {
-      return; // the node is now being fenced because of a lost ticket
+      return; // The node is now being fenced because of a lost ticket.
     }
     resource.placement.lock(new Lock(home, lock.since()));
     long limitSeconds = Durations.toSeconds(cluster.options().shutdownLockLimitMs);

@@ -62,7 +62,8 @@ final class TicketConstraints {
 
   /**
    * Parses the loss policy. Behavior on ticket loss must always be defined, so a missing or invalid
-   * policy falls back to the least disruptive one that gives up the constrained role (T-2).
+   * policy falls back to {@code demote} for the Promoted role and to {@code stop} for other roles
+   * (T-2).
    */
   private LossPolicy lossPolicy(String text, RoleFilter role) {
     return switch (text.toLowerCase(Locale.ROOT)) {

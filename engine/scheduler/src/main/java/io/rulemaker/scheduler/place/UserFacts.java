@@ -48,7 +48,7 @@ public final class UserFacts {
 
   private final UserPolicies policies;
 
-  /** Whether to collect all facts, because built-in rules consume them too. */
+  /** Whether to collect all facts rather than only the types that user policies match. */
   private final boolean all;
 
   private final boolean observed;
@@ -70,8 +70,8 @@ public final class UserFacts {
   }
 
   /**
-   * Returns the facts of a cluster for which only the configuration has been read, plus its status
-   * as observed without any user policies.
+   * Returns the facts of a cluster whose status has not been read yet. The status facts come from a
+   * separate read without user policies.
    */
   public static List<Object> withPredictedStatus(Cluster cluster) {
     Cluster seen = new Cluster(cluster.cib, cluster.now, cluster.policies.withoutUser());
@@ -85,7 +85,7 @@ public final class UserFacts {
     return new UserFacts(cluster, cluster.policies, false, true).collect();
   }
 
-  /** Returns the facts for placement rules, which receive the constraints separately. */
+  /** Returns all facts except constraints, which the placement rules receive separately. */
   public static List<Object> withoutConstraints(Cluster cluster) {
     return new UserFacts(cluster, cluster.policies, true, true).collectCommon();
   }

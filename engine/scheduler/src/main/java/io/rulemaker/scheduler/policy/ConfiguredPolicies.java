@@ -11,9 +11,9 @@ import java.util.Optional;
 
 /**
  * User policies stored in the replicated configuration, so that every member schedules with the
- * same ones: {@code <policies><policy id="NAME.drl" text="…"/></policies>}. Policies in shadow mode
- * are stored as {@code <shadow name="NAME.drl" text="…"/>}; they are evaluated alongside the active
- * ones but have no effect.
+ * same policies: {@code <policies><policy id="NAME.drl" text="…"/></policies>}. Policies in shadow
+ * mode are stored as {@code <shadow name="NAME.drl" text="…"/>}; they are evaluated alongside the
+ * active ones but have no effect.
  */
 public final class ConfiguredPolicies {
   private static final String SECTION = "policies";
@@ -21,7 +21,10 @@ public final class ConfiguredPolicies {
   private static final String SHADOW = "shadow";
   private static final String TEXT = "text";
 
-  /** Names a shadow policy; an {@code id} would collide with that of the active policy. */
+  /**
+   * The attribute that holds a shadow policy's name. Using {@code id} would collide with the id of
+   * the active policy.
+   */
   private static final String SHADOW_NAME = "name";
 
   /** The pattern of valid policy names. Each member uses the name as a file name. */
@@ -29,12 +32,18 @@ public final class ConfiguredPolicies {
 
   private ConfiguredPolicies() {}
 
-  /** Returns the active policies of a CIB, which may be null, in their configured order. */
+  /**
+   * Returns the active policies of a CIB in their configured order, or an empty list if the CIB is
+   * null.
+   */
   public static List<PolicySource> of(Element cib) {
     return cib == null ? List.of() : in(cib.child("configuration"));
   }
 
-  /** Returns the active policies of a {@code <configuration>}, which may be null. */
+  /**
+   * Returns the active policies of a {@code <configuration>} element, or an empty list if the
+   * element is null.
+   */
   public static List<PolicySource> in(Element configuration) {
     Element section = configuration == null ? null : configuration.child(SECTION);
     return all(section, POLICY);
@@ -46,7 +55,10 @@ public final class ConfiguredPolicies {
     return all(configuration == null ? null : configuration.child(SECTION), SHADOW);
   }
 
-  /** Returns the shadow policies, plus the active policies that none of them replaces. */
+  /**
+   * Returns the shadow policies, plus each active policy that has no shadow policy with the same
+   * name.
+   */
   public static List<PolicySource> promoted(List<PolicySource> active, List<PolicySource> shadows) {
     List<PolicySource> all = new ArrayList<>(shadows);
     active.stream()
@@ -75,7 +87,7 @@ public final class ConfiguredPolicies {
    * Returns the policies section of a new configuration if it needs validation.
    *
    * @param former the configuration being replaced. Unchanged policies are not validated again, so
-   *     a newer version of this program that rejects them does not block other changes.
+   *     they cannot block other changes if a newer Rulemaker version rejects them.
    * @return the section, or null if it has no policies or they are unchanged
    */
   public static Element changed(Element former, Element configuration) {
@@ -132,12 +144,12 @@ public final class ConfiguredPolicies {
     target.set(key(target), policy.file()).set(TEXT, policy.text());
   }
 
-  /** Removes a policy from a configuration and returns whether it existed. */
+  /** Removes an active policy from a configuration. Returns true if the policy existed. */
   public static boolean remove(Element configuration, String name) {
     return remove(configuration, POLICY, name);
   }
 
-  /** Removes a shadow policy and returns whether it existed. */
+  /** Removes a shadow policy from a configuration. Returns true if the policy existed. */
   public static boolean removeShadow(Element configuration, String name) {
     return remove(configuration, SHADOW, name);
   }
@@ -166,8 +178,8 @@ public final class ConfiguredPolicies {
   }
 
   /**
-   * Carries over the policies and integrations sections if the new configuration omits them,
-   * because crmsh text and CIBs from other programs cannot express them.
+   * Copies the policies and integrations sections from the former configuration if the new
+   * configuration omits them, because crmsh text and CIBs from other programs cannot express them.
    *
    * @param former the configuration being replaced
    */

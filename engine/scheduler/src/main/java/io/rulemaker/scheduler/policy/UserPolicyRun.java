@@ -55,7 +55,9 @@ public final class UserPolicyRun {
     run.each(OnFailDemand.class, run::applyOnFail);
   }
 
-  /** Applies the conclusions about fencing and stores the others for later phases. */
+  /**
+   * Applies the conclusions about fencing and stores the remaining conclusions for later phases.
+   */
   public static void afterStatus(Cluster cluster) {
     if (cluster.policies.user().isEmpty()) {
       return;
@@ -116,9 +118,9 @@ public final class UserPolicyRun {
   }
 
   /**
-   * Requests the fencing that policies demand, unless it would remove at least half of the online
-   * nodes; one node is always allowed. Without this limit, a rule with a missing condition could
-   * reset the whole cluster.
+   * Requests the fencing that policies demand, unless at least half of the online nodes would be
+   * fenced. Fencing a single node is always allowed. Without this limit, a rule with a missing
+   * condition could reset the whole cluster.
    */
   private void applyFencing() {
     Set<String> up =

@@ -35,8 +35,8 @@ public final class ActionFactory {
   }
 
   /**
-   * Requests an action (AC-2): reuses the oldest match or creates it, then applies AC-4, the
-   * requested state, AC-13 and AC-5.
+   * Requests an action (AC-2). Reuses the oldest matching action or creates one, then updates
+   * whether it is required (AC-4), its parameters (AC-13) and whether it is runnable (AC-5).
    *
    * @param operation the name of its task
    * @param node null if the action has no node
@@ -52,10 +52,10 @@ public final class ActionFactory {
     return new ActionFactory(cluster, resource, keyed, operation).request(node, optional);
   }
 
-  /** Requests an interval-0 action of a resource. */
+  /** Requests a non-recurring action for a resource. */
   public static Action request(
       Cluster cluster, Resource resource, Task task, Node node, boolean optional) {
-    // The key is built only once, because a resource is probed on every node.
+    // Reuse the existing key: probing a resource on every node would rebuild it many times.
     KeyedActions keyed = resource.plan.oneTime(task);
     return keyed == null
         ? request(
@@ -68,7 +68,7 @@ public final class ActionFactory {
         : new ActionFactory(cluster, resource, keyed, task.toString()).request(node, optional);
   }
 
-  /** Requests a pseudo-action of a resource, which is always runnable. */
+  /** Requests a pseudo-action for a resource and marks the action as runnable. */
   public static Action pseudo(Cluster cluster, Resource resource, Task task) {
     return pseudo(cluster, resource, ActionKey.text(resource.id, task, 0), task.toString());
   }
@@ -105,8 +105,8 @@ public final class ActionFactory {
 
   /**
    * Requests that a resource's fail count on a node be cleared (AC-44). For a remote connection
-   * with a reconnect interval, the clearing is ordered after the fencing of its node and becomes
-   * required with it (AC-45).
+   * with a reconnect interval, the action runs after the remote node is fenced, and is required
+   * whenever that fencing is required (AC-45).
    *
    * @param why the reason, for the log
    */
@@ -160,7 +160,7 @@ public final class ActionFactory {
     if (keyed.intervalMs > 0
         && primitive != null
         && OperationSettings.policyOnFail(cluster, primitive, name).isPresent()) {
-      // A policy that handles failures may count them, including those that it ignores.
+      // A user policy may count failures, even ignored ones, so all failures must be reported.
       meta.put(GraphAction.REPORT_ALL_FAILURES, "true");
     }
     return new Settings(definition, meta);

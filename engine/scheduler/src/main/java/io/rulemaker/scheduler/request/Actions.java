@@ -15,7 +15,10 @@ import java.util.List;
 public final class Actions {
   private Actions() {}
 
-  /** Returns the resource's interval-0 actions with the given task, oldest first. */
+  /**
+   * Returns the resource's non-recurring actions for a task on a node, oldest first. A null node
+   * matches all nodes.
+   */
   public static List<Action> withTask(Resource resource, Task task, Node node) {
     KeyedActions keyed = resource.plan.oneTime(task);
     if (keyed == null) {
@@ -24,13 +27,19 @@ public final class Actions {
     return node == null ? keyed.list() : keyed.matching(node);
   }
 
-  /** Returns the newest action with a task on a node (any node if null), or null. */
+  /**
+   * Returns the newest action for a task on a node, or null if there is none. A null node matches
+   * all nodes.
+   */
   public static Action newest(Resource resource, Task task, Node node) {
     List<Action> found = withTask(resource, task, node);
     return found.isEmpty() ? null : found.get(found.size() - 1);
   }
 
-  /** Returns the oldest action with a task on a node (any node if null), or null. */
+  /**
+   * Returns the oldest action for a task on a node, or null if there is none. A null node matches
+   * all nodes.
+   */
   public static Action oldest(Resource resource, Task task, Node node) {
     List<Action> found = withTask(resource, task, node);
     return found.isEmpty() ? null : found.get(0);

@@ -11,9 +11,9 @@ import java.util.Set;
 import java.util.SortedMap;
 
 /**
- * The parameter digests of all unfencing devices. A fencing operation carries them to its target,
- * which records them. If a device's parameters have changed since, the node must be unfenced again
- * (F-30).
+ * The parameter digests of all unfencing devices. Each fencing operation includes the digests,
+ * which are then recorded for the target node. If a device's parameters no longer match the
+ * recorded digest, the node must be unfenced again (F-30).
  */
 final class DeviceDigests {
   private static final Set<String> PRIVATE = Set.of("passwd", "password", "user");
@@ -30,7 +30,7 @@ final class DeviceDigests {
   }
 
   /**
-   * Adds the digests of all devices to a new fencing operation, and returns whether any differs
+   * Adds the digests of all devices to a new fencing operation. Returns true if any digest differs
    * from the digest recorded for the node.
    */
   static boolean compare(Cluster cluster, Action fencing) {

@@ -39,7 +39,10 @@ public final class FenceRequests {
     }
   }
 
-  /** Fences a guest node by restarting its launcher, unless that has failed or is unmanaged. */
+  /**
+   * Fences a guest node by restarting its launcher, unless the launcher has already failed or is
+   * unmanaged.
+   */
   private static void resetGuest(Node guest, Resource launcher) {
     if (!launcher.hasFailed() && launcher.isManaged()) {
       guest.resetNeeded(true);
@@ -56,8 +59,9 @@ public final class FenceRequests {
    * Finds or creates a fencing operation (F-14). The first recorded reason is kept.
    *
    * @param operation {@code on}, {@code off} or {@code reboot}; null for the configured action
-   * @param optional false to make the operation required. Changed parameters of unfencing devices
-   *     also make it required. Both apply only if the node can be fenced.
+   * @param optional false to make the operation required. The operation also becomes required if
+   *     the parameters of an unfencing device have changed. It never becomes required if the node
+   *     cannot be fenced.
    */
   public static Action operation(
       Cluster cluster,
@@ -119,7 +123,10 @@ public final class FenceRequests {
     return false;
   }
 
-  /** Returns whether an offline node could run the connection, and so might still hold it. */
+  /**
+   * Returns whether an offline node is allowed to run the remote node's connection, and so might
+   * still be running it.
+   */
   private static boolean hasOfflineHost(Node remote) {
     return remote.connection() != null
         && remote.connection().placement.allowed().present().stream()

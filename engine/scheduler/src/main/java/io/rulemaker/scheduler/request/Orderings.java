@@ -48,7 +48,7 @@ public final class Orderings {
     }
   }
 
-  /** Links two actions immediately (OG-3), and returns whether a new link was created. */
+  /** Links two actions immediately (OG-3). Returns true if a new link was created. */
   public static boolean link(Action first, Action then, int kinds) {
     if (kinds == Kind.NONE || first == null || then == null) {
       return false;
@@ -81,8 +81,8 @@ public final class Orderings {
 
   /**
    * Adds the equivalent orderings for live migration (OG-12). A migrating resource is neither
-   * stopped nor started, so its migration steps must wait for whatever its stop and start would
-   * wait for. An interrupted migration has only its last step left.
+   * stopped nor started, so its migration steps must wait for the same predecessors as its stop and
+   * start. For an interrupted migration, only {@code migrate_from} remains to be ordered.
    */
   private static void storeMigrationEquivalents(Cluster cluster, Ordering ordering) {
     Resource first = ordering.firstResource();

@@ -25,8 +25,8 @@ public final class Unfencing {
 
   /**
    * Orders a newly created probe, start or stop relative to unfencing (F-28.2, F-28.3). A node is
-   * unfenced before any resource that uses the storage is probed or started there, and no such
-   * resource is active while access is being renewed.
+   * unfenced before any resource that requires unfencing is probed or started there, and after any
+   * such resource has stopped.
    */
   public static void orderWithUnfencing(Cluster cluster, Primitive resource, Action action) {
     boolean device = resource.config.fenceDevice();
@@ -49,9 +49,9 @@ public final class Unfencing {
   }
 
   /**
-   * Requires unfencing if a changed resource is a fence device. If the node with the device's
-   * history cannot be unfenced now, every node on which the device may run is unfenced instead,
-   * which excludes guest and remote nodes (F-28, F-29).
+   * Requires unfencing if a changed resource is a fence device. If {@code node} cannot be unfenced
+   * now, every node on which the device may run is unfenced instead. Devices never run on guest or
+   * remote nodes (F-28, F-29).
    *
    * @param node the node on which the device's history differs from its configuration
    */
@@ -70,7 +70,10 @@ public final class Unfencing {
     }
   }
 
-  /** Requires unfencing. A node that is not ready is skipped, even if a device will run there. */
+  /**
+   * Requires a node to be unfenced. Does nothing if the node is not {@linkplain #isReady ready},
+   * even if a device will run there.
+   */
   private static void require(Cluster cluster, Node node, String reason) {
     if (isReady(node)) {
       operation(cluster, node, false, reason);
@@ -82,7 +85,10 @@ public final class Unfencing {
     return node.isOnlineAndClean() && !node.shuttingDown();
   }
 
-  /** Returns whether the node's attribute records that it has been unfenced (F-27). */
+  /**
+   * Returns whether the {@code #node-unfenced} attribute shows that the node has been unfenced
+   * (F-27).
+   */
   private static boolean isUnfenced(Node node) {
     return !node.attributes.getOrDefault("#node-unfenced", "0").equals("0");
   }

@@ -48,7 +48,10 @@ final class Activation {
     }
   }
 
-  /** Adds to the node's priority, which gives it an advantage in a fencing race (F-24). */
+  /**
+   * Adds a resource's priority to its node. A higher total gives the node an advantage in a fencing
+   * race (F-24).
+   */
   private static void addNodePriority(Primitive primitive, Node node, boolean failed) {
     int priority = primitive.config.priority();
     if (priority == 0 || failed) {

@@ -5,8 +5,8 @@ import io.rulemaker.cib.value.ExitCode;
 import java.util.List;
 
 /**
- * The part of a sorted history that describes the current activity. Entries before the last start
- * are obsolete (ST-54).
+ * The part of a sorted history that describes the resource's current state. Entries before the last
+ * start are obsolete (ST-54).
  *
  * @param start the index of the last start or equivalent entry; -1 if there is none
  * @param stop the index of the last successful stop; -1 if there is none
@@ -14,7 +14,7 @@ import java.util.List;
 record ActiveWindow(int start, int stop) {
   private static final int NONE = -1;
 
-  /** Finds the window in operations sorted oldest first. */
+  /** Finds the active window in a list of operations sorted oldest first. */
   static ActiveWindow of(List<OperationEntry> operations) {
     int start = NONE;
     int stop = NONE;

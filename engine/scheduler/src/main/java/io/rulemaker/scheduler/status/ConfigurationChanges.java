@@ -21,9 +21,8 @@ import java.util.Set;
 /** Compares the operation history with the configuration (AC-24 to AC-27, F-29). */
 public final class ConfigurationChanges {
   /**
-   * The attribute that marks a role change of a resource that was started with a different agent or
-   * different parameters than those now configured. It occurs only in histories written by
-   * Rulemaker.
+   * The attribute that marks a promote or demote entry if the resource was started with an agent or
+   * parameters that differ from the current configuration. Only Rulemaker writes this attribute.
    */
   public static final String STARTED_WITH_OLD_DEFINITION = "started-otherwise";
 
@@ -42,7 +41,9 @@ public final class ConfigurationChanges {
     this.names = new RecordedNames(cluster, recorded);
   }
 
-  /** Requests the restarts, reloads, cancellations and cleanups that changes require. */
+  /**
+   * Requests the restarts, reloads, cancellations and cleanups that configuration changes require.
+   */
   public static void check(Cluster cluster) {
     ConfigurationChanges changes = new ConfigurationChanges(cluster);
     Map<String, Element> states = new HashMap<>();

@@ -24,7 +24,7 @@ final class DefinitionCheck {
     this.cluster = cluster;
   }
 
-  /** Checks an operation now, or after assignment if its parameters depend on that. */
+  /** Checks an operation now, or defers the check if its parameters depend on the assignment. */
   void check(Primitive resource, Node node, OperationEntry entry) {
     if (BundleAddress.isDeferred(cluster, resource)) {
       cluster.deferredChecks.add(new DeferredCheck(resource, node, entry.xml(), false));
@@ -85,8 +85,8 @@ final class DefinitionCheck {
   }
 
   /**
-   * Requires the operation to run again, on whichever node is assigned. A required start makes the
-   * stop required too.
+   * Requires the operation to run again on the resource's assigned node. If the operation is a
+   * start, the preceding stop also becomes required.
    */
   private void restart(Primitive resource, Node node, OperationEntry entry) {
     boolean partOfStart =

@@ -89,9 +89,9 @@ public final class Digests {
   }
 
   /**
-   * Returns the restart digest of an entry, or null if it has none. The digest of an expired
-   * failure never matches (ST-47), so the operation is reissued, unless the digests cached for an
-   * earlier entry of the same operation have no restart digest.
+   * Returns the restart digest of an entry, or null if it has none. For an expired failure, returns
+   * a digest that never matches, so that the operation is reissued (ST-47). This has no effect if
+   * an earlier entry of the same operation was cached without a restart digest.
    */
   private static String recordedRestartDigest(Primitive resource, OperationEntry entry) {
     if (entry.xml().has("op-digest") && resource.seen.expiredResults.contains(entry.xml())) {

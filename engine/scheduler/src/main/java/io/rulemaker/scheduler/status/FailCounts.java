@@ -32,8 +32,8 @@ public final class FailCounts {
   }
 
   /**
-   * Returns the fail count of the resource alone. As a side effect, a blocked failure disables the
-   * resource's failure timeout from then on (ST-41).
+   * Returns the fail count of a resource, excluding the resources that it launches. As a side
+   * effect, a failure with {@code on-fail="block"} disables the resource's failure timeout (ST-41).
    *
    * @param entry the single history entry to check for a blocked failure; null to check all
    */

@@ -23,7 +23,10 @@ final class FailureExpiry {
     this.cluster = cluster;
   }
 
-  /** Returns whether the operation has expired, and clears an obsolete fail count. */
+  /**
+   * Returns whether the operation's result has expired. Also schedules clearing of the fail count
+   * if it is obsolete.
+   */
   boolean check(ResourceHistory history, OperationEntry entry) {
     Primitive resource = history.resource;
     Node node = history.node;
@@ -74,7 +77,10 @@ final class FailureExpiry {
     return passed;
   }
 
-  /** Returns whether a failed remote connection is retried only after its node is fenced. */
+  /**
+   * Returns whether a failed remote connection must wait for its node to be fenced before it is
+   * retried.
+   */
   private boolean awaitsFencing(Primitive resource, OperationEntry entry) {
     return resource.config.reconnectIntervalMs() > 0
         && cluster.options().fencingEnabled

@@ -22,7 +22,7 @@ final class FailureReactions {
     this.cluster = cluster;
   }
 
-  /** Applies a reaction; {@code IGNORE} means none. */
+  /** Applies an {@code on-fail} reaction. {@code IGNORE} does not mark the resource as failed. */
   void apply(ResourceHistory history, OnFail reaction) {
     Primitive resource = history.resource;
     if (reaction != OnFail.IGNORE) {

@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 
 /**
  * Looks up a resource's history on another node by resource id and node name. Only migrations and
- * blocked failures need this, so each node is indexed on demand.
+ * blocked failures need such lookups, so each node is indexed on demand.
  */
 final class HistoryIndex {
   private final Cluster cluster;

@@ -42,7 +42,7 @@ final class HistoryReader {
   /** Reads all histories (S2 to S5). */
   void readAll(List<Element> nodeStates) {
     while (readPass(nodeStates, false)) {
-      // Each pass may find active connections, which makes the histories of their nodes readable.
+      // Each pass may find active connections, so the next pass can read their nodes' histories.
     }
     if (cluster.options().fencingEnabled) {
       readPass(nodeStates, true);

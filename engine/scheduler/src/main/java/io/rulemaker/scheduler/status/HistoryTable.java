@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The histories of one node in CIB order, stored as columns. The queries that every scheduler run
- * makes on every history can then be answered without accessing the CIB, which is far too large for
- * a CPU cache. In a large cluster most histories consist of a single probe that found the resource
- * stopped, and need no other data.
+ * The resource histories of one node in CIB order, stored as parallel arrays. The arrays answer the
+ * queries that every scheduler run makes for every history, without accessing the CIB, which is far
+ * too large for a CPU cache. In a large cluster most histories consist of a single probe that found
+ * the resource stopped, and need no other data.
  */
 final class HistoryTable {
 

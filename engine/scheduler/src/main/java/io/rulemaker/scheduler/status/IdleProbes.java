@@ -13,19 +13,22 @@ import java.util.function.BiConsumer;
 
 /**
  * Batches histories that consist of a single probe that found the resource stopped. In a large
- * cluster nearly all histories, on the order of a million, are of this kind, and those of one
- * resource are equivalent. They are therefore grouped by resource, and only the first is replayed.
- * A batch is applied before any later history of the same resource is read, because the resulting
- * state depends on the order.
+ * cluster nearly all histories, on the order of a million, are of this kind, and all such histories
+ * of one resource are equivalent. They are therefore grouped by resource, and normally only the
+ * first is replayed. A batch is applied before any later history of the same resource is read,
+ * because the resulting state depends on the order.
  */
 final class IdleProbes {
-  /** A resource, or null if it cannot be batched, and the nodes whose histories are deferred. */
+  /**
+   * The nodes whose idle probes of one resource are deferred. The resource is null if its probes
+   * cannot be batched.
+   */
   private record Batch(Primitive resource, List<Node> nodes) {}
 
   private final Cluster cluster;
   private final BiConsumer<Primitive, Node> replay;
 
-  /** Indexed by interned resource id. */
+  /** The batches, indexed by interned resource id. */
   private Batch[] batches = {};
 
   /** Creates empty batches. {@code replay} replays one history in full. */
@@ -42,7 +45,7 @@ final class IdleProbes {
    */
   boolean add(int name, Node node) {
     if (cluster.options().shutdownLock) {
-      return false; // the history may also record a lock
+      return false; // The history may also record a shutdown lock.
     }
     if (name >= batches.length) {
       batches = Arrays.copyOf(batches, 2 * name + 1);
@@ -82,7 +85,8 @@ final class IdleProbes {
     if (batch == null || batch.nodes.isEmpty()) {
       return;
     }
-    // With a migration or a planned stop, it matters on which nodes the resource is stopped.
+    // Replay every probe if the resource is migrating or has a planned stop, because the result
+    // then depends on the node.
     Primitive resource = batch.resource;
     boolean replayEach =
         resource.migrationTarget() != null || resource.plan.oneTime(Task.STOP) != null;

@@ -16,8 +16,8 @@ import java.util.Map;
 /**
  * Maps each history of an anonymous clone to an instance (ST-19, CL-7). The specification scans all
  * instances for every node. This implementation instead indexes the located instances by node, and
- * finds the first unlocated one with a cursor that only advances, because locations are never
- * removed while histories are read.
+ * finds the first instance without a location with a cursor that only advances, because locations
+ * are never removed while histories are read.
  */
 final class InstanceChooser {
   private final Cluster cluster;
@@ -64,9 +64,9 @@ final class InstanceChooser {
   }
 
   /**
-   * Returns whether the chosen instance may be used on the node. On an offline or unclean node, an
-   * instance that does not require fencing would take an instance number that another node needs,
-   * unless there is one instance per node.
+   * Returns whether the chosen instance may be used on the node. An instance that does not require
+   * fencing is not used on an offline or unclean node, because another node may need its instance
+   * number. Guest nodes and clones with one instance per node are exempt.
    */
   private boolean mayUse(Primitive chosen, Clone clone, Node node) {
     return chosen.config.needsFencing()
@@ -101,8 +101,8 @@ final class InstanceChooser {
   }
 
   /**
-   * Returns the node on which an instance, or its first located member, was first found; null if
-   * there is none. After a migration an instance has several nodes.
+   * Returns the first node on which any member of an instance was found active or pending, or null
+   * if there is none. A migrated instance can be active on several nodes.
    */
   private static Node firstLocation(Resource instance) {
     for (Primitive member : instance.primitives()) {

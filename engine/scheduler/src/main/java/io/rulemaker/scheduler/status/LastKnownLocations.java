@@ -9,8 +9,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Determines where resources last ran. Without fencing, nothing waits for a lost node and its
- * history is not read (ST-15), but it is still useful to know that a service was running there.
+ * Determines where resources last ran. With fencing disabled, the history of a lost node is not
+ * replayed (ST-15), but operators still need to know which resources were running there.
  */
 public final class LastKnownLocations {
   /**

@@ -27,7 +27,10 @@ final class MigrationHistory {
 
   /** The names of the source and target nodes of a migration. */
   private record Route(String source, String target) {
-    /** Returns null if the entry does not belong to the node. */
+    /**
+     * Returns the route of a migration entry, or null if the route is incomplete or the node is not
+     * its source (for a departure) or target (for an arrival).
+     */
     static Route of(OperationEntry entry, Node node, boolean departure) {
       String source = entry.xml().get("migrate_source");
       String target = entry.xml().get("migrate_target");

@@ -37,7 +37,9 @@ final class NodeStateReader {
     return node != null ? node : cluster.nodes.named(state.get("uname"));
   }
 
-  /** Reads a cluster node's state. Of other nodes, reads only whether they were fenced (ST-12). */
+  /**
+   * Reads a cluster node's state. For a remote-type node, reads only whether it was fenced (ST-12).
+   */
   void read(Element state) {
     Node node = nodeOf(cluster, state);
     if (node == null) {
@@ -131,7 +133,10 @@ final class NodeStateReader {
     return Booleans.isTrue(terminate) || Integers.parse(terminate, 0) > 0;
   }
 
-  /** Returns when a joining node exceeds the pending timeout, in epoch seconds (ST-7). */
+  /**
+   * Returns when a joining node exceeds the pending timeout, in epoch seconds, or {@code
+   * Long.MAX_VALUE} if no timeout applies (ST-7).
+   */
   private long pendingDeadline(MembershipTimes times) {
     long timeoutSeconds = Durations.toSeconds(cluster.options().nodePendingTimeoutMs);
     boolean joining = times.member() && !times.controllerUp();

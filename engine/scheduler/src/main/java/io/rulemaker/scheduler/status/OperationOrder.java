@@ -15,7 +15,10 @@ final class OperationOrder {
 
   private OperationOrder() {}
 
-  /** Returns a history's operations, oldest first; equal ones in reverse CIB order (ST-24). */
+  /**
+   * Returns a history's operations, oldest first. Operations of equal age are in reverse CIB order
+   * (ST-24).
+   */
   static List<OperationEntry> sorted(Element lrmResource) {
     List<Element> children = lrmResource.children();
     List<OperationEntry> entries = new ArrayList<>(children.size());
@@ -58,7 +61,10 @@ final class OperationOrder {
     return nodeA == null ? nodeB == null : nodeA.equalsIgnoreCase(nodeB);
   }
 
-  /** Compares by the requesting transitions, because a pending entry has no call id yet. */
+  /**
+   * Compares entries by the transitions that requested them, because a pending entry has no call id
+   * yet.
+   */
   private static int comparePending(OperationEntry a, OperationEntry b) {
     TransitionKey keyA = TransitionKey.fromTransitionMagic(a.xml().get("transition-magic"));
     TransitionKey keyB = TransitionKey.fromTransitionMagic(b.xml().get("transition-magic"));

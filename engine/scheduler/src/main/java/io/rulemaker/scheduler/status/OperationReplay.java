@@ -52,7 +52,7 @@ final class OperationReplay {
         };
   }
 
-  /** Handles an expired result and returns whether it needs no further processing (ST-47). */
+  /** Handles an expired result. Returns true if the result needs no further processing (ST-47). */
   private boolean handleExpired(ResourceHistory history, OperationOutcome outcome) {
     OperationEntry entry = outcome.entry();
     if (outcome.masked() && entry.exitCode() != entry.expected()) {

@@ -15,8 +15,8 @@ import java.util.Map;
  */
 public final class RecordedHistories {
   /**
-   * The name table keeps the names of deleted resources. It is reset once it has this many more
-   * names than there are histories.
+   * The maximum number of interned names in excess of the number of histories. Names of deleted
+   * resources accumulate, so the name table is reset beyond this limit.
    */
   private static final int MAX_INTERNED_NAMES = 100_000;
 
@@ -29,7 +29,7 @@ public final class RecordedHistories {
   private Map<Element, HistoryTable> current = new IdentityHashMap<>();
   private Map<Element, HistoryTable> former = Map.of();
 
-  /** Returns the session's cache if there is one, and otherwise a new one for this run. */
+  /** Returns the session's cache, or a new cache for this run if there is no session. */
   static RecordedHistories of(Cluster cluster) {
     return cluster.part(RecordedHistories.class, c -> new RecordedHistories());
   }

@@ -25,7 +25,10 @@ final class RecordedNames {
   private final Map<String, List<Primitive>> removedByName = new HashMap<>();
   private final Map<String, List<Primitive>> activeByName = new HashMap<>();
 
-  /** By interned name: the interned agent of the only such resource, AMBIGUOUS or UNKNOWN. */
+  /**
+   * For each interned name, the interned agent of the only resource with that name, or AMBIGUOUS or
+   * UNKNOWN.
+   */
   private int[] agentOfOnlyMatch = {};
 
   /** The interned names of the resources that are active on the current node. */
@@ -81,14 +84,17 @@ final class RecordedNames {
     return agentOfOnlyMatch[name] == agent && !activeHere.get(name);
   }
 
-  /** Returns the resources that an entry may affect; the parameters are as for {@link #canSkip}. */
+  /**
+   * Returns the resources that a history entry may affect, given its interned id and interned
+   * agent.
+   */
   List<Primitive> affected(int name, int agent) {
     String id = recorded.name(name);
     List<Primitive> all = byName.getOrDefault(id, List.of());
     if (all.size() < 2) {
       return all;
     }
-    // Instances share their agent: if one changed, all did.
+    // All instances use the same agent, so checking the first instance detects an agent change.
     if (!all.get(0).config.agent().equals(recorded.agent(agent)) || removedByName.containsKey(id)) {
       return all;
     }

@@ -33,7 +33,9 @@ final class ResourceHistory {
     resource.seen.setRole(role);
   }
 
-  /** Raises the role to that of an active resource (ST-30, ST-33). */
+  /**
+   * Raises the role to {@link #activeRole} if the resource is not already active (ST-30, ST-33).
+   */
   void raiseToActive() {
     if (role().below(Role.STARTED)) {
       setRole(activeRole());

@@ -54,8 +54,8 @@ final class ResourceState {
   }
 
   /**
-   * Marks the resource's state as known on a node. For an instance of an anonymous clone, this also
-   * applies to the clone (ST-48).
+   * Marks the resource's state as known on a node. For an instance of an anonymous clone, also
+   * marks the clone's state as known (ST-48).
    */
   static void markKnown(Primitive resource, Node node) {
     for (Resource ancestor = resource; ancestor != null; ancestor = ancestor.parent) {
@@ -97,8 +97,8 @@ final class ResourceState {
 
   private static void markInactive(Primitive resource, Node node) {
     if (resource.seen.historyName() != null && resource.seen.historyName().indexOf(':') >= 0) {
-      // Only old clusters recorded instance numbers. Keeping this name would hide the instance on
-      // other nodes.
+      // Only old clusters recorded instance numbers. Keeping this history name would prevent the
+      // instance from being matched on other nodes.
       resource.seen.setHistoryName(null);
     } else if (!resource.plan.actions.isEmpty()) {
       for (Action stop : Actions.withTask(resource, Task.STOP, node)) {

@@ -101,7 +101,7 @@ final class ResultClassifier {
 
   /**
    * Returns whether the entry is a failed probe that means "cannot run here" rather than "failed
-   * here". Never true for resources in bundles.
+   * here". Always returns false for resources in bundles.
    */
   private static boolean isMaskable(Primitive resource, OperationEntry entry) {
     return entry.probe()

@@ -37,7 +37,7 @@ public final class ShutdownLocks {
     }
   }
 
-  /** Requests deletion of the history that records a lock from the CIB (AC-47). */
+  /** Requests that the history entry holding a shutdown lock be deleted from the CIB (AC-47). */
   public static void release(Cluster cluster, Primitive resource, Node node) {
     Action delete = ActionFactory.request(cluster, resource, Task.LRM_DELETE, node, false);
     Orderings.store(cluster, delete, resource, Task.MONITOR, Kind.SAME_NODE | Kind.CANCEL_FIRST);

@@ -10,13 +10,16 @@ import java.util.List;
 public final class StatusReader {
   private StatusReader() {}
 
-  /** Reads the same status as another run, sharing its parsed histories. */
+  /**
+   * Reads the status into {@code cluster}, reusing the histories that {@code other} parsed from the
+   * same CIB.
+   */
   public static void readSharedStatus(Cluster cluster, Cluster other) {
     cluster.part(RecordedHistories.class, c -> RecordedHistories.of(other));
     read(cluster);
   }
 
-  /** Reads tickets and node states first, then the histories, which depend on them. */
+  /** Reads tickets and node states first, because the operation histories depend on node states. */
   public static void read(Cluster cluster) {
     Element status = cluster.document.section("status");
     NodeStateReader nodes = new NodeStateReader(cluster);

@@ -55,7 +55,10 @@ final class SuccessfulOperationHandler {
     return history.lastFailure != null && history.lastFailure.key().equals(entry.key());
   }
 
-  /** Returns whether a later success clears the reaction; a ban, for example, stays (ST-35). */
+  /**
+   * Returns whether a later success clears the failure reaction. Some reactions, such as a ban,
+   * persist (ST-35).
+   */
   private static boolean isClearedBySuccess(ResourceHistory history) {
     return switch (history.reaction) {
       case IGNORE, DEMOTE, RESTART, RESTART_CONTAINER, BLOCK -> true;
@@ -92,7 +95,10 @@ final class SuccessfulOperationHandler {
         && failure.changedAt() >= entry.changedAt();
   }
 
-  /** If the source of a migration is lost, the resource may be partially active on the target. */
+  /**
+   * Requests a stop on the migration target if the source node is unclean, because the resource may
+   * be partially active on the target.
+   */
   private void stopAtTarget(ResourceHistory history, OperationEntry entry) {
     Node target = cluster.nodes.named(entry.xml().get("migrate_target"));
     if (history.node.unclean() && target != null) {

@@ -45,8 +45,8 @@ public final class OperatorHints {
   private static void addMultipleActiveHint(Primitive resource, List<String> hints) {
     boolean migrates =
         resource.migrationTarget() != null || !resource.seen.danglingSources.isEmpty();
-    // Leftover instances of a deleted clone do not count as multiple active, nor does a
-    // fence device: the leader uses it before its previous host is fenced.
+    // Skip leftover instances of a deleted clone. Also skip fence devices, because the leader may
+    // use a device before its previous host is fenced.
     if (resource.seen.activeOn.size() < 2
         || resource.seen.removed()
         || migrates

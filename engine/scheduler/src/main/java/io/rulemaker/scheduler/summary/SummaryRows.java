@@ -59,7 +59,10 @@ final class SummaryRows {
     demote = Actions.oldest(resource, Task.DEMOTE, assigned);
   }
 
-  /** Shows the first matching case of the first table of SO-24. */
+  /**
+   * Emits the row for a resource whose role does not change, using the first matching case of the
+   * first table of SO-24.
+   */
   private void handleUnchangedRole() {
     Action migration = Actions.oldest(resource, Task.MIGRATE_FROM, assigned);
     if (migration != null && migration.runnable() && current != null) {
@@ -81,7 +84,10 @@ final class SummaryRows {
     }
   }
 
-  /** Shows the first matching case of the second table of SO-24. */
+  /**
+   * Emits the rows for a resource whose role changes, using the first matching case of the second
+   * table of SO-24.
+   */
   private void handleRoleChange() {
     Role next = resource.nextRole();
     if (stop != null && (next == Role.STOPPED || (start != null && !start.runnable()))) {
@@ -113,7 +119,7 @@ final class SummaryRows {
     return current != null && assigned != null && current != assigned;
   }
 
-  /** Shows a stop with its own reason or, if it has none, with the reason of the start. */
+  /** Emits a Stop row with the stop's reason, or with the start's reason if the stop has none. */
   private void showStop(Node node, Action there) {
     show("Stop", node, null, there, there != null && there.reason() != null ? there : start);
   }

@@ -83,7 +83,7 @@ public record TransitionSummary(List<Fencing> fencings, List<Row> rows) {
           : role.text() + " " + from.name + " -> " + nextRole.text() + " " + to.name;
     }
 
-    /** Returns the reason as shown; empty if there is none. */
+    /** Returns the reason as displayed in the summary, or an empty string if there is none. */
     public String why() {
       if (reason == null) {
         return blocked ? "blocked" : "";

@@ -3,7 +3,7 @@ package io.rulemaker.scheduler.transition;
 import io.rulemaker.cib.value.Task;
 
 /**
- * Identifies an action, including where it is listed as an input of another action.
+ * The identifying fields of an action, also used to list it as an input of another action.
  *
  * @param id its number among all actions of the decision, starting at 1
  * @param task the operation, such as {@code start}

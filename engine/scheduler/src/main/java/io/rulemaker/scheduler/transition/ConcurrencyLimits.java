@@ -4,7 +4,10 @@ import io.rulemaker.cib.value.Task;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Limits the number of concurrent actions (L-13): in total, per node, and migrations per node. */
+/**
+ * Limits the total number of concurrent actions, the actions per node, and the migrations per node
+ * (L-13).
+ */
 public final class ConcurrencyLimits {
   /** The default limit on concurrent actions per node. */
   private static final int DEFAULT_NODE_JOBS = 8;
@@ -29,7 +32,7 @@ public final class ConcurrencyLimits {
     this.migrations = migrations < 0 ? Integer.MAX_VALUE : migrations;
   }
 
-  /** Acquires a slot for an action. Returns false if none is currently free. */
+  /** Acquires a slot for an action. Returns false if a concurrency limit has been reached. */
   boolean take(GraphAction action) {
     if (total >= batch || count(jobsByNode, action.node()) >= nodeJobs) {
       return false;

@@ -27,7 +27,10 @@ public record GraphAction(
     List<String> downed,
     Map<String, Boolean> maintenance) {
 
-  /** The meta-attribute that makes a recurring operation report every failure, not just one. */
+  /**
+   * The meta-attribute that makes a recurring operation report every failure, including repeated
+   * identical failures.
+   */
   public static final String REPORT_ALL_FAILURES = "report_failures";
 
   /**
@@ -94,7 +97,10 @@ public record GraphAction(
     return head.nodeId();
   }
 
-  /** Returns the node that runs the action; for a remote node, the one with its connection. */
+  /**
+   * Returns the node that executes the action. For an action on a remote node, this is the cluster
+   * node that hosts the connection.
+   */
   public String executor() {
     return head.router() == null ? head.node() : head.router();
   }
@@ -108,7 +114,7 @@ public record GraphAction(
     try {
       return Long.parseLong(value.trim());
     } catch (NumberFormatException e) {
-      return absent; // an operator may configure any text
+      return absent; // The value comes from the configuration and may be any text.
     }
   }
 

@@ -57,7 +57,7 @@ public final class TransitionRun {
   private PriorityQueue<Item> thisPass = new PriorityQueue<>(IN_GRAPH_ORDER);
   private PriorityQueue<Item> nextPass = new PriorityQueue<>(IN_GRAPH_ORDER);
 
-  /** The graph position of the current pass; -1 between passes. */
+  /** The graph position of the action being processed in the current pass; -1 between passes. */
   private int position = -1;
 
   private int actions;
@@ -150,7 +150,7 @@ public final class TransitionRun {
         return item.action;
       }
       if (aborted && item.priority < abortPriority) {
-        continue; // aborted, so it will never start
+        continue; // The transition was aborted, so this action will never start.
       }
       if (limits.take(item.action)) {
         inProgress.put(item.action.id(), item);
@@ -171,10 +171,7 @@ public final class TransitionRun {
     return inProgress.values().stream().map(item -> item.action).toList();
   }
 
-  /**
-   * Returns whether all operations on a node have succeeded, so that none is outstanding or had an
-   * unexpected result.
-   */
+  /** Returns whether every resource operation on a node has completed with the expected result. */
   public boolean hasSucceededOn(String node) {
     return unfinished.getOrDefault(node, 0) == 0;
   }
@@ -215,8 +212,8 @@ public final class TransitionRun {
   }
 
   /**
-   * Aborts the actions that have not started and have a lower priority. The abort priority never
-   * decreases.
+   * Aborts all actions that have not started and whose priority is below {@code priority}. The
+   * abort priority never decreases.
    */
   public void abort(int priority) {
     aborted = true;

@@ -25,7 +25,10 @@ class ConnectionStatesTest {
   private final Node node = cluster.nodes.create("far", "far", true);
   private Primitive connection = TestModels.primitive("far", TestModels.CONNECTION, 0);
 
-  /** Sets up a connection that is running and stays running, modified by the given keywords. */
+  /**
+   * Sets up a running connection, then modifies its state according to the space-separated
+   * keywords.
+   */
   private void given(String words) {
     List<String> given = List.of(words.split(" "));
     connection =

@@ -138,7 +138,7 @@ class BundleReaderTest {
   }
 
   @Test
-  void dropsBundleWithUnreachablePrimitive() {
+  void dropsBundleWithoutNetworkSettingsOrSupportedRuntime() {
     Cluster cluster = web("<docker image='i'/>", primitive("p"));
     assertEquals("{}", cluster.resourcesById.toString());
     assertTrue(reports(cluster, "neither ip-range-start nor control-port"));
@@ -146,7 +146,7 @@ class BundleReaderTest {
   }
 
   @Test
-  void renamesConnectionIfEarlierResourceHasItsId() {
+  void renamesConnectionOnResourceIdCollision() {
     Cluster cluster =
         cluster(
             nodes("n1")

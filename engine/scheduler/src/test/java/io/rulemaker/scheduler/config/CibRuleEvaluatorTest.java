@@ -103,7 +103,7 @@ class CibRuleEvaluatorTest {
   }
 
   @Test
-  void comparesByType() {
+  void comparesValuesAccordingToExpressionType() {
     assertTrue(passes(expression("cpu", "gt", "value='9'")));
     assertFalse(passes(expression("cpu", "gt", "value='9' type='string'")));
     assertTrue(
@@ -119,7 +119,7 @@ class CibRuleEvaluatorTest {
   }
 
   @Test
-  void absentAttributeIsUnequalButNotOrdered() {
+  void missingAttributeMatchesNotEqualButFailsOtherComparisons() {
     assertTrue(passes(expression("gpu", "ne", "value='1'")));
     assertFalse(passes(expression("gpu", "eq", "value='1'")));
     assertFalse(passes(expression("gpu", "lt", "value='1'")));

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the precedence among several cluster property sets (CF-17 to CF-19). */
 class ClusterPropertiesTest {
-  /** 2026-01-01 00:00:00Z. */
+  /** The time 2026-01-01 00:00:00Z, in epoch seconds. */
   private static final long NEW_YEAR = 1_767_225_600L;
 
   private static ClusterProperties at(long now, String sets) throws Exception {

@@ -43,7 +43,7 @@ class NvSetsTest {
   }
 
   @Test
-  void higherScoreWinsUnlessBlockIsDesignatedFirst() {
+  void highestScoringBlockWinsUnlessAnotherIsGivenPrecedence() {
     String three =
         block("a", "score='5'", "s", "1")
             + block("b", "score='INFINITY'", "s", "2")
@@ -59,7 +59,7 @@ class NvSetsTest {
   }
 
   @Test
-  void defaultUnsetsNameThatLaterBlockMaySetAgain() {
+  void defaultKeywordUnsetsValueButLowerScoredBlockCanSetIt() {
     assertEquals("{}", merged(block("a", "", "s", "1", "s", "#default"), null, "s", "0"));
     String unsetThenSet =
         block("low", "score='1'", "s", "9") + block("high", "score='2'", "s", "#DEFAULT");

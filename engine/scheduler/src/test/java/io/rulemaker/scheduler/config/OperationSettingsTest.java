@@ -71,7 +71,7 @@ class OperationSettingsTest {
   }
 
   @Test
-  void attributesOverrideBlocksAndBlocksOverrideDefaults() {
+  void prefersXmlAttributesOverMetaAttributesOverDefaults() {
     Cluster cluster =
         cluster(
             "<op_defaults>"
@@ -123,7 +123,7 @@ class OperationSettingsTest {
   }
 
   @Test
-  void defaultsMayDependOnAgentAndOperation() {
+  void appliesOperationDefaultsOnlyToMatchingAgentAndOperation() {
     Cluster cluster =
         cluster(
             "<op_defaults><meta_attributes id='d'><rule id='r'>"

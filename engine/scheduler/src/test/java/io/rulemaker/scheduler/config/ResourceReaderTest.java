@@ -101,7 +101,7 @@ class ResourceReaderTest {
   }
 
   @Test
-  void parsesNumericSettingsAndDefaultsInvalidOnes() {
+  void parsesNumericSettingsAndUsesDefaultsForInvalidValues() {
     Cluster cluster =
         cluster(
             resources(
@@ -218,7 +218,7 @@ class ResourceReaderTest {
   }
 
   @Test
-  void createsOneRemovedInstanceIfCloneMaxIsZero() {
+  void createsSingleInstanceMarkedRemovedIfCloneMaxIsZero() {
     Cluster cluster =
         cluster(nodes("n1") + resources(clone("c", primitive("p"), "clone-max", "0")));
     assertEquals("[p:0]", theClone(cluster).instances.toString());
@@ -227,7 +227,7 @@ class ResourceReaderTest {
   }
 
   @Test
-  void createsAdditionalRemovedInstanceForHistory() {
+  void createsExtraCloneInstanceMarkedAsRemoved() {
     Cluster cluster = cluster(nodes("n1") + resources(clone("c", group("g", "", primitive("p")))));
     ResourceReader.createInstance(cluster, theClone(cluster), true);
     assertTrue(cluster.resource("p:1").seen.removed());
@@ -272,7 +272,7 @@ class ResourceReaderTest {
   }
 
   @Test
-  void onlyValidFalseDisablesGroupOrderingOrColocation() {
+  void disablesGroupOrderingOrColocationOnlyIfExplicitlyFalse() {
     Cluster cluster =
         cluster(
             resources(
@@ -302,7 +302,7 @@ class ResourceReaderTest {
   }
 
   @Test
-  void inheritsParametersAndEvaluatesPerNodeOnlyWithRules() {
+  void inheritsParametersAndEvaluatesThemPerNodeOnlyIfRulesExist() {
     String rule =
         "<rule id='r'><expression id='e' attribute='#uname' operation='eq' value='n1'/></rule>";
     Cluster cluster =
@@ -343,7 +343,7 @@ class ResourceReaderTest {
   }
 
   @Test
-  void readsRemovedResourceLikeConfiguredOne() {
+  void createsRemovedResourceFromHistoryUsingResourceDefaults() {
     Cluster cluster =
         cluster(
             nodes("n1")

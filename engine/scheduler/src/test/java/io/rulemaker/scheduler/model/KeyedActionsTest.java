@@ -8,10 +8,7 @@ import io.rulemaker.cib.value.Task;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests action lookup and node assignment (AC-2), below and above the size at which an index is
- * used.
- */
+/** Tests action lookup and node assignment (AC-2), both with and without the node index. */
 class KeyedActionsTest {
   private final NodeList nodes = new NodeList();
   private final KeyedActions actions = new KeyedActions("A_monitor_0", Task.MONITOR);
@@ -40,7 +37,7 @@ class KeyedActionsTest {
   }
 
   @Test
-  void assignsNodelessActionToFirstRequestedNode() {
+  void assignsActionWithoutNodeToFirstNodeLookedUp() {
     for (int i = 0; i < 20; i++) {
       add(node(i));
     }
@@ -54,7 +51,7 @@ class KeyedActionsTest {
   }
 
   @Test
-  void prefersOlderNodelessActionOverActionOnNode() {
+  void prefersOlderUnassignedActionOverNewerActionOnNode() {
     Node node = node(1);
     Action homeless = add(null);
     add(node);
@@ -63,7 +60,7 @@ class KeyedActionsTest {
   }
 
   @Test
-  void findsBothActionsOnSameNodeAmongMany() {
+  void findsMultipleActionsOnSameNodeInLargeList() {
     Node twice = node(0);
     Action first = add(twice);
     for (int i = 1; i < 20; i++) {

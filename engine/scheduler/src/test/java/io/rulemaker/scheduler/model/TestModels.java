@@ -41,7 +41,7 @@ public final class TestModels {
             null));
   }
 
-  /** Creates an action directly, without the side effects of requesting one. */
+  /** Creates an action directly, without the side effects of {@code ActionFactory.request}. */
   public static Action action(
       Cluster cluster, String key, Resource resource, String operation, Node node) {
     return cluster.newAction(

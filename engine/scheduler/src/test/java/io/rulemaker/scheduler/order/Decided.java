@@ -28,8 +28,8 @@ public final class Decided {
    *
    * @param resources the content of {@code <resources>}
    * @param constraints the content of {@code <constraints>}
-   * @param running the ids of the resources running on node1; a leading {@code -} marks one as
-   *     known to be stopped
+   * @param running the ids of the resources running on node1; a leading {@code -} marks a resource
+   *     as known to be stopped
    */
   public static Decided of(String resources, String constraints, String... running) {
     String cib =

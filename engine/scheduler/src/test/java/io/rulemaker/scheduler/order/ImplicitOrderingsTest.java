@@ -38,7 +38,7 @@ class ImplicitOrderingsTest {
   }
 
   @Test
-  void stopsMemberRunningWithoutPredecessorBeforeStartingPredecessor() {
+  void stopsLaterGroupMemberBeforeStartingInactiveEarlierMember() {
     Decided decided = Decided.of(group("", "A", "B", "C"), "", "A", "-B", "C");
     assertTrue(decided.inputs("B_start_0").contains("C_stop_0"));
     assertTrue(decided.inputs("C_start_0").contains("B_start_0"));
@@ -64,7 +64,7 @@ class ImplicitOrderingsTest {
   }
 
   @Test
-  void onlyMandatoryAntiColocationDelaysStartUntilOtherStops() {
+  void startWaitsForAntiColocatedStopOnlyIfColocationIsMandatory() {
     String apart = "<rsc_colocation id='c' rsc='B' with-rsc='A' score='%s'/>";
     String places =
         BAN_TEMPLATE.formatted("A")

@@ -72,7 +72,7 @@ class OrderingEffectsTest {
   }
 
   @Test
-  void requireAnySetNeedsOnlyOneRunnableMember() {
+  void setWithRequireAllFalseNeedsOnlyOneRunnableMember() {
     String set =
         "<rsc_order id='o'><resource_set id='s' require-all='false' sequential='false'>"
             + "<resource_ref id='A'/><resource_ref id='C'/></resource_set>"
@@ -87,7 +87,7 @@ class OrderingEffectsTest {
   }
 
   @Test
-  void requireAnySetWaitsForGroupStartNotCompletion() {
+  void setWithRequireAllFalseWaitsOnlyForGroupStartToBegin() {
     String set =
         "<rsc_order id='o'><resource_set id='s' require-all='false' sequential='false'>"
             + "<resource_ref id='g'/></resource_set>"

@@ -83,7 +83,7 @@ class OrderingStepsTest {
   }
 
   @Test
-  void parenthesizedSetRequiresAllMembersAndBracketedSetAny() {
+  void parenthesizedSetRequiresAllMembersButBracketedSetRequiresOne() {
     String one =
         "primitive x Dummy meta target-role=Stopped\nprimitive y Dummy\nprimitive web Dummy\n";
     assertSteps("start y on a\n", one + "order o Mandatory: ( x y ) web\n");

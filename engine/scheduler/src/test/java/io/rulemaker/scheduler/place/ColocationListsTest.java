@@ -31,7 +31,7 @@ class ColocationListsTest {
   }
 
   @Test
-  void sortsMoreImportantPrimariesFirst() {
+  void sortsPrimariesByPriorityThenTypeThenId() {
     PlacementRun run =
         new PlacementRun(1)
             .resources(
@@ -86,7 +86,7 @@ class ColocationListsTest {
   }
 
   @Test
-  void representativeMemberInheritsColocationsOfOtherMembers() {
+  void firstAndLastGroupMembersInheritColocationsOfOtherMembers() {
     PlacementRun run =
         new PlacementRun(1)
             .resources(group("m1", "m2"), primitive("X"), primitive("Y"))
@@ -100,7 +100,7 @@ class ColocationListsTest {
   }
 
   @Test
-  void memberAfterUnmanagedOneInheritsMandatoryGroupColocations() {
+  void memberFollowingUnmanagedMemberInheritsMandatoryGroupColocations() {
     PlacementRun run =
         new PlacementRun(1)
             .resources(
@@ -117,7 +117,7 @@ class ColocationListsTest {
   }
 
   @Test
-  void appendingListRepeatsOnlyItsFirstColocation() {
+  void mergingColocationListsDuplicatesFirstEntryAndDropsTheRest() {
     PlacementRun run =
         new PlacementRun(1)
             .resources(group("m1", "m2"), primitive("X"), primitive("Y"), primitive("Z"))

@@ -199,7 +199,7 @@ class ConstraintsTest {
     "typo, '', -INFINITY",
     "typo, Promoted, 0"
   })
-  void appliesTicketLossPolicyAndFallsBackToStopOrDemote(String policy, String role, String score) {
+  void appliesTicketLossPolicyOrDefaultIfPolicyIsInvalid(String policy, String role, String score) {
     PlacementRun run =
         abcd()
             .constraints(

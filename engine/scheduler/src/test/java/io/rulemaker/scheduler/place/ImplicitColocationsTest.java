@@ -51,7 +51,7 @@ class ImplicitColocationsTest {
   }
 
   @Test
-  void keepsVmWithConnectionOnClusterNodeAndItsResourcesOnGuest() {
+  void restrictsVmToClusterNodesAndLaunchedResourcesToGuestNode() {
     PlacementRun run =
         new PlacementRun(2)
             .resources(

@@ -39,7 +39,7 @@ class NodeCriteriaTest {
   }
 
   @Test
-  void exclusiveDiscoveryRestrictsGroupButNotSingleMember() {
+  void exclusiveDiscoveryBansNodesIfSetOnGroupButNotIfSetOnMember() {
     PlacementRun run =
         new PlacementRun(2)
             .resources("<group id='g'>" + primitive("A") + "</group>")
@@ -55,7 +55,7 @@ class NodeCriteriaTest {
   }
 
   @Test
-  void appliesGroupLocationToLaterMembersWithScoreZero() {
+  void groupLocationGivesScoreZeroToMembersAfterTheFirst() {
     PlacementRun run =
         new PlacementRun(2)
             .option("symmetric-cluster", "false")

@@ -32,7 +32,7 @@ class WorkedExamplesTest {
   }
 
   @Test
-  void scoreRoundedToZeroBecomesOneWithSignOfFactor() {
+  void weakColocationContributesOneInsteadOfRoundingToZero() {
     PlacementRun weak =
         new PlacementRun(2)
             .resources(primitive("A"), primitive("B"))
@@ -74,7 +74,7 @@ class WorkedExamplesTest {
   }
 
   @Test
-  void unassignedPrimaryLowersScoresUnlessNoNodeWouldRemain() {
+  void stoppedPrimaryLowersDependentScoresUnlessAllNodesWouldBeBanned() {
     String stopped = primitive("A", "target-role", "Stopped");
     PlacementRun strong =
         new PlacementRun(2)
@@ -96,7 +96,7 @@ class WorkedExamplesTest {
   }
 
   @Test
-  void prefersFewerResourcesOverCurrentNodeAtScoreZero() {
+  void prefersLeastLoadedNodeWithoutStickiness() {
     PlacementRun run =
         new PlacementRun(2)
             .resources(primitive("A"), primitive("B"), primitive("C"))
@@ -145,7 +145,7 @@ class WorkedExamplesTest {
   }
 
   @Test
-  void instanceStaysIfOtherInstancesCanFillPreferredNodes() {
+  void instanceKeepsCurrentNodeIfOtherInstancesCanFillPreferredNodes() {
     String two = clone("c", primitive("a"), "clone-max", "2");
     PlacementRun moves =
         new PlacementRun(3)
@@ -184,7 +184,7 @@ class WorkedExamplesTest {
   }
 
   @Test
-  void countsPreferenceOfPromotedRoleDependentTwice() {
+  void promotionScoreCountsDependentLocationPreferenceTwice() {
     PlacementRun run =
         new PlacementRun(3)
             .resources(clone("m", primitive("p"), "promotable", "true"), primitive("X"))

@@ -18,8 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests rules that refer to unknown nodes or resources, which can only be detected against a
- * cluster.
+ * Tests rules that refer to unknown nodes or resources. Such errors can be detected only when the
+ * rules run against a cluster.
  */
 class UnknownNamesTest {
   private static final String CIB =

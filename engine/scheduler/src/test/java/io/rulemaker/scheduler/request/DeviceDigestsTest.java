@@ -50,7 +50,7 @@ class DeviceDigestsTest {
   }
 
   @Test
-  void passwordChangeAffectsOnlyDigestWithPrivateParameters() throws CibException {
+  void passwordChangeAffectsFullDigestButNotSecureDigest() throws CibException {
     GraphAction before = unfencing("/dev/sda", "old");
     GraphAction after = unfencing("/dev/sda", "new");
     assertNotEquals(before.meta().get("digests_all"), after.meta().get("digests_all"));

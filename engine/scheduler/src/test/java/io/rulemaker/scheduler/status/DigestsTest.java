@@ -105,7 +105,7 @@ class DigestsTest {
   }
 
   @Test
-  void cancelsRemovedRecurringOperationUnlessDisabled() {
+  void cancelsRemovedRecurringOperationUnlessCancellationIsDisabled() {
     running();
     observed.record("n1", "a", "monitor", 10_000, 0);
     Action cancel = Observed.action(checked(), "a_monitor_10000");

@@ -78,7 +78,7 @@ class HistoryReaderTest {
   }
 
   @Test
-  void readsEqualEntriesInReverseCibOrder() {
+  void readsEntriesWithSameCallIdInReverseCibOrder() {
     observed.primitive("a");
     observed.record("n1", "a", "monitor", 10_000, 0).set("call-id", "5");
     observed
@@ -90,7 +90,7 @@ class HistoryReaderTest {
   }
 
   @Test
-  void maskedProbeFailureBansNodeWithoutFailingResource() {
+  void probeReportingNotInstalledBansNodeWithoutFailingResource() {
     observed.primitive("a");
     observed.record("n1", "a", "monitor", 0, 5);
     Cluster cluster = observed.read();
@@ -102,7 +102,7 @@ class HistoryReaderTest {
   }
 
   @Test
-  void failedStopFencesNodeOrBlocksWithoutFencing() {
+  void failedStopFencesNodeOrBlocksResourceIfFencingIsDisabled() {
     observed.primitive("a");
     observed.record("n1", "a", "stop", 0, 1);
     Cluster cluster = observed.read();

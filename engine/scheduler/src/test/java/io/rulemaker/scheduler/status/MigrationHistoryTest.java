@@ -13,7 +13,7 @@ import io.rulemaker.scheduler.model.Role;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests the interpretation of live migration histories (02 §8.2). */
+/** Tests the interpretation of live migration histories (chapter 02 §8.2). */
 class MigrationHistoryTest {
   private final Observed observed = Observed.cluster("n1", "n2");
 

@@ -33,7 +33,7 @@ class NodeStateReaderTest {
   }
 
   @Test
-  void nodeWithoutStateIsUncleanWithoutFencingOperation() {
+  void marksNodeWithoutStateUncleanButDoesNotRequestFencing() {
     Observed observed = Observed.cluster("n1", "n2");
     observed.state("n2").detach();
     Cluster cluster = observed.read();
@@ -48,7 +48,7 @@ class NodeStateReaderTest {
   }
 
   @Test
-  void treatsAnyShutdownValueExceptZeroAsRequest() {
+  void treatsAnyShutdownAttributeExceptZeroAsShutdownRequest() {
     assertTrue(shutDown("1600000000"));
     assertTrue(shutDown("00"));
     assertFalse(shutDown("0"));

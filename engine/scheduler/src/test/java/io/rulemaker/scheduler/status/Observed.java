@@ -129,8 +129,8 @@ final class Observed {
   }
 
   /**
-   * Records a completed operation after all earlier ones. The expected exit code is 7 for probes
-   * and 0 otherwise.
+   * Appends a completed operation to a resource's history on a node. The expected exit code is 7
+   * for probes and 0 otherwise.
    */
   Element record(String node, String resource, String task, long intervalMs, int exitCode) {
     int expected = task.equals("monitor") && intervalMs == 0 ? 7 : 0;

@@ -20,8 +20,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests the tables of chapter 02, which define the effects of results, successes, failures and
- * connection states.
+ * Tests how operation results, failures and connection states affect resources and nodes (the
+ * tables of specification chapter 02).
  */
 class OperationMeaningTest {
   private Cluster cluster;
@@ -64,23 +64,25 @@ class OperationMeaningTest {
 
   @ParameterizedTest
   @CsvSource({
-    // an operation that did not complete keeps its status, except for missing devices and secrets
+    // An operation that did not complete keeps its status, but a missing fence device or secret is
+    // a hard error.
     "monitor_10000, TIMEOUT, 1, 0, false, TIMEOUT, UNKNOWN",
     "monitor_10000, NOT_CONNECTED, 7, 0, false, NOT_CONNECTED, UNKNOWN",
     "start_0, NO_FENCE_DEVICE, 5, 0, false, HARD_ERROR, UNKNOWN",
     "start_0, NO_SECRETS, 1, 0, false, HARD_ERROR, UNKNOWN",
-    // exit code 0 is a success if it was expected, or if a probe expected "not running"
+    // Exit code 0 is a success if it was expected, or if a probe expected "not running".
     "start_0, DONE, 0, 0, false, DONE, UNKNOWN",
     "monitor_0, DONE, 0, 7, false, DONE, UNKNOWN",
     "monitor_0, DONE, 0, 8, false, ERROR, UNKNOWN",
     "monitor_10000, DONE, 0, 7, false, ERROR, UNKNOWN",
     "monitor_10000, DONE, 0, 8, false, ERROR, UNKNOWN",
-    // "not running" is normal for a probe but a failure for a recurring monitor
+    // "Not running" is normal for a probe but a failure for a recurring monitor.
     "monitor_0, DONE, 7, 0, false, DONE, STOPPED",
     "monitor_10000, DONE, 7, 7, false, DONE, STOPPED",
     "monitor_10000, DONE, 7, 0, false, ERROR, UNKNOWN",
     "stop_0, DONE, 7, 0, false, ERROR, UNKNOWN",
-    // "promoted" is normal for a probe or where expected; an expired unexpected result sets no role
+    // "Promoted" is a success for a probe or if it was expected. An expired, unexpected result does
+    // not set the role.
     "monitor_0, DONE, 8, 7, false, DONE, PROMOTED",
     "monitor_0, DONE, 8, 7, true, DONE, UNKNOWN",
     "monitor_10000, DONE, 8, 8, true, DONE, PROMOTED",
@@ -89,14 +91,14 @@ class OperationMeaningTest {
     "monitor_10000, DONE, 9, 8, false, ERROR, PROMOTED",
     "monitor_10000, DONE, 9, 8, true, ERROR, UNKNOWN",
     "monitor_10000, DONE, 191, 8, false, DONE, PROMOTED",
-    // some errors cannot be fixed by retrying on the same node, or on any node
+    // Hard errors rule out a retry on the same node, and fatal errors on any node.
     "start_0, ERROR, 2, 0, false, HARD_ERROR, UNKNOWN",
     "start_0, ERROR, 3, 0, false, HARD_ERROR, UNKNOWN",
     "monitor_10000, ERROR, 3, 0, false, NOT_SUPPORTED, UNKNOWN",
     "start_0, ERROR, 4, 0, false, HARD_ERROR, UNKNOWN",
     "monitor_10000, ERROR, 5, 0, false, HARD_ERROR, UNKNOWN",
     "start_0, ERROR, 6, 0, false, FATAL_ERROR, UNKNOWN",
-    // anything else is an error even if it was expected
+    // Any other exit code is an error, even if it was expected.
     "monitor_10000, DONE, 1, 1, false, ERROR, UNKNOWN"
   })
   void classifiesResultAndDerivesRole(
@@ -130,13 +132,14 @@ class OperationMeaningTest {
     "promote_0, 0, RESTART_CONTAINER, PROMOTED, IGNORE",
     "demote_0, 0, DEMOTE, UNPROMOTED, IGNORE",
     "demote_0, 0, RESTART, UNPROMOTED, RESTART",
-    // a monitor clears only its own failure; here monitor_10000 failed
+    // A successful monitor clears only its own failure. The failed one is monitor_10000.
     "monitor_10000, 0, RESTART, STARTED, IGNORE",
     "monitor_20000, 0, RESTART, STARTED, RESTART",
     "asyncmon_0, 0, RESTART, STARTED, RESTART",
     "monitor_20000, 7, RESTART, UNKNOWN, IGNORE",
     "start_0, 5, RESTART, STOPPED, RESTART",
-    // these reactions persist after a success, except RESET_REMOTE without a reconnect interval
+    // These reactions persist after a success, except for RESET_REMOTE without a reconnect
+    // interval.
     "start_0, 0, BAN, STARTED, BAN",
     "start_0, 0, STOP, STARTED, STOP",
     "start_0, 0, STANDBY, STARTED, STANDBY",
@@ -213,7 +216,7 @@ class OperationMeaningTest {
     appliesFailureReaction(OnFail.RESET_REMOTE, Role.STOPPED, "failed needs-stop stays-stopped");
   }
 
-  /** Tests ST-13 for combinations of the states of the connection and its launcher, if any. */
+  /** Tests the node state for each combination of connection state and launcher state (ST-13). */
   @ParameterizedTest
   @CsvSource({
     "STARTED, false, , false, online",

@@ -52,7 +52,7 @@ class OperationOrderTest {
   }
 
   @Test
-  void ordersPendingOperationByControllerAndTransition() {
+  void ordersPendingOperationByTransitionKey() {
     Element done = entry("a", 3, "n1", 9).set("transition-magic", "0:0;1:20:0:x");
     assertTrue(compare(done, pending("b", "n1", "-1:193;1:10:0:y")) < 0);
     assertTrue(compare(done, pending("b", "n1", "-1:193;1:20:0:x")) < 0);
@@ -107,7 +107,7 @@ class OperationOrderTest {
   }
 
   @Test
-  void successfulMonitorImpliesMissingStart() {
+  void activeWindowBeginsAtSuccessfulMonitorIfNoStartIsRecorded() {
     assertEquals(
         new ActiveWindow(1, 0),
         window(operation("stop", 0, 1), operation("monitor", 8, 2), operation("monitor", 0, 3)));

@@ -35,7 +35,7 @@ class ResourceMappingTest {
   }
 
   @Test
-  void ignoresRecordedInstanceNumberAndDropsItIfInactive() {
+  void ignoresRecordedInstanceNumberAndClearsHistoryNameIfInactive() {
     observed.cloneOf("a");
     observed.record("n1", "a:7", "start", 0, 0);
     observed.record("n2", "a:1", "monitor", 0, 7);
@@ -99,7 +99,7 @@ class ResourceMappingTest {
   }
 
   @Test
-  void usesExtraInstanceOnLostNodeIfFencingIsNotRequired() {
+  void mapsHistoryOfLostNodeToExtraInstanceIfFencingIsNotRequired() {
     Element clone = observed.cloneOf("a");
     meta(clone, "requires", "nothing");
     meta(clone, "clone-max", "2");
@@ -140,7 +140,7 @@ class ResourceMappingTest {
   }
 
   @Test
-  void createsShuttingDownNodeForRemovedConnection() {
+  void marksNodeOfRemovedConnectionAsShuttingDown() {
     observed.record("n1", "far", "start", 0, 0);
     observed.history("n1", "far").set("provider", "pacemaker").set("type", "remote");
     Cluster cluster = observed.read();

@@ -73,7 +73,7 @@ class SummaryRowsTest {
     "failed start stop, Recover node1 due to stop",
     "start stop, Restart node1 due to start"
   })
-  void labelsChangesWhenRoleStaysTheSame(String words, String expected) {
+  void describesActionWhenRoleIsUnchanged(String words, String expected) {
     assertEquals(expected, shown(Role.STARTED, Role.STARTED, words));
   }
 
@@ -93,7 +93,7 @@ class SummaryRowsTest {
     "STOPPED, STARTED, start, Start node1 due to start",
     "UNPROMOTED, STARTED, start, ''"
   })
-  void labelsChangesWhenRoleChanges(Role now, Role next, String words, String expected) {
+  void describesActionWhenRoleChanges(Role now, Role next, String words, String expected) {
     assertEquals(expected, shown(now, next, words).strip());
   }
 }

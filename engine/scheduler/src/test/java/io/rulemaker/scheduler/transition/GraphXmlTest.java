@@ -29,7 +29,7 @@ class GraphXmlTest {
   }
 
   @Test
-  void roundTripsNodeEffectsAndUnusualParameterNames() throws Exception {
+  void roundTripsNodeListsAndParameterNamesStartingWithDigit() throws Exception {
     ActionHead head =
         new ActionHead(7, ActionHead.Kind.PSEUDO, "stop", "r_stop_0", "r:1_stop_0", "n", "1", "m");
     GraphAction action =

@@ -92,10 +92,13 @@ class TransitionRunTest {
     assertEquals(List.of(2, 3), ids(transition.deadlockedActions()));
   }
 
-  /** Regression test from fault simulation: Pacemaker computes the same deadlocked graph. */
+  /**
+   * Regression test for a deadlock found by fault simulation. Pacemaker computes the same
+   * deadlocked graph.
+   */
   @Test
   void breaksDependencyCycleByRunningProbe() {
-    action(1, "n1", 0, 2); // the migration of a connection waits for a stop on its node
+    action(1, "n1", 0, 2); // Models a connection's migration waiting for a stop on its node.
     action(2, "n2", 0, 3);
     synapse("monitor", Kind.RESOURCE, 3, "n2", 0, 1);
     TransitionRun transition = transition(UNLIMITED);
@@ -154,7 +157,7 @@ class TransitionRunTest {
   }
 
   @Test
-  void abortStartsNothingAndWaitsForActionsInProgress() {
+  void abortPreventsNewActionsAndWaitsForActionsInProgress() {
     action(1, "n1", 0);
     action(2, "n1", 0, 1);
     TransitionRun transition = transition(UNLIMITED);
@@ -177,7 +180,7 @@ class TransitionRunTest {
   }
 
   @Test
-  void runsLaterActionInSamePassAndEarlierActionInNextPass() {
+  void defersUnblockedActionToNextPassIfItIsEarlierInGraph() {
     action(1, "n1", 0, 3);
     action(2, "n1", 0);
     action(3, "n1", 0, 2);
