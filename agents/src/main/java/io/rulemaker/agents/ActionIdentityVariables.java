@@ -6,10 +6,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Identifies to an agent the action that it is executing: {@code OCF_RESKEY_CRM_meta_epoch} is the
- * leader's term, and {@code OCF_RESKEY_CRM_meta_transition_key} identifies the action and its
- * transition (L-14). The pair is unique per action, so an agent can distinguish a duplicate from a
- * new action.
+ * Passes the identity of an action to its agent: {@code OCF_RESKEY_CRM_meta_epoch} is the leader's
+ * term, and {@code OCF_RESKEY_CRM_meta_transition_key} identifies the action and its transition
+ * (L-14). The pair is unique per action, so an agent can distinguish a duplicate from a new action.
  */
 public final class ActionIdentityVariables {
   private ActionIdentityVariables() {}

@@ -9,7 +9,7 @@ import java.util.TreeMap;
  * process, so an agent behaves the same regardless of how the service was started.
  */
 final class AgentEnvironment {
-  /** Prefix of the line on standard error that becomes the exit reason. */
+  /** The prefix that marks a line on an agent's standard error as its exit reason. */
   static final String REASON_PREFIX = "ocf-exit-reason:";
 
   private AgentEnvironment() {}

@@ -22,7 +22,7 @@ public final class AgentExecutor implements Executor {
   private final OcfExecutor ocf;
   private final AgentTraitsCache traits;
 
-  /** Creates an executor; {@code timers} schedules the polling of systemd. */
+  /** Creates an executor that uses {@code timers} to poll the state of systemd units. */
   public AgentExecutor(AgentSettings settings, ProcessRunner processes, TaskTimer timers) {
     this.lsb = new LsbExecutor(settings, processes);
     this.systemd = new SystemdExecutor(settings, processes, timers);
@@ -43,7 +43,10 @@ public final class AgentExecutor implements Executor {
     executor.perform(request, whenDone);
   }
 
-  /** Runs an OCF agent, and adds its parameter traits, fetched concurrently, to the result. */
+  /**
+   * Runs an OCF agent and adds the agent's parameter traits to the result. The traits are fetched
+   * while the agent runs.
+   */
   private void performOcf(OperationRequest request, Consumer<OperationResult> whenDone) {
     if (request.is(Task.META_DATA)) {
       ocf.perform(request, whenDone);

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** Reads the metadata of agents, allowing each agent {@code timeoutMs} to print it. */
+/** Reads agent metadata, waiting at most {@code timeoutMs} for an agent to print it. */
 public record AgentMetadataSource(Executor agents, long timeoutMs) {
   private static final List<String> CLASSES_WITHOUT_METADATA = List.of("lsb", "systemd", "service");
 
@@ -20,7 +20,10 @@ public record AgentMetadataSource(Executor agents, long timeoutMs) {
     this(agents, OperationRequest.DEFAULT_TIMEOUT_MS);
   }
 
-  /** Creates a source that runs OCF agents; the other classes have fixed metadata. */
+  /**
+   * Creates a source that obtains OCF metadata by running the agent. Other agent classes get
+   * generic metadata.
+   */
   public static AgentMetadataSource forOcfAgents(
       AgentSettings settings, ProcessRunner processes, long timeoutMs) {
     return new AgentMetadataSource(new OcfExecutor(settings, processes), timeoutMs);

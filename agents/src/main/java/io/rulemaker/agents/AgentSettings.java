@@ -23,7 +23,7 @@ public record AgentSettings(
     Map<String, String> environment,
     String featureSet) {
 
-  /** The environment of every agent. Nothing is inherited from the service. */
+  /** The variables that every agent receives. Agents do not inherit the service's environment. */
   public static final Map<String, String> BASE_ENVIRONMENT =
       Map.of(
           "PATH",
@@ -37,15 +37,15 @@ public record AgentSettings(
     environment = Map.copyOf(environment);
   }
 
-  /** Returns the default settings, with the directories common to all distributions. */
+  /** Returns the default settings, which use the standard Linux agent directories. */
   public static AgentSettings standard() {
     return new AgentSettings(
         Path.of("/usr/lib/ocf"), Path.of("/etc/init.d"), "systemctl", Map.of(), "3.19.0");
   }
 
   /**
-   * Returns the path of an agent's script, which may not exist. Returns null for classes without
-   * scripts and for names that could escape the agent directory.
+   * Returns the path of an agent's script, which may not exist. Returns null for agent classes
+   * without scripts and for names that could escape the agent directory.
    */
   public Path script(AgentId agent) {
     if (unsafe(agent.type())) {
@@ -61,7 +61,10 @@ public record AgentSettings(
     };
   }
 
-  /** Returns whether the script of an agent exists; false for classes without scripts. */
+  /**
+   * Returns whether an agent's script is installed. Always false for agent classes without scripts,
+   * such as systemd.
+   */
   public boolean has(AgentId agent) {
     Path script = script(agent);
     return script != null && isProgram(script);
@@ -69,7 +72,7 @@ public record AgentSettings(
 
   /** Returns whether a file exists and is executable. */
   public static boolean isProgram(Path file) {
-    return Files.isExecutable(file) && !Files.isDirectory(file); // directories are executable, too
+    return Files.isExecutable(file) && !Files.isDirectory(file); // Directories are executable, too.
   }
 
   /** Returns whether a name is unsafe as a path component because it could escape its directory. */

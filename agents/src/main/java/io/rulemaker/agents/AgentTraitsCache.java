@@ -22,7 +22,10 @@ final class AgentTraitsCache {
     this.metadata = metadata;
   }
 
-  /** Returns the traits of an agent; they are null if it provides no usable metadata. */
+  /**
+   * Returns the parameter traits of an agent. The future yields null if the agent has no usable
+   * metadata.
+   */
   CompletableFuture<AgentParameterTraits> of(AgentId agent) {
     CompletableFuture<AgentParameterTraits> cached = known.get(agent);
     if (cached != null) {

@@ -9,14 +9,16 @@ import java.util.regex.Pattern;
  * print is often generic, while an earlier error message gives the actual cause.
  */
 final class ExitReasonExtractor {
-  /** Matches the error level in {@code ocf_log} output, where it follows a timestamp. */
+  /**
+   * Matches an error line written by {@code ocf_log}, and captures the message after the log level.
+   */
   private static final Pattern ERROR = Pattern.compile("\\b(?:ERROR|CRIT|crit|FATAL):\\s*(.+)");
 
   private ExitReasonExtractor() {}
 
   /**
-   * Returns all exit reasons or, failing that, the last error, because agents validate first and
-   * fail later. For a failed operation that printed both, they are combined.
+   * Returns the agent's exit reasons, or its last error message if it printed no exit reason. If a
+   * failed operation printed both, they are combined.
    *
    * @param failed whether the operation failed; if not, only exit reasons are considered
    * @return a single line; empty if the agent printed no explanation
@@ -52,7 +54,10 @@ final class ExitReasonExtractor {
     return reason.contains(error) ? reason : reason + ": " + error;
   }
 
-  /** Joins two reasons: the first one is often the cause, the last one its consequence. */
+  /**
+   * Appends an exit reason unless it is already included. Both are kept, because the first is often
+   * the cause of the second.
+   */
   private static String joined(String reason, String next) {
     return reason.contains(next) ? reason : reason + "; " + next;
   }

@@ -31,7 +31,10 @@ import org.slf4j.LoggerFactory;
 public final class LocalExecutor {
   private static final Logger LOG = LoggerFactory.getLogger(LocalExecutor.class);
 
-  /** The term of operations that this executor initiates itself; higher than any leader's. */
+  /**
+   * The leader term assigned to operations that this executor initiates itself. It is higher than
+   * any real term.
+   */
   private static final long LOCAL_TERM = Long.MAX_VALUE;
 
   private final Executor agents;
@@ -52,7 +55,7 @@ public final class LocalExecutor {
   /**
    * Creates an executor.
    *
-   * @param store persists how resources were started across service restarts
+   * @param store persists the start parameters of resources across service restarts
    * @param call transforms the request passed to the agent, for example {@link
    *     ActionIdentityVariables}; reports contain the original request
    * @param reports receives results; a recurring operation is reported when its result changes
@@ -80,8 +83,8 @@ public final class LocalExecutor {
 
   /**
    * Probes the resources started by a previous run of the service and reports those that are still
-   * active. They may since have been changed in or removed from the configuration, in which case no
-   * leader would probe them.
+   * active. No leader would probe such a resource if its configuration has since been changed or
+   * removed.
    *
    * @param instance the instance ID of this node's service, used in the transition keys of the
    *     reports
@@ -98,8 +101,8 @@ public final class LocalExecutor {
   }
 
   /**
-   * Advances to a higher term. Actions from earlier leaders that have not started yet are dropped,
-   * because the new leader is sent the in-flight operations and must be able to rely on that list.
+   * Advances to a higher leader term. Queued actions from earlier leaders will be rejected, so that
+   * the list of in-flight operations sent to the new leader stays accurate.
    */
   public void advanceTerm(long term) {
     locked(() -> newestTerm = Math.max(newestTerm, term));
@@ -117,7 +120,7 @@ public final class LocalExecutor {
     locked(() -> refusal = why);
   }
 
-  /** Cancels all recurring operations, because their resources are gone. */
+  /** Cancels the recurring operations of all resources. */
   public void cancelAll() {
     locked(() -> queues.values().forEach(ResourceQueue::cancelRecurring));
   }
@@ -170,7 +173,7 @@ public final class LocalExecutor {
   /** Queues a report to be sent after the lock is released. */
   void report(PerformOperation action, OperationResult result) {
     if (action.term() == LOCAL_TERM && StartedResources.isAbsent(result)) {
-      return; // the leader already assumes this result
+      return; // The leader already assumes that the resource is stopped.
     }
     TransitionKey key =
         action.term() == LOCAL_TERM && StartedResources.isActive(result)
@@ -182,8 +185,8 @@ public final class LocalExecutor {
 
   /**
    * Calls an agent after the lock is released. If the resource was started with a different agent
-   * or different parameters and has not been stopped since, that instance is handled first: a probe
-   * checks for it, and a start stops it. If the agent cannot be called, the operation fails.
+   * or different parameters and has not been stopped since, a probe first checks for that old
+   * instance, and a start first stops it. If the agent cannot be called, the operation fails.
    *
    * @param whenDone receives the action, with the request as actually executed, and the result
    */
@@ -247,7 +250,10 @@ public final class LocalExecutor {
     return timers.after(delayMs, () -> locked(task));
   }
 
-  /** Runs work under the lock, and then the agent calls and reports that it queued. */
+  /**
+   * Runs {@code work} under the lock, then runs the queued agent calls and reports outside the
+   * lock.
+   */
   private void locked(Runnable work) {
     synchronized (this) {
       work.run();

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 /** Runs init scripts, whose return codes differ from those of OCF agents (L-23). */
 record LsbExecutor(AgentSettings settings, ProcessRunner processes) implements Executor {
 
-  /** Returns whether the script exists. */
+  /** Returns whether the named init script exists and is executable. */
   boolean has(String type) {
     return AgentSettings.isProgram(script(type));
   }
@@ -65,7 +65,8 @@ record LsbExecutor(AgentSettings settings, ProcessRunner processes) implements E
   private static int mapStatusExitCode(int exitCode) {
     return switch (exitCode) {
       case 0 -> ExitCode.OK;
-      case 1, 2, 3 -> ExitCode.NOT_RUNNING; // dead with pid file, dead with lock file, stopped
+      // LSB: dead with PID file, dead with lock file, stopped.
+      case 1, 2, 3 -> ExitCode.NOT_RUNNING;
       case 150 -> ExitCode.NOT_INSTALLED;
       case 151 -> ExitCode.NO_PERMISSION;
       default -> ExitCode.ERROR;

@@ -11,7 +11,10 @@ import java.util.List;
 final class ProcessOutcomeMapper {
   private static final int MAX_REASON_LENGTH = 512;
 
-  /** System errors that mean a program can never be started; others may be transient. */
+  /**
+   * System errors for which the agent is reported as not installed. Other launch errors may be
+   * transient.
+   */
   private static final List<String> PERMANENT_ERRORS =
       List.of(
           "Argument list too long",
@@ -51,7 +54,9 @@ final class ProcessOutcomeMapper {
     };
   }
 
-  /** Returns the result for a task that a class of agents, such as "init scripts", lacks. */
+  /**
+   * Returns the result for a task that an agent class, such as "init scripts", does not support.
+   */
   static OperationResult unsupported(String agents, OperationRequest request) {
     String reason = agents + " do not support '" + request.task() + "'";
     return OperationResult.failed(ExitCode.NOT_IMPLEMENTED, ExecutionStatus.NOT_SUPPORTED, reason);

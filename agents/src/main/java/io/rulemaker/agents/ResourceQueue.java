@@ -16,7 +16,7 @@ import java.util.Set;
 
 /**
  * The operation queue of one resource on this node. Operations run one at a time in request order.
- * Must be called with the lock of its {@link LocalExecutor} held.
+ * Callers must hold the lock of the owning {@link LocalExecutor}.
  */
 final class ResourceQueue {
   /** Operations that do not change the resource. */
@@ -37,7 +37,7 @@ final class ResourceQueue {
     OperationRequest request = action.request();
     RecurringTask series = null;
     if (request.recurring()) {
-      cancel(request.key()); // a second request replaces the first one's parameters
+      cancel(request.key()); // A repeated request replaces the existing recurring operation.
       series = new RecurringTask(action);
       recurring.put(request.key(), series);
     }
@@ -58,7 +58,7 @@ final class ResourceQueue {
         series.timer.cancel();
       }
       if (series.last == null) {
-        // The leader that dispatched it is still waiting for a result.
+        // The operation has not been reported yet, so the leader is still waiting for a result.
         owner.report(
             series.action, OperationResult.failed(ExitCode.UNKNOWN, ExecutionStatus.CANCELLED, ""));
       }
@@ -85,10 +85,10 @@ final class ResourceQueue {
         if (entry.series != null) {
           recurring.remove(entry.action.request().key(), entry.series);
         }
-        continue; // the leader changed while the action was queued
+        continue; // The leader changed while the action was queued.
       }
       if (!READ_ONLY_TASKS.contains(entry.action.request().task())) {
-        cancelRecurring(); // monitors would report the change of state as a failure
+        cancelRecurring(); // A monitor would report the state change as a failure.
       }
       busy = true;
       owner.call(entry.action, (done, result) -> finished(entry, done, result));
@@ -108,7 +108,10 @@ final class ResourceQueue {
   /** A queued action; {@code series} is null for one-time operations. */
   private record Entry(PerformOperation action, RecurringTask series) {
 
-    /** Returns whether this repeats a recurring operation, which survives leader changes. */
+    /**
+     * Returns whether this is a repeat run of a recurring operation. Repeat runs continue after a
+     * leader change.
+     */
     boolean isRepeatRun() {
       return series != null && series.last != null;
     }
@@ -116,7 +119,8 @@ final class ResourceQueue {
 
   /**
    * A recurring operation. Its first result is reported. Later results are reported if they differ
-   * from the previous one (L-20), or if they are failures and the leader requested every failure.
+   * from the previous one (L-20), or if they are failures and the leader asked for every failure to
+   * be reported.
    */
   private final class RecurringTask {
     private final PerformOperation action;

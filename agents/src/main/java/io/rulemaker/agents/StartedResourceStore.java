@@ -4,9 +4,9 @@ import io.rulemaker.controller.port.OperationRequest;
 import java.util.List;
 
 /**
- * Persists how resources were started on this node across service restarts. The store is empty
- * after a reboot, because no resource is running then. Operations wait for its methods, so an
- * implementation must not block on disk I/O, and it must log its own errors.
+ * Persists the start requests of this node's resources across service restarts. The store is empty
+ * after a reboot, because no resource is running then. Its methods delay resource operations, so
+ * they must not block on disk I/O. An implementation must log its own errors.
  */
 public interface StartedResourceStore {
   /** A store that persists nothing. */
@@ -30,6 +30,6 @@ public interface StartedResourceStore {
   /** Stores the start request of a resource, replacing any previous entry. */
   void keep(OperationRequest started);
 
-  /** Removes a resource that was stopped. */
+  /** Removes the start request of a resource that was stopped. */
   void forget(String resource);
 }

@@ -18,14 +18,17 @@ import java.util.Set;
  * with different parameters would find nothing to stop and report success, leaving the IP address
  * or file system active.
  *
- * <p>Must be called with the lock of its {@link LocalExecutor} held.
+ * <p>Callers must hold the lock of the owning {@link LocalExecutor}.
  */
 final class StartedResources {
-  /** Operations that use the parameters of the start, regardless of the current configuration. */
+  /**
+   * Operations that use the parameters the resource was started with, even if the configuration has
+   * changed.
+   */
   private static final Set<Task> TASKS_USING_START_PARAMETERS =
       Set.of(Task.STOP, Task.DEMOTE, Task.NOTIFY, Task.MIGRATE_TO);
 
-  /** Parameters of an operation, not of the resource. */
+  /** Parameters that belong to an operation rather than to its resource. */
   private static final Set<String> OPERATION_PARAMETERS =
       Set.of("OCF_CHECK_LEVEL", "crm_feature_set");
 
@@ -66,7 +69,10 @@ final class StartedResources {
     return List.copyOf(started.values());
   }
 
-  /** Returns whether no resource is active here, ignoring fence devices, which hold no state. */
+  /**
+   * Returns whether no resource is active on this node. Fence devices are ignored, because they
+   * hold no state.
+   */
   boolean isIdle() {
     return started.values().stream().allMatch(each -> each.agent().standard().equals("stonith"));
   }
@@ -85,7 +91,10 @@ final class StartedResources {
     return parameters;
   }
 
-  /** Returns the request to execute: one for the running instance gets its start parameters. */
+  /**
+   * Returns the request to execute. Operations that act on the running instance, such as stop, get
+   * the parameters that the resource was started with.
+   */
   OperationRequest effectiveRequest(OperationRequest requested) {
     return TASKS_USING_START_PARAMETERS.contains(requested.type())
         ? withStartParameters(requested)
@@ -119,9 +128,9 @@ final class StartedResources {
   }
 
   /**
-   * Returns the result to report. If the agent is not installed and never started the resource, a
-   * stop or demote is reported as successful: a failed stop would needlessly get this node fenced,
-   * and then the next one.
+   * Returns the result to report. A stop or demote counts as successful if the agent is not
+   * installed and the resource was never started here. Otherwise each node without the agent would
+   * be fenced for a failed stop.
    */
   OperationResult effectiveResult(OperationRequest request, OperationResult result) {
     boolean ends = request.is(Task.STOP) || request.is(Task.DEMOTE);
@@ -158,7 +167,7 @@ final class StartedResources {
         if (request.probes() && result.exitCode() == ExitCode.NOT_RUNNING) {
           forget(request.resource());
         } else if (isActive(result) && !started.containsKey(request.resource())) {
-          keep(request); // not started by this executor, but active with these parameters
+          keep(request); // The resource was started outside this executor.
         }
       }
       default -> {}

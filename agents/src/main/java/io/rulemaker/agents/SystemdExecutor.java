@@ -41,7 +41,7 @@ record SystemdExecutor(AgentSettings settings, ProcessRunner processes, TaskTime
         outcome -> whenDone.accept(startStopResult(request, outcome)));
   }
 
-  /** Returns whether systemd is not running, as in most containers; no unit can be active then. */
+  /** Returns whether the output shows that systemd is not running, as in most containers. */
   private static boolean isSystemdUnavailable(ProcessOutcome outcome) {
     return outcome.errors().contains("has not been booted with systemd");
   }

@@ -1,2 +1,2 @@
-/** Runs agents on this node: OCF, LSB, systemd and the class {@code service} (chapter 10 §4). */
+/** Runs OCF, LSB, systemd and {@code service} resource agents on this node (chapter 10 §4). */
 package io.rulemaker.agents;

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests the environment passed to agents, the interpretation of their results, and how they are
- * killed.
+ * Tests the environment passed to agents, the interpretation of their results, and the killing of
+ * agents that time out.
  */
 class AgentExecutorTest {
   private static final String ENV = "ocf:test:Env";
@@ -162,7 +162,7 @@ class AgentExecutorTest {
 
   /** Most containers have no systemd, and a failed stop there would block the resource. */
   @Test
-  void reportsNotInstalledButAllowsStopWithoutSystemd() {
+  void unitIsNotInstalledButStopSucceedsIfSystemdIsNotRunning() {
     try (AgentFixture agents = AgentFixture.ofTest(Map.of("UNITS", "none"))) {
       OperationResult probe = agents.run("systemd:nginx", "monitor", Map.of());
       assertEquals(5, probe.exitCode());

@@ -56,7 +56,8 @@ final class AgentFixture implements AutoCloseable {
         new String[] {
           "ocf/resource.d/test/Hang", "ocf/resource.d/test/Env", "init.d/demo", "bin/systemctl"
         }) {
-      here.resolve(script).toFile().setExecutable(true); // copying may drop the executable bit
+      // Copying test resources may drop the executable bit.
+      here.resolve(script).toFile().setExecutable(true);
     }
     return new AgentFixture(
         new AgentSettings(

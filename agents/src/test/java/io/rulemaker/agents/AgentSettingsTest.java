@@ -56,7 +56,7 @@ class AgentSettingsTest {
   }
 
   @Test
-  void findsNoScriptForSystemdUnit() {
+  void reportsThatSystemdUnitHasNoAgentScript() {
     assertFalse(settings.has(new AgentId("systemd", null, "ssh")));
   }
 }

@@ -32,7 +32,7 @@ class ExitReasonExtractorTest {
   }
 
   @Test
-  void listsCauseBeforeConsequence() {
+  void joinsDistinctExitReasonsInOriginalOrder() {
     assertEquals(
         "apache2.conf not found!; environment is invalid",
         ExitReasonExtractor.of(

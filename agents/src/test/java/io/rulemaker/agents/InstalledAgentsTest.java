@@ -22,7 +22,7 @@ class InstalledAgentsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"ocf:heartbeat:Dummy", "ocf:pacemaker:Dummy"})
-  void startsMonitorsAndStops(String agent) {
+  void startsMonitorsAndStopsDummyResource(String agent) {
     Map<String, String> parameters = Map.of("state", directory.resolve("state").toString());
     try (AgentFixture agents = AgentFixture.installed(agent)) {
       assertEquals(7, agents.run(agent, "monitor", parameters).exitCode());
@@ -35,7 +35,7 @@ class InstalledAgentsTest {
   }
 
   @Test
-  void reportsParametersThatRequireRestart() {
+  void reportsParametersWhoseChangeRequiresRestart() {
     String agent = "ocf:pacemaker:Dummy";
     Map<String, String> parameters = Map.of("state", directory.resolve("state").toString());
     try (AgentFixture agents = AgentFixture.installed(agent)) {
@@ -48,7 +48,7 @@ class InstalledAgentsTest {
   }
 
   @Test
-  void promotesAndDemotes() {
+  void promotesAndDemotesStatefulResource() {
     String agent = "ocf:pacemaker:Stateful";
     Map<String, String> parameters = Map.of("state", directory.resolve("state").toString());
     try (AgentFixture agents = AgentFixture.installed(agent)) {

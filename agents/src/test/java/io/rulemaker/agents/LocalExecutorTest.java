@@ -195,11 +195,11 @@ class LocalExecutorTest {
   void reportsRecurringOperationCancelledBeforeFirstResult() {
     dispatch("web", "start", 0, Map.of());
     dispatch("web", "monitor", 10_000, Map.of());
-    dispatch("web", "monitor", 10_000, Map.of()); // replaces the queued monitor
+    dispatch("web", "monitor", 10_000, Map.of()); // This request replaces the queued monitor.
     dispatch("web", "monitor", 20_000, Map.of());
     dispatch("web", "stop", 0, Map.of());
     answer(0);
-    answer(0); // completes the monitor queued before the stop
+    answer(0); // Complete the monitor that was queued before the stop.
     answer(0);
     answer(0);
     assertEquals(
@@ -235,7 +235,7 @@ class LocalExecutorTest {
   }
 
   @Test
-  void secondRecurringRequestReplacesFirst() {
+  void repeatedMonitorRequestReplacesExistingMonitor() {
     dispatch("web", "monitor", 10_000, Map.of());
     answer(0);
     dispatch("web", "monitor", 10_000, Map.of());

@@ -24,7 +24,7 @@ class OrphanedAgentsTest {
   @TempDir Path directory;
 
   @Test
-  void probeWaitsForAnOrphanedStartOfTheSameResourceOnly() throws Exception {
+  void probeWaitsOnlyForOrphanedAgentOfSameResource() throws Exception {
     crashDuring("until test -e proceed; do sleep 0.05; done; touch running", 60_000);
 
     try (ProcessRunner restarted = runner()) {
@@ -36,7 +36,7 @@ class OrphanedAgentsTest {
   }
 
   @Test
-  void killsAnOrphanThatExceedsItsTimeout() throws Exception {
+  void killsOrphanedAgentThatExceedsItsTimeout() throws Exception {
     crashDuring("sleep 600", 3_000);
     String orphan = Files.readString(directory.resolve("pid")).strip();
 
@@ -49,7 +49,7 @@ class OrphanedAgentsTest {
     }
   }
 
-  /** Starts an agent of resource db, and abandons it once it is running and recorded. */
+  /** Simulates a service crash while an agent of resource {@code db} is running. */
   private void crashDuring(String script, long timeoutMs) throws Exception {
     try (ProcessRunner crashing = runner()) {
       run(crashing, "db", "echo $$ > pid; " + script, timeoutMs);

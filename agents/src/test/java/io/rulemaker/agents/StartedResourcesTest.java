@@ -27,7 +27,7 @@ class StartedResourcesTest {
   private static final AgentId ADDRESS = AgentId.parse("ocf:heartbeat:IPaddr2");
   private static final AgentId OTHER = AgentId.parse("ocf:heartbeat:IPaddr");
 
-  /** The addresses that are up on the host, with their agents. */
+  /** The addresses that are up on the simulated host, each as {@code AGENT IP}. */
   private final Set<String> up = new HashSet<>();
 
   private final Map<String, Integer> failing = new HashMap<>();
@@ -156,14 +156,14 @@ class StartedResourcesTest {
   void probeUsesConfiguredParametersIfOldInstanceIsGone() {
     dispatch("start", ADDRESS, ip(1));
     up.clear();
-    up.add("IPaddr2 10.0.0.2"); // set up by the administrator
+    up.add("IPaddr2 10.0.0.2"); // An administrator brings up the new address manually.
     OperationFinished found = dispatch("monitor", ADDRESS, ip(2));
     assertEquals(ExitCode.OK, found.result().exitCode());
     assertEquals(ip(2), found.request().parameters());
   }
 
   @Test
-  void stopsProbedResourceWithProbeParameters() {
+  void stopsResourceFoundByProbeUsingParametersOfProbe() {
     up.add("IPaddr2 10.0.0.1");
     dispatch("monitor", ADDRESS, ip(1));
     dispatch("stop", ADDRESS, ip(2));
@@ -173,7 +173,7 @@ class StartedResourcesTest {
   @Test
   void stopsOldInstanceBeforeStartingWithNewParameters() {
     dispatch("start", ADDRESS, ip(1));
-    dispatch("start", ADDRESS, ip(2)); // the leader did not know of the other address
+    dispatch("start", ADDRESS, ip(2)); // The leader is unaware that the old address is still up.
     assertEquals(Set.of("IPaddr2 10.0.0.2"), up);
     failing.put("stop", ExitCode.ERROR);
     OperationFinished refused = dispatch("start", ADDRESS, ip(3));
@@ -217,7 +217,8 @@ class StartedResourcesTest {
     assertEquals(ExitCode.OK, dispatch("stop", ADDRESS, ip(1)).result().exitCode());
     stored.put(
         "vip",
-        dispatch("start", ADDRESS, ip(1)).request()); // started by a previous run of the service
+        // Simulate a start by a previous run of the service.
+        dispatch("start", ADDRESS, ip(1)).request());
     executor =
         new LocalExecutor(
             absent, store, PerformOperation::request, (delay, task) -> () -> {}, reports::add);

@@ -32,7 +32,10 @@ public final class DeviceActions {
     this(agents, clock, FencingPrecondition.NONE);
   }
 
-  /** The precondition is checked before each action on a target, except {@code on}. */
+  /**
+   * Creates an instance that checks the precondition before each action on a target node, except
+   * {@code on}.
+   */
   public DeviceActions(FenceAgents agents, Clock clock, FencingPrecondition precondition) {
     this.precondition = precondition;
     this.agents = agents;
@@ -90,7 +93,10 @@ public final class DeviceActions {
         .thenCompose(parameters -> runWhenSlotFree(device, action, parameters, timeoutMs));
   }
 
-  /** Runs the action once the device has a free slot. The timeout starts only then. */
+  /**
+   * Runs the action once the device is below its concurrency limit. Time spent waiting does not
+   * count toward the timeout.
+   */
   private CompletableFuture<Result> runWhenSlotFree(
       FenceDevice device, String action, Map<String, String> parameters, long timeoutMs) {
     return slots.run(
@@ -113,7 +119,10 @@ public final class DeviceActions {
     return metadata(device).thenApply(metadata -> metadata == null || metadata.offers(action));
   }
 
-  /** Returns the metadata of a device's agent, which is null if it is unavailable. */
+  /**
+   * Returns the metadata of a device's agent. The future yields null if the metadata is
+   * unavailable.
+   */
   private CompletableFuture<AgentMetadata> metadata(FenceDevice device) {
     return agents.metadata(device.agent()).exceptionally(problem -> null);
   }
@@ -123,7 +132,10 @@ public final class DeviceActions {
     return declares(device, device.actionName(action), AgentMetadata.Operation::onTarget);
   }
 
-  /** Returns whether the configuration or the metadata makes a device unfence joining nodes. */
+  /**
+   * Returns whether a device must unfence joining nodes, according to its configuration or agent
+   * metadata.
+   */
   CompletableFuture<Boolean> unfences(FenceDevice device) {
     return device.providesUnfencing()
         ? completedFuture(true)
@@ -147,13 +159,16 @@ public final class DeviceActions {
     return metadata(device).thenApply(metadata -> withTarget(device, target, metadata));
   }
 
-  /** Adds the parameter that identifies the target, unless it is set. The metadata may be null. */
+  /**
+   * Returns the agent parameters with the target node added. A configured plug or port is not
+   * overridden. The metadata may be null.
+   */
   private static Map<String, String> withTarget(
       FenceDevice device, String target, AgentMetadata metadata) {
     Map<String, String> parameters = new TreeMap<>(device.parameters());
     parameters.put("nodename", target);
     if (GlueAgents.isPlugin(device.agent())) {
-      return parameters; // a plugin takes the node name and has no plug parameter
+      return parameters; // A cluster-glue plugin takes the node name and has no plug parameter.
     }
     String argument = device.hostArgument();
     if (argument == null) {
@@ -165,7 +180,7 @@ public final class DeviceActions {
     return parameters;
   }
 
-  /** Returns the value by which a device identifies a node's machine. */
+  /** Returns the plug, port or IP address by which a device identifies a node's machine. */
   CompletableFuture<String> address(FenceDevice device, String target) {
     return metadata(device).thenApply(metadata -> address(device, target, metadata));
   }
@@ -176,7 +191,8 @@ public final class DeviceActions {
       names.add(device.hostArgument());
     } else if (metadata != null && !GlueAgents.isPlugin(device.agent())) {
       if (metadata.parameter("port_as_ip").isPresent()) {
-        names.addAll(List.of("ip", "ipaddr")); // a management controller ignores the plug
+        // An agent for a management controller uses the IP address and ignores the plug.
+        names.addAll(List.of("ip", "ipaddr"));
       }
       names.addAll(PLUG_PARAMETERS);
     }
@@ -232,7 +248,10 @@ public final class DeviceActions {
         outcome.exitCode());
   }
 
-  /** Returns the last error line as a suffix, skipping the usage hint that agents append. */
+  /**
+   * Returns the agent's last error line prefixed with ": ", or an empty string if there is none.
+   * Usage hints are skipped.
+   */
   private static String lastLine(String errors) {
     String last = "";
     for (String line : errors.lines().toList()) {

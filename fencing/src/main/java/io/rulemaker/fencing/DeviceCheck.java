@@ -61,7 +61,10 @@ public final class DeviceCheck {
     return answers;
   }
 
-  /** Returns whether the results confirm a whole fencing level or, without levels, any device. */
+  /**
+   * Returns whether the answers confirm that the node can be fenced: by all devices of one fencing
+   * level or, if it has no levels, by any device.
+   */
   public static boolean proves(FencingConfiguration configured, String node, List<Answer> answers) {
     List<String> proven = answers.stream().filter(Answer::proves).map(Answer::device).toList();
     List<FencingLevel> levels = configured.levels(node);
@@ -79,7 +82,7 @@ public final class DeviceCheck {
 
   private Answer ask(FenceDevice device, String node, boolean online) {
     if (GlueAgents.contactsDevice(device.agent())) {
-      // For a plugin, "status" only tests the connection to the device.
+      // For a cluster-glue plugin, "status" only tests the connection to the device.
       String problem = actions.perform(device, "status", node, TIMEOUT_MS).join().reason();
       return new Answer(device.id(), Power.UNKNOWN, problem);
     }
@@ -99,7 +102,10 @@ public final class DeviceCheck {
     return new Answer(device.id(), power, problem);
   }
 
-  /** Returns another node for which the device would switch the same machine, or null. */
+  /**
+   * Returns another node that the device maps to the same machine as {@code node}, or null if there
+   * is none.
+   */
   private String findConflictingNode(
       FencingConfiguration configured, FenceDevice device, String node, List<String> nodes) {
     String address = actions.address(device, node).join();

@@ -21,8 +21,8 @@ import java.util.function.Supplier;
  * a topology, and otherwise each device, until one succeeds. The target's own watchdog is the last
  * resort.
  *
- * <p>Requests are never merged. A fencing operation already in progress guarantees nothing about
- * resources that the target started after it began.
+ * <p>Concurrent requests are never merged, because the target may have started resources since the
+ * earlier fencing operation began.
  */
 public final class DeviceFencer {
   private final Supplier<FencingConfiguration> configuration;
@@ -53,7 +53,7 @@ public final class DeviceFencer {
   /**
    * Fences a node.
    *
-   * @param rejoined completes when the target has rejoined; a wait for its watchdog then fails
+   * @param rejoined completes when the target has rejoined; pending watchdog fencing then fails
    * @param whenDone receives the result exactly once, on any thread, perhaps before this call
    *     returns
    */
@@ -93,9 +93,9 @@ public final class DeviceFencer {
   }
 
   /**
-   * Unfences a node. The first fencer also switches on the other devices in the target's levels. If
-   * there are unfencing devices, they alone determine the result, so that a broken power device
-   * does not lock a node out.
+   * Unfences a node. Unless the request is limited to specific devices, the power devices in the
+   * target's fencing levels are switched on too. If there are unfencing devices, only they
+   * determine the result, so that a broken power device does not lock the node out.
    */
   private CompletableFuture<FencingResult> switchOn(
       FencingConfiguration configured, List<FenceDevice> required, FencingRequest request) {
@@ -112,8 +112,8 @@ public final class DeviceFencer {
   }
 
   /**
-   * Tries the target's levels or, if it has none, each device that can fence it. The skipped
-   * devices are excluded.
+   * Tries the target's fencing levels in order until one succeeds. Without levels, tries each
+   * device that can fence the target. Devices in {@code skipped} are not used.
    */
   private CompletableFuture<FencingResult> tryUntilSuccess(
       FencingConfiguration configured, List<FenceDevice> skipped, FencingRequest request) {
@@ -145,7 +145,7 @@ public final class DeviceFencer {
    * One fencing attempt: a list of devices that must all succeed. The list is empty if there is
    * nothing to try.
    *
-   * @param problem why the list is empty; an empty string if that is not an error
+   * @param problem why the list is empty; an empty string if there is no error to report
    */
   private record FencingAttempt(List<FenceDevice> devices, String problem) {}
 
@@ -191,7 +191,7 @@ public final class DeviceFencer {
           .fence(next.devices(), request, onTarget)
           .thenApply(result -> carryOverRemaining(before, result));
     }
-    // Prefer the error of an agent that ran over that of a device that could not be tried.
+    // An error from an agent that ran is more useful than one from a device that was not tried.
     boolean keep = next.problem().isEmpty() || before.device() != null;
     return completedFuture(
         keep
@@ -200,8 +200,8 @@ public final class DeviceFencer {
   }
 
   /**
-   * Returns the new result. If it failed, carries over the devices that an earlier attempt left for
-   * the target to run.
+   * Returns {@code result}. If it is a failure, it also lists the devices that an earlier attempt
+   * left for the target node to run.
    */
   private static FencingResult carryOverRemaining(FencingResult before, FencingResult result) {
     return result.succeeded() || before.remaining().isEmpty()

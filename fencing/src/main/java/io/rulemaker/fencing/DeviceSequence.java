@@ -21,7 +21,10 @@ import java.util.function.DoubleSupplier;
  */
 record DeviceSequence(DeviceActions actions, TaskTimer timers, DoubleSupplier random) {
 
-  /** Fences the target, which is this node if {@code onTarget}. Every device must succeed. */
+  /**
+   * Fences the target with all given devices, each of which must succeed. {@code onTarget} is true
+   * if this node is the target.
+   */
   CompletableFuture<FencingResult> fence(
       List<FenceDevice> devices, FencingRequest request, boolean onTarget) {
     return action(devices, request.action())
@@ -36,7 +39,10 @@ record DeviceSequence(DeviceActions actions, TaskTimer timers, DoubleSupplier ra
                                     mustRunOnTargetFailure(targetOnly, action, request.target()))));
   }
 
-  /** Returns the failure of devices that must run on the target, if this is another node. */
+  /**
+   * Returns the failure to report when devices must run on the target but the target is another
+   * node.
+   */
   static FencingResult mustRunOnTargetFailure(
       List<FenceDevice> devices, String action, String target) {
     return new FencingResult(
@@ -87,7 +93,10 @@ record DeviceSequence(DeviceActions actions, TaskTimer timers, DoubleSupplier ra
             });
   }
 
-  /** Waits for the device's delay and, before the first device, also for the request's delay. */
+  /**
+   * Waits for the device's configured delay. The first device also waits for the delay of the
+   * request.
+   */
   private CompletableFuture<Void> delay(FenceDevice device, FencingRequest request, boolean first) {
     long requestedMs = first ? request.delayMs() : Math.min(0, request.delayMs());
     long delayMs =

@@ -39,12 +39,15 @@ public final class DeviceTargets {
     }
   }
 
-  /** Returns whether a device can fence a node; false if that is unknown. */
+  /** Returns whether a device can fence a node. Returns false if the device cannot be queried. */
   public CompletableFuture<Boolean> reaches(FenceDevice device, String node) {
     return capability(device, node).thenApply(FencingCapability::reaches);
   }
 
-  /** Returns whether a device can fence a node; true if that is unknown. */
+  /**
+   * Returns whether a device may be able to fence a node. Returns true if the device cannot be
+   * queried.
+   */
   CompletableFuture<Boolean> mayReach(FenceDevice device, String node) {
     return capability(device, node).thenApply(can -> can.reaches() || !can.problem().isEmpty());
   }

@@ -45,7 +45,7 @@ public final class FenceDevice {
           boolean isSetting = name.startsWith("pcmk_") || name.equals("provides");
           (isSetting ? settings : parameters).put(name, value);
         });
-    // The deprecated way to keep a fenced node off.
+    // action=off is the deprecated form of pcmk_reboot_action=off.
     if ("off".equals(parameters.get("action"))) {
       settings.putIfAbsent("pcmk_reboot_action", "off");
     }
@@ -118,20 +118,27 @@ public final class FenceDevice {
         .map(map.ports()::get);
   }
 
-  /** Returns the device's name for a node: its mapped ports, joined by commas, or else its name. */
+  /**
+   * Returns the ports that the host map assigns to a node, joined by commas, or the node name if it
+   * is not mapped.
+   */
   public String portOf(String node) {
     return lookUp(map, node).map(ports -> String.join(",", ports)).orElse(node);
   }
 
   /**
-   * Returns the name of the parameter that identifies the target; null if not configured, or {@code
-   * none} if no such parameter is passed.
+   * Returns the name of the agent parameter that identifies the target ({@code
+   * pcmk_host_argument}), or null if it is not configured. The value {@code none} means that no
+   * such parameter is passed.
    */
   String hostArgument() {
     return settings.get("pcmk_host_argument");
   }
 
-  /** Returns the agent's name for an action. */
+  /**
+   * Returns the agent action to run for a fencing action, which {@code pcmk_ACTION_action} may
+   * override.
+   */
   public String actionName(String action) {
     return settings.getOrDefault("pcmk_" + action + "_action", action);
   }

@@ -46,9 +46,8 @@ public record FencingConfiguration(
 
   /**
    * Reads the fencing configuration from an observed cluster. A device is not used if its
-   * target-role is Stopped, and a node does not use a device for which a constraint gives it a
-   * negative score (L-28). The instances of a cloned device count as one device with the id of the
-   * primitive.
+   * target-role is Stopped, or if a location constraint gives it a negative score on this node
+   * (L-28). The instances of a cloned device count as one device with the id of the primitive.
    *
    * @param node the node that will use the devices
    * @param problems receives one line for each device whose configuration is invalid
@@ -101,7 +100,7 @@ public record FencingConfiguration(
     return of(new Scheduler(PolicySet.builtIn()).observe(snapshot), node, problems);
   }
 
-  /** Reads another CIB for the same node and time. */
+  /** Returns the fencing configuration of another CIB, evaluated for the same node and time. */
   FencingConfiguration reread(Element cib, Consumer<String> problems) {
     return of(cib, nowSeconds, node, problems);
   }
@@ -116,7 +115,10 @@ public record FencingConfiguration(
     return devices.stream().filter(device -> device.id().equals(id)).findFirst().orElse(null);
   }
 
-  /** Returns the levels for a node in ascending order; empty if any device may be tried. */
+  /**
+   * Returns the fencing levels of a node in ascending order. An empty list means that any device
+   * may be tried.
+   */
   List<FencingLevel> levels(String target) {
     return topology.levels(target);
   }

@@ -48,7 +48,7 @@ public final class GlueAgents {
         || COMPILED_PLUGINS.contains(agent);
   }
 
-  /** Returns whether a plugin is installed, assuming that {@link #PROGRAM} is. */
+  /** Returns whether a plugin is installed. Does not check for {@link #PROGRAM} itself. */
   static boolean isInstalled(String plugin, AgentHost host) {
     return COMPILED_PLUGINS.contains(plugin)
         || SCRIPT_DIRECTORIES.stream()
@@ -84,7 +84,7 @@ public final class GlueAgents {
 
   /**
    * Replaces the resource actions in a plugin's metadata with the fence actions that every plugin
-   * supports. These exclude {@code status}, because no plugin reports a node's power state.
+   * supports. The {@code status} action is omitted, because no plugin reports a node's power state.
    */
   static AgentMetadata withFenceActions(AgentMetadata printed) {
     return new AgentMetadata(

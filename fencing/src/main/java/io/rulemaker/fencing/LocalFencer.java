@@ -11,8 +11,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
- * Executes the fencing actions that a leader dispatches to this node, and rejects those of a
- * replaced leader. Call it from one thread at a time.
+ * Executes the fencing actions that a leader dispatches to this node, and rejects actions from a
+ * superseded leader. Not thread-safe.
  */
 public final class LocalFencer {
   private final DeviceFencer devices;
@@ -38,7 +38,7 @@ public final class LocalFencer {
   /**
    * Starts fencing on a timer thread, because reading the device configuration can be slow.
    *
-   * @param proposed the CIB whose devices to use; null for the stored one
+   * @param proposed the CIB that defines the fence devices; null to use the stored CIB
    */
   public void fence(FenceNode action, Element proposed) {
     Consumer<FencingResult> report =
@@ -58,7 +58,7 @@ public final class LocalFencer {
     }
   }
 
-  /** Fails the fencing actions that are only waiting for a node's watchdog, as it has rejoined. */
+  /** Fails any pending watchdog fencing of a node, because the node has rejoined. */
   public void cancelWatchdogWait(String node) {
     CompletableFuture<Void> rejoined = rejoins.remove(node);
     if (rejoined != null) {

@@ -17,7 +17,10 @@ import java.util.concurrent.CompletableFuture;
  */
 record Unfencer(DeviceActions actions, DeviceTargets targets) {
 
-  /** Returns the devices that must unfence the target, including those of other nodes. */
+  /**
+   * Returns the devices that must unfence the target, including devices that only other nodes may
+   * use.
+   */
   CompletableFuture<List<FenceDevice>> required(
       FencingConfiguration configured, FencingRequest request) {
     List<FenceDevice> all = new ArrayList<>(configured.devices());
@@ -45,7 +48,10 @@ record Unfencer(DeviceActions actions, DeviceTargets targets) {
         device.hostCheck(false) != FenceDevice.HostCheck.STATIC_LIST || device.lists(target));
   }
 
-  /** Runs the required devices that this node is able to run. */
+  /**
+   * Runs {@code on} on each required device that this node can use. The result lists the devices
+   * that remain.
+   */
   CompletableFuture<FencingResult> unfence(
       FencingConfiguration configured, List<FenceDevice> required, FencingRequest request) {
     return Futures.inSequence(required, device -> unfence(configured, device, request))

@@ -54,7 +54,7 @@ class AgentCallsTest {
   }
 
   @Test
-  void rebootWithLevelRestoresPowerButNotStorageAccess() {
+  void multiDeviceRebootRestoresPowerButNotStorageAccess() {
     String provides = "primitive p stonith:fence_onoff params label=p meta provides=unfencing\n";
     assertCalls(
         "reboot",
@@ -67,7 +67,7 @@ class AgentCallsTest {
   }
 
   @Test
-  void rebootWithLevelLeavesDeviceOffIfItsRebootActionIsOff() {
+  void multiDeviceRebootLeavesDeviceOffIfItsRebootActionIsOff() {
     String stays = "primitive b stonith:fence_power params label=b pcmk_reboot_action=off\n";
     assertCalls(
         "reboot",
@@ -119,7 +119,7 @@ class AgentCallsTest {
   }
 
   @Test
-  void runsOnTargetOffActionOnlyOnTarget() {
+  void runsActionMarkedOnTargetOnlyOnTargetNode() {
     String self = "primitive self stonith:fence_self params label=self\n";
     assertEquals(List.of("self"), fence("n1", self, request("off")).remaining());
     assertEquals(List.of(), host.calls);

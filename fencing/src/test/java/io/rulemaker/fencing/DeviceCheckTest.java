@@ -33,7 +33,7 @@ class DeviceCheckTest {
   }
 
   @Test
-  void rejectsOnePlugForSeveralNodes() {
+  void rejectsDeviceThatMapsSeveralNodesToSamePlug() {
     assertTrue(verifies(POWER + "plug=vm-2 pcmk_host_list=n2"));
     assertFalse(verifies(POWER + "plug=vm-2"));
     assertTrue(verifies(POWER + "pcmk_host_map=n2:4;n3:5"));
@@ -41,7 +41,7 @@ class DeviceCheckTest {
   }
 
   @Test
-  void requiresEveryDeviceOfOneLevel() {
+  void passesOnlyIfAllDevicesOfSomeFencingLevelRespond() {
     String devices = POWER + "\nprimitive dead stonith:fence_power params fail=status\n";
     assertTrue(verifies(devices));
     assertTrue(verifies(devices + "fencing_topology n2: dead power"));

@@ -27,9 +27,7 @@ final class FakeAgents implements AgentHost {
           "fence_local", "<action name='on' automatic='1' on_target='1'/>",
           "fence_self", "<action name='off' on_target='1'/>");
 
-  /**
-   * One line per switching call, containing the {@code label} parameter, the action and the plug.
-   */
+  /** The recorded power and fabric actions, each as {@code LABEL ACTION PLUG}. */
   final List<String> calls = new ArrayList<>();
 
   final FenceAgents agents = new FenceAgents(Path.of("/agents"), this);

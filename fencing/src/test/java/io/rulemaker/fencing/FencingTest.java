@@ -310,7 +310,7 @@ class FencingTest {
   }
 
   @Test
-  void levelRequiresAllDevicesAndRebootsWithAllOffThenAllOn() throws IOException {
+  void multiDeviceLevelSwitchesAllOffBeforeOnAndFailsIfAnyDeviceFails() throws IOException {
     String devices = powerResource("left", "") + powerResource("right", "");
     FencingResult result =
         fence(
@@ -376,7 +376,7 @@ class FencingTest {
   }
 
   @Test
-  void runsOneActionPerDeviceUnlessLimitIsRaised() {
+  void serializesDeviceActionsUnlessActionLimitIsRaised() {
     DeviceSlots slots = new DeviceSlots();
     List<CompletableFuture<String>> started = new ArrayList<>();
     for (int i = 0; i < 3; i++) {

@@ -79,7 +79,7 @@ class GlueAgentsTest {
   }
 
   @Test
-  void rejectedLoginFailsFencingAndDeviceCheck() {
+  void fencingAndDeviceCheckFailIfLoginIsRejected() {
     assertEquals(FencingResult.Outcome.FAILED, fence("stranger", "n2", "off").outcome());
     DeviceCheck check =
         new DeviceCheck(agents, System::currentTimeMillis, FencingPrecondition.NONE);

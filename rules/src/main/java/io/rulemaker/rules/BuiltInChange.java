@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * An override of the built-in rules by a user policy file, which replaces a rule of the same name,
- * disables a rule, or adds one. Such a file declares the same package as the built-in policy.
+ * A change that a user policy file makes to the built-in rules: it replaces, disables or adds one
+ * rule. Such a file declares the same package as the built-in policy.
  *
  * @param file the user policy file
  * @param change the affected rule and the kind of change

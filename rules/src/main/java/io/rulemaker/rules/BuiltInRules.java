@@ -15,12 +15,15 @@ final class BuiltInRules {
   private static final String MODEL_INDEX =
       "/META-INF/kie/io.rulemaker/rulemaker-rules/drools-model";
 
-  /** Bounds the cache. Far above the number of distinct questions seen in practice. */
+  /** The maximum number of cached answers, which is far more than real clusters need. */
   private static final int MAX_ANSWERS = 20_000;
 
   private static final Map<Phase, KieBase> UNMODIFIED = new ConcurrentHashMap<>();
 
-  /** The knowledge bases from which a rule has been removed. */
+  /**
+   * The knowledge bases from which a rule has been removed, by phase. They take precedence over the
+   * complete ones.
+   */
   private final Map<Phase, KieBase> reduced;
 
   private final UserPolicies overrides;
@@ -29,7 +32,7 @@ final class BuiltInRules {
 
   private record Question(Phase phase, Record shape, Class<?> answer) {}
 
-  /** The conclusions that answer a question, and the rule that drew each. */
+  /** The conclusions for one query fact, and the rule that derived each conclusion. */
   record Answers(List<?> facts, List<Derivation> rules) {}
 
   BuiltInRules(Map<Phase, KieBase> reduced, UserPolicies overrides) {
@@ -77,7 +80,10 @@ final class BuiltInRules {
     return cached;
   }
 
-  /** Runs the rules of a phase in a new session. Only overrides are subject to a budget. */
+  /**
+   * Runs the rules of a phase in a new session. The evaluation budget applies only if the phase has
+   * overrides.
+   */
   Conclusions run(Phase phase, List<?> facts, BooleanSupplier cancelled, boolean keepMatches) {
     try (PolicySession session =
         isOverridden(phase)

@@ -44,7 +44,7 @@ public final class Conclusions {
     matched.remove(fact);
   }
 
-  /** Removes the conclusions that also occur in {@code others}, so that each is counted once. */
+  /** Removes the conclusions that also occur in {@code others}, to avoid counting them twice. */
   public void removeSame(Conclusions others) {
     for (Class<?> type : List.copyOf(byType.keySet())) {
       Set<Object> known = new HashSet<>(others.of(type));
@@ -71,7 +71,9 @@ public final class Conclusions {
     return (List<T>) byType.getOrDefault(type, List.of());
   }
 
-  /** Returns the conclusion of a type that a phase draws at most once; empty if there is none. */
+  /**
+   * Returns the only conclusion of a type, or empty if there is none. Throws if there are several.
+   */
   public <T> Optional<T> only(Class<T> type) {
     List<T> all = of(type);
     if (all.size() > 1) {
@@ -90,12 +92,18 @@ public final class Conclusions {
     return new HashSet<>(derivations.values());
   }
 
-  /** Returns the facts from which a conclusion (by identity) was drawn, if they were kept. */
+  /**
+   * Returns the facts from which a conclusion was derived, or an empty list if they were not
+   * recorded. Conclusions are compared by identity.
+   */
   List<Object> matchedFor(Object fact) {
     return matched.getOrDefault(fact, List.of());
   }
 
-  /** Returns the rule that drew a conclusion (by identity); null if none did. */
+  /**
+   * Returns the rule that derived a conclusion, or null if the conclusion is unknown. Conclusions
+   * are compared by identity.
+   */
   public Derivation derivationOf(Object fact) {
     return derivations.get(fact);
   }

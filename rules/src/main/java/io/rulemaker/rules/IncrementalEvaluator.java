@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /**
- * Reuses a session of the user rules across decisions, so that only added, removed or changed facts
- * are matched again. The conclusions are the same as for a full evaluation. Not thread-safe, and
- * unusable after a failure.
+ * Reuses the rule engine session of the user policies across decisions, so that only added, removed
+ * or changed facts are matched again. The conclusions are the same as for a full evaluation. Not
+ * thread-safe, and unusable after a failure.
  */
 public final class IncrementalEvaluator {
   private final UserPolicies policies;
@@ -32,7 +32,10 @@ public final class IncrementalEvaluator {
     }
   }
 
-  /** Wraps an empty session, into which facts are inserted in the given order. */
+  /**
+   * Creates an evaluator for an empty session. {@code factOrder} determines the order in which new
+   * facts are inserted.
+   */
   IncrementalEvaluator(
       UserPolicies policies, PolicySession session, UnaryOperator<List<Object>> factOrder) {
     this.factOrder = factOrder;

@@ -86,8 +86,8 @@ public final class PolicySet {
   }
 
   /**
-   * Bisects the overrides of built-in rules to find the one that causes a failure: the first that
-   * fails in combination with those before it.
+   * Bisects the overrides of built-in rules to find the first override that, together with the
+   * preceding ones, causes a failure.
    *
    * @param succeeds tests a policy set that contains a subset of the overrides
    * @return empty if there are no overrides or the test also fails without them
@@ -160,7 +160,10 @@ public final class PolicySet {
     return builtIn.overrides() == null ? List.of() : builtIn.overrides().changes();
   }
 
-  /** Returns whether built-in rules of a phase are overridden. Overrides may match any fact. */
+  /**
+   * Returns whether a user policy overrides any built-in rule of a phase. If so, the phase's rules
+   * may match any fact.
+   */
   public boolean changes(Phase phase) {
     return builtIn.isOverridden(phase);
   }
@@ -227,9 +230,9 @@ public final class PolicySet {
   }
 
   /**
-   * Opens a session of the user policies for facts that change during a decision; see {@link
-   * #deriveUser}. If user rules match on conclusions, the session's conclusions include those of
-   * the built-in rules.
+   * Opens a session of the user policies whose facts can be updated during a decision, unlike
+   * {@link #deriveUser}. If user rules match on conclusions, the session also holds the conclusions
+   * of the built-in rules.
    *
    * @throws IllegalStateException if there are no user policies
    */
@@ -250,8 +253,8 @@ public final class PolicySet {
    * Returns the conclusions that the rules of a phase draw from a single fact. Answers are cached,
    * so a fact that describes a generic situation (such as "a recurring monitor without on-fail on a
    * fence device") is evaluated once, however many resources it applies to. Such facts therefore
-   * contain no resource or node names. User policies are not evaluated here: they match named
-   * objects, in {@link #derive}.
+   * contain no resource or node names. Supplementary user rules are not evaluated here, because
+   * they match named objects; see {@link #deriveUser}.
    */
   @SuppressWarnings("unchecked")
   public <T> List<T> ask(Phase phase, Record shape, Class<T> answer) {
@@ -262,7 +265,7 @@ public final class PolicySet {
     return (List<T>) answers.facts();
   }
 
-  /** Like {@link #ask}, for rules with at most one answer; null if there is none. */
+  /** Like {@link #ask}, but expects at most one conclusion. Returns null if there is none. */
   public <T> T askOne(Phase phase, Record shape, Class<T> answer) {
     List<T> all = ask(phase, shape, answer);
     if (all.size() > 1) {
@@ -272,7 +275,7 @@ public final class PolicySet {
     return all.isEmpty() ? null : all.get(0);
   }
 
-  /** Like {@link #askOne}, for rules that always have an answer. */
+  /** Like {@link #askOne}, but throws if there is no conclusion. */
   public <T> T answer(Phase phase, Record shape, Class<T> answer) {
     T one = askOne(phase, shape, answer);
     if (one == null) {
@@ -283,10 +286,10 @@ public final class PolicySet {
   }
 
   /**
-   * Returns the exception for a missing or contradictory answer. Unless the user overrode one of
-   * the rules involved, this indicates a bug.
+   * Returns the exception for a missing or contradictory answer. The failure is attributed to a
+   * user override if one is involved; otherwise it is an internal error.
    *
-   * @param suspects the rules to rerun to find out which of them answer the query
+   * @param suspects the rules to rerun to identify the rule responsible
    */
   private RuntimeException failure(
       Phase phase, Record shape, String problem, BuiltInRules suspects) {

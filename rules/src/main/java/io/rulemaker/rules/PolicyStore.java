@@ -59,7 +59,10 @@ public final class PolicyStore {
     stored.sort(Comparator.comparingLong(StoredSet::number).reversed());
   }
 
-  /** Returns the names of all sets, newest first. A set without policies has the empty name. */
+  /**
+   * Returns the names of all stored policy sets, newest first. The name of an empty set is the
+   * empty string.
+   */
   public synchronized List<String> names() {
     return stored.stream().map(StoredSet::name).toList();
   }
@@ -93,7 +96,7 @@ public final class PolicyStore {
           .mapToObj(i -> new PolicySource(origins.get(i), sources.get(i).text()))
           .toList();
     } catch (IOException | IndexOutOfBoundsException e) {
-      return sources; // the original paths are only used in messages
+      return sources; // Fall back to the stored paths, which only affect messages.
     }
   }
 
@@ -110,7 +113,7 @@ public final class PolicyStore {
    * @throws IOException if the set cannot be written
    */
   public void put(List<PolicySource> sources) throws PolicyException, IOException {
-    PolicySet set = compile(sources); // compilation is slow, so do not hold the lock
+    PolicySet set = compile(sources); // Compilation is slow, so it runs outside the lock.
     put(nameOf(sources), set, sources);
   }
 
@@ -166,7 +169,8 @@ public final class PolicyStore {
       if (i >= MAX_RETAINED - 1 || others.get(i).name().equals(set)) {
         stored.remove(others.get(i));
         Files.move(others.get(i).directory(), unfinished, StandardCopyOption.ATOMIC_MOVE);
-        delete(unfinished); // renamed first, so that a partly deleted set never looks complete
+        // The set was renamed first, so a partly deleted set never looks complete.
+        delete(unfinished);
       }
     }
     compiled.keySet().retainAll(names());

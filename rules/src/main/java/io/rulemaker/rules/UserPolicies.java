@@ -219,9 +219,9 @@ public final class UserPolicies {
   }
 
   /**
-   * Returns whether the status must be read in a preliminary pass. This is the case if a conclusion
-   * that affects how the status is interpreted, such as the meaning of a failure, itself depends on
-   * the status.
+   * Returns whether the cluster status must be read in a preliminary pass. This is the case if a
+   * conclusion that affects how the status is interpreted, such as the meaning of a failure, itself
+   * depends on the status.
    */
   public boolean needsStatusPass() {
     return needsStatusPass;
@@ -243,7 +243,10 @@ public final class UserPolicies {
     return policies.stream().anyMatch(CompiledPolicy::matchesOnPlacement);
   }
 
-  /** Returns whether any rule matches facts of a type. Expensive facts are collected only then. */
+  /**
+   * Returns whether any rule matches facts of a type. Callers use this to avoid collecting
+   * expensive facts that no rule needs.
+   */
   public boolean match(Class<? extends Record> fact) {
     return matched.computeIfAbsent(
         fact, type -> policies.stream().anyMatch(policy -> policy.matches(type)));

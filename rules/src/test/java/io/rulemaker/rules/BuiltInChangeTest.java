@@ -50,7 +50,10 @@ class BuiltInChangeTest {
     return BuiltInTexts.all().keySet();
   }
 
-  /** Changes the text of each rule without changing its meaning, so that it is an override. */
+  /**
+   * Changes the text of each rule without changing its meaning, so that the rule counts as an
+   * override.
+   */
   static String reworded(String text) {
     return text.replaceAll("(?m)^when$", "when ;");
   }
@@ -133,7 +136,7 @@ class BuiltInChangeTest {
   }
 
   @Test
-  void attributesMissingAnswerToDisabledRule() throws PolicyException {
+  void blamesDisabledRuleForMissingConclusion() throws PolicyException {
     PolicySet policies =
         PolicySet.builtIn()
             .with(
@@ -152,7 +155,7 @@ class BuiltInChangeTest {
   }
 
   @Test
-  void attributesConflictingAnswersToAddedRule() throws PolicyException {
+  void blamesAddedRuleForConflictingConclusions() throws PolicyException {
     PolicySet policies =
         PolicySet.builtIn()
             .with(
@@ -186,7 +189,10 @@ class BuiltInChangeTest {
         mistyped.get(0));
   }
 
-  /** Returns mistakes that, without validation, would only surface when the rule fires. */
+  /**
+   * Returns invalid policies and their expected errors. Without load-time validation, these errors
+   * would appear only when the rule fires.
+   */
   static Stream<Arguments> mistakes() {
     String place = "package io.rulemaker.policies.place; import io.rulemaker.rules.place.*; ";
     String observe = "package io.rulemaker.policies.observe; import io.rulemaker.rules.observe.*; ";
@@ -262,7 +268,10 @@ class BuiltInChangeTest {
     assertTrue(policies.changes().get(0).toString().startsWith("added by mine.drl:"));
   }
 
-  /** Conclusions of built-in rules are exposed only to user rules that match on them. */
+  /**
+   * A user rule can match conclusions of built-in rules, but those conclusions are not part of the
+   * user result.
+   */
   @Test
   void exposesBuiltInConclusionsToUserRules() throws PolicyException {
     String rule =

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class PolicyFailureTest {
   @Test
-  void attributesUnparsableValueToFailingRule() throws PolicyException {
+  void reportsFileAndRuleWhenValueCannotBeParsed() throws PolicyException {
     String drl =
         "package site;\n"
             + "import io.rulemaker.rules.fact.*;\n"

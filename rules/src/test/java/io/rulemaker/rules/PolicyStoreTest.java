@@ -85,7 +85,7 @@ class PolicyStoreTest {
   }
 
   @Test
-  void namesSetByContent() throws IOException, PolicyException {
+  void derivesPolicySetNameFromContent() throws IOException, PolicyException {
     Path file = directory.resolve("site.drl");
     Files.writeString(file, GOOD);
     PolicyStore store = open();

@@ -29,7 +29,7 @@ public abstract class PolicyTest {
     this.phase = phase;
   }
 
-  /** Returns the policies, for tests that do not use {@link #given}. */
+  /** Returns the policies under test, for tests that do not use {@link #given}. */
   protected static PolicySet policies() {
     return policies;
   }

@@ -35,8 +35,8 @@ public record AgentMetadata(
    * @param uniqueGroup the uniqueness group: no two resources may have the same values for all
    *     parameters of a group; null if none
    * @param secret whether the value must not be recorded or displayed
-   * @param obsoletes the deprecated parameter that this one replaces, which may be set instead;
-   *     null if none
+   * @param obsoletes the deprecated parameter that this one replaces, which may be set instead of
+   *     this one; null if none
    * @param summary the one-line description
    * @param description the long description
    */

@@ -56,7 +56,7 @@ public final class MetadataReader {
     DocumentBuilder builder = DocumentBuilderFactory.newDefaultInstance().newDocumentBuilder();
     // Never fetch the DTD or any other external entity.
     builder.setEntityResolver((publicId, systemId) -> new InputSource(new StringReader("")));
-    builder.setErrorHandler(new DefaultHandler()); // Throws errors without printing them.
+    builder.setErrorHandler(new DefaultHandler()); // Throw parse errors instead of printing them.
     return builder.parse(new InputSource(new StringReader(xml))).getDocumentElement();
   }
 
@@ -105,7 +105,7 @@ public final class MetadataReader {
     return IntStream.range(0, nodes.getLength()).mapToObj(i -> (Element) nodes.item(i));
   }
 
-  /** Returns the text of the last child with the given tag. */
+  /** Returns the text of the last child with the given tag, or {@code absent} if there is none. */
   private static String childText(Element parent, String tag, String absent) {
     return descendants(parent, tag)
         .filter(element -> element.getParentNode() == parent)

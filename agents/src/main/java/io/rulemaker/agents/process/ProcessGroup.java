@@ -22,7 +22,10 @@ record ProcessGroup(long id) {
     members().forEach(ProcessHandle::destroy);
   }
 
-  /** Kills all processes of the group, including newly forked ones; returns whether none remain. */
+  /**
+   * Kills all processes of the group, including newly forked ones. Returns true if no process
+   * remains.
+   */
   boolean kill() {
     for (int round = 0; round < 10; round++) {
       List<ProcessHandle> members = members();
@@ -52,8 +55,8 @@ record ProcessGroup(long id) {
   }
 
   /**
-   * Returns the fields of a process's {@code stat} file that follow its name: state, parent, group
-   * and so on. The name may contain spaces and parentheses.
+   * Returns the fields of {@code /proc/PID/stat} that follow the process name: state, parent,
+   * process group and so on. The name is skipped because it may contain spaces and parentheses.
    *
    * @return null if the process has exited
    */

@@ -20,8 +20,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs child processes in parallel. Each child gets its own session and therefore its own process
- * group, so that a timeout kills the agent's helper processes but not this process. Daemons left by
- * an agent that exits in time keep running, because starting them is the agent's job.
+ * group, so that a timeout kills the agent's helper processes but not the node service. Daemons
+ * left by an agent that exits in time keep running, because starting them is the agent's job.
  */
 public final class ProcessRunner implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ProcessRunner.class);
@@ -30,10 +30,10 @@ public final class ProcessRunner implements AutoCloseable {
 
   private static final int OUTPUT_LIMIT_BYTES = 256 * 1024;
 
-  /** Gives a child its own session and normal scheduling priority, regardless of ours. */
+  /** The command prefix that gives a child its own session and normal scheduling priority. */
   private static final List<String> PREFIX = List.of("chrt", "-o", "0", "setsid", "--");
 
-  /** Message of {@code setsid} if the program could not be started. */
+  /** The message that {@code setsid} prints if it cannot start the program. */
   private static final String EXEC_FAILURE_MESSAGE = "setsid: failed to execute ";
 
   private final long killGraceMs;
@@ -51,7 +51,10 @@ public final class ProcessRunner implements AutoCloseable {
     this(killGraceMs, threads, null);
   }
 
-  /** Creates a runner that delays an agent while an orphaned one of its resource is running. */
+  /**
+   * Creates a runner that delays a resource's agent until any agent orphaned by a previous run of
+   * the service has exited.
+   */
   public ProcessRunner(long killGraceMs, int threads, RunningAgents agents) {
     this.agents = Optional.ofNullable(agents);
     this.killGraceMs = killGraceMs;
@@ -169,7 +172,7 @@ public final class ProcessRunner implements AutoCloseable {
       timeoutTask.cancel(false);
       readOutput();
       if (timedOut) {
-        group.kill(); // helpers that ignored TERM must not outlive the agent
+        group.kill(); // Helper processes that ignored TERM must not outlive the agent.
       }
       long elapsedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startedNanos);
       whenDone.accept(

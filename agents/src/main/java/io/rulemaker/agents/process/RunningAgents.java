@@ -11,15 +11,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Records the running resource agents, one file per process. Agents survive a crash of the service.
- * Its next run must let them finish before it probes, or it would report a resource as stopped that
- * is about to start.
+ * Records the running resource agents, one file per process. Agents survive a crash of the service,
+ * so the restarted service must wait for them before it probes. Otherwise it could report a
+ * resource as stopped while that resource is still starting.
  */
 public final class RunningAgents {
   private static final Logger LOG = LoggerFactory.getLogger(RunningAgents.class);
   private static final String RESOURCE_VARIABLE = "OCF_RESOURCE_INSTANCE";
 
-  /** The position of the start time in {@code /proc/PID/stat}, counted from the state. */
+  /**
+   * The index of the process start time in {@code /proc/PID/stat}, where the state field has index
+   * 0.
+   */
   private static final int START_TIME_FIELD = 19;
 
   private final Path directory;
@@ -29,12 +32,12 @@ public final class RunningAgents {
    * An agent that an earlier run of the service started.
    *
    * @param startTime distinguishes the process from a later one with the same PID
-   * @param deadlineNanos when it times out, on the system-wide monotonic clock
+   * @param deadlineNanos when the agent times out, on the system-wide monotonic clock
    */
   private record Orphan(long pid, String startTime, long deadlineNanos, String resource) {}
 
   /**
-   * Reads the records of the previous run.
+   * Loads the agent processes recorded by the previous run of the service.
    *
    * @param directory a directory that a reboot empties; created if necessary
    */
@@ -55,8 +58,8 @@ public final class RunningAgents {
   }
 
   /**
-   * Returns whether an orphaned agent of the same resource is still running. Kills it if it has
-   * exceeded its timeout.
+   * Returns whether an orphaned agent of the same resource is still running. Kills an orphan that
+   * has exceeded its timeout.
    */
   boolean blocks(ProcessSpec spec) {
     boolean blocked = false;

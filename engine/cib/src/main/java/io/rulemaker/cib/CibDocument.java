@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Looks up parts of a CIB: sections, which may be anywhere, and the targets of {@code id-ref}.
- * Indexes are built lazily, because few documents have references and the status section may be
- * huge. Not thread-safe, and valid only while the CIB is unchanged.
+ * Looks up sections and {@code id-ref} targets in a CIB. Indexes are built lazily, because few
+ * documents have references and the status section may be huge. Not thread-safe, and valid only
+ * while the CIB is unchanged.
  */
 public final class CibDocument {
   /** The maximum length of a reference chain; a longer chain is assumed to be a cycle. */
@@ -18,7 +18,10 @@ public final class CibDocument {
   public static final Set<String> SECTIONS =
       Set.of("op_defaults", "rsc_defaults", "crm_config", "nodes", "tags", "status");
 
-  /** The tag of the operation history, which is most of a large CIB and contains no sections. */
+  /**
+   * The tag of the operation history. The search for sections skips the history, which makes up
+   * most of a large CIB.
+   */
   private static final String HISTORY = "lrm";
 
   private final Element cib;

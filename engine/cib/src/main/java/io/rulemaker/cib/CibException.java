@@ -7,7 +7,7 @@ package io.rulemaker.cib;
 public class CibException extends Exception {
   private static final long serialVersionUID = 1L;
 
-  /** The category of the error, from which a command chooses its exit status. */
+  /** The category of the error, which determines the exit code of a command. */
   public enum Kind {
     /** The input cannot be read or is not a CIB. */
     UNREADABLE,

@@ -3,7 +3,7 @@ package io.rulemaker.cib;
 import java.util.Comparator;
 
 /**
- * The version triple of a CIB (L-8). The CIB with the higher version takes precedence.
+ * The three-part version of a CIB (L-8). The CIB with the higher version takes precedence.
  *
  * @param adminEpoch changed only by administrators
  * @param epoch counts configuration changes
@@ -47,7 +47,7 @@ public record CibVersion(long adminEpoch, long epoch, long numUpdates)
     return ORDER.compare(this, other);
   }
 
-  /** Returns the version of the configuration alone, {@code A.E}, on which a change is based. */
+  /** Returns the configuration version, {@code ADMIN_EPOCH.EPOCH}, which ignores status updates. */
   public String configuration() {
     return adminEpoch + "." + epoch;
   }
@@ -61,7 +61,7 @@ public record CibVersion(long adminEpoch, long epoch, long numUpdates)
     try {
       return Long.parseLong(cib.get(attribute, "0").trim());
     } catch (NumberFormatException e) {
-      return 0; // a hand-edited CIB may contain any text; treat it as the oldest version
+      return 0; // Treat invalid text in a hand-edited CIB as the oldest version.
     }
   }
 }

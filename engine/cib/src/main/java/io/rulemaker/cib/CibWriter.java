@@ -21,7 +21,7 @@ public final class CibWriter {
     return out.toString();
   }
 
-  /** Writes the element, ending with a newline, without XML declaration. */
+  /** Writes the element as XML text, with a trailing newline and no XML declaration. */
   public static void write(Element element, Appendable out) throws IOException {
     write(element, 0, out);
   }

@@ -197,21 +197,26 @@ public final class Element {
     return null;
   }
 
-  /** Returns the content of a child section; empty if the section does not exist. */
+  /**
+   * Returns the children of the named child element, or an empty list if there is no such element.
+   */
   public List<Element> childrenOf(String section) {
     Element found = child(section);
     return found == null ? List.of() : found.children();
   }
 
-  /** Returns the elements with the given tag in a child section; empty if it does not exist. */
+  /**
+   * Returns the children of the named child element that have the given tag, or an empty list if
+   * there is no such element.
+   */
   public List<Element> childrenOf(String section, String tag) {
     Element found = child(section);
     return found == null ? List.of() : found.children(tag);
   }
 
   /**
-   * Returns the first {@code <nvpair>} with the given name in the child blocks with the given tag,
-   * or null if there is none.
+   * Returns the first {@code <nvpair>} with the given name, or null if there is none. Searches the
+   * child elements whose tag is {@code block}.
    */
   public Element pair(String block, String name) {
     for (Element set : children(block)) {
@@ -244,7 +249,9 @@ public final class Element {
     return add("nvpair", id).set("name", name).set("value", value);
   }
 
-  /** Trims the child list to its size, since most elements get no more children after parsing. */
+  /**
+   * Releases unused capacity of the child list. Most elements get no more children after parsing.
+   */
   void trimChildren() {
     if (children instanceof ArrayList<Element> list) {
       list.trimToSize();
@@ -284,7 +291,9 @@ public final class Element {
     detach();
   }
 
-  /** Returns the elements that match among this element and its descendants, in pre-order. */
+  /**
+   * Returns the elements in this subtree, including its root, that match a predicate, in pre-order.
+   */
   public List<Element> findAll(Predicate<Element> condition) {
     List<Element> found = new ArrayList<>();
     walk(found::add);

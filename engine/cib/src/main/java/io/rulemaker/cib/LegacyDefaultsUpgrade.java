@@ -3,9 +3,9 @@ package io.rulemaker.cib;
 import java.util.Map;
 
 /**
- * Converts legacy cluster options to resource and operation defaults (CF-15). Published
- * configurations still contain them, whatever schema they specify. If they were ignored, resources
- * would move back after each failover.
+ * Converts legacy cluster options to resource and operation defaults (CF-15). This applies to every
+ * schema version, because published configurations still use these options. Ignoring {@code
+ * default-resource-stickiness}, for example, would make resources fail back.
  */
 final class LegacyDefaultsUpgrade {
   private static final Map<String, String> RESOURCE_DEFAULTS =
@@ -28,7 +28,10 @@ final class LegacyDefaultsUpgrade {
     }
   }
 
-  /** Adds the default that replaces a legacy option. Returns false for any other option. */
+  /**
+   * Adds the default that replaces a legacy option. Returns false if the name is not a legacy
+   * option.
+   */
   private boolean convert(String name, String value) {
     if (name.equals("default-action-timeout")) {
       addDefault("op_defaults", "timeout", value);
@@ -42,7 +45,10 @@ final class LegacyDefaultsUpgrade {
     return true;
   }
 
-  /** Adds a default before all others, so that every other setting of the name takes precedence. */
+  /**
+   * Inserts a default as the first block of its section, so that any explicitly configured default
+   * takes precedence.
+   */
   private void addDefault(String section, String name, String value) {
     Element block = new Element("meta_attributes").set("id", ids.of(section + "-" + name));
     block.addPair(ids.of(section + "-" + name + "-value"), name, value);

@@ -4,8 +4,8 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Removes resources of agent classes that no longer exist, with everything that refers only to them
- * (CF-15).
+ * Removes resources whose agent class is no longer supported, and the tags and constraints that
+ * would be left without a resource (CF-15).
  */
 final class ObsoleteAgentRemover {
   private static final Set<String> CLASSES = Set.of("nagios", "upstart");
@@ -36,7 +36,7 @@ final class ObsoleteAgentRemover {
     if (removedIds.isEmpty()) {
       return;
     }
-    // Tags come first, because constraints may refer to a tag that is removed.
+    // Prune tags first, because a constraint may refer to a tag that becomes empty.
     for (Element tag : configuration.childrenOf("tags", "tag")) {
       if (pruneReferences(tag, "obj_ref")) {
         removedIds.add(tag.id());
@@ -68,7 +68,9 @@ final class ObsoleteAgentRemover {
     return obsolete;
   }
 
-  /** Removes the obsolete members of a collective resource. Returns true if that empties it. */
+  /**
+   * Removes the obsolete members of a group or clone. Returns true if its last member was removed.
+   */
   private boolean pruneMembers(Element collective) {
     boolean hadMembers = collective.children().stream().anyMatch(ObsoleteAgentRemover::isResource);
     collective.removeChildren(this::isObsolete);
@@ -86,7 +88,10 @@ final class ObsoleteAgentRemover {
         .anyMatch(removedIds::contains);
   }
 
-  /** Removes the references to removed resources. Returns true if that empties the element. */
+  /**
+   * Removes an element's references to removed resources. Returns true if the element becomes
+   * empty.
+   */
   private boolean pruneReferences(Element element, String referenceTag) {
     boolean hadChildren = !element.children().isEmpty();
     element.removeChildren(

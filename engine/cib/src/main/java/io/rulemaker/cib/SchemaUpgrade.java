@@ -5,10 +5,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Upgrades a CIB from an older schema to the newest (CF-13 to CF-15), one series at a time. Each
- * step changes only constructs that the next series does not support, so a CIB without any just
- * gets the new schema name. Unlike Pacemaker's upgrade, it does not reorder attribute blocks whose
- * order has no effect.
+ * Upgrades a CIB from an older schema to the newest (CF-13 to CF-15), one major version at a time.
+ * Each step changes only constructs that the next version does not support. If there are none, only
+ * the schema name changes. Unlike Pacemaker's upgrade, this one does not reorder attribute blocks
+ * whose order has no effect.
  */
 public final class SchemaUpgrade {
   /** The newest schema. */

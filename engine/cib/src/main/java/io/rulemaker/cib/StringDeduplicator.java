@@ -10,7 +10,7 @@ final class StringDeduplicator {
 
   private final String[] slots = new String[SLOTS];
 
-  /** Returns an equal string seen earlier, or else the given string. */
+  /** Returns the cached copy of a string, or the string itself if it is not cached. */
   String of(String text) {
     if (text.length() > MAX_LENGTH) {
       return text;

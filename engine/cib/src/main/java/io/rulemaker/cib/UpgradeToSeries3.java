@@ -6,7 +6,7 @@ import java.util.Set;
 
 /** Upgrades a configuration from schema 2.10 to 3.0 (CF-15). */
 final class UpgradeToSeries3 {
-  /** Properties that were also accepted with underscores. */
+  /** Cluster properties that older schemas also accept with underscores instead of hyphens. */
   private static final Set<String> PROPERTIES =
       Set.of(
           "no-quorum-policy",
@@ -125,7 +125,7 @@ final class UpgradeToSeries3 {
       }
     }
     if (isolated) {
-      // A resource that ran isolated must not run without its isolation.
+      // Isolation is no longer supported. Stop the resource rather than run it unisolated.
       block.children().stream()
           .filter(pair -> "target-role".equals(pair.get("name")))
           .forEach(obsolete::add);

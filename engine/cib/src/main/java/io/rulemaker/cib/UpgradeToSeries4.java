@@ -93,7 +93,10 @@ final class UpgradeToSeries4 {
     return "#default".equalsIgnoreCase(pair.get("value"));
   }
 
-  /** Upgrades a pair in place. Returns true if the new schema does not support it. */
+  /**
+   * Upgrades an nvpair in place. Returns true if the new schema does not support it, so that it
+   * must be removed.
+   */
   private boolean upgradePair(Element block, Element pair) {
     String name = pair.get("name", "");
     if (block.is("cluster_property_set")) {
@@ -113,7 +116,10 @@ final class UpgradeToSeries4 {
         : name.equals("restart-type");
   }
 
-  /** Replaces a reference that overrides the name with a copy of the referenced value. */
+  /**
+   * Converts an nvpair that has both {@code id-ref} and {@code name} to a plain nvpair with the
+   * referenced value.
+   */
   private void inlinePairReference(Element pair, Set<Element> obsolete) {
     String reference = pair.get("id-ref");
     Element target = pairs().get(reference);
@@ -138,7 +144,10 @@ final class UpgradeToSeries4 {
     return pairsById;
   }
 
-  /** Converts a ping node, which runs no resources, to a member that bans all resources. */
+  /**
+   * Converts a ping node, which runs no resources, to a member node from which all resources are
+   * banned.
+   */
   private void convertPingNode(Element node) {
     node.set("type", "member");
     String name = node.get("uname", node.get("id", ""));

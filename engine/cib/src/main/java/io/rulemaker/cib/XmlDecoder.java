@@ -11,8 +11,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Decodes XML according to its byte order mark or declaration, defaulting to UTF-8. This is not
- * left to the JDK parser, which writes to standard error on invalid byte sequences.
+ * Decodes XML according to its byte order mark or declaration, defaulting to UTF-8. The JDK parser
+ * is not used for decoding, because it writes to standard error on invalid byte sequences.
  */
 final class XmlDecoder {
   private static final int DECLARATION_BYTES = 256;

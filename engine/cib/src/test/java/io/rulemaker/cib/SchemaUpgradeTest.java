@@ -39,7 +39,7 @@ class SchemaUpgradeTest {
   }
 
   @Test
-  void addsStatusToCibOfNewestSchema() throws CibException {
+  void addsMissingStatusSectionEvenIfSchemaIsCurrent() throws CibException {
     Element cib = new Element("cib").set("validate-with", "pacemaker-4.0");
     SchemaUpgrade.upgrade(cib, notices::add);
     assertEquals("status", cib.children().get(1).name());
@@ -73,7 +73,7 @@ class SchemaUpgradeTest {
   }
 
   @Test
-  void convertsUnderscoresInPropertiesOnlyBeforeSeries3() throws CibException {
+  void convertsUnderscoresInPropertyNamesOnlyBeforeSchema3() throws CibException {
     String old = "<nvpair id='a' name='no_quorum_policy' value='ignore'/>";
     assertUpgrade("pacemaker-2.10", options(old), options(old.replace('_', '-')));
     assertUpgrade("pacemaker-3.0", options(old), options(old));
@@ -102,7 +102,7 @@ class SchemaUpgradeTest {
   }
 
   @Test
-  void upgradesSeries2Operations() throws CibException {
+  void upgradesOperationsFromSchema2() throws CibException {
     assertUpgrade(
         "pacemaker-2.10",
         "<resources><primitive id='r'><operations><op id='o' name='start' requires='quorum'>"
@@ -115,7 +115,7 @@ class SchemaUpgradeTest {
   }
 
   @Test
-  void upgradesSeries2NodeTypesIsolationAndFencingParameters() throws CibException {
+  void upgradesNodeTypesIsolationAndFencingParametersFromSchema2() throws CibException {
     assertUpgrade(
         "pacemaker-2.0",
         "<nodes><node id='1' type='normal'/></nodes>"
@@ -132,7 +132,7 @@ class SchemaUpgradeTest {
   }
 
   @Test
-  void upgradesSeries1Acls() throws CibException {
+  void upgradesAclsFromSchema1() throws CibException {
     assertUpgrade(
         "pacemaker-1.3",
         "<acls><acl_user id='bob'><role_ref id='op'/><deny id='d' xpath='//x'/></acl_user>"
@@ -155,7 +155,7 @@ class SchemaUpgradeTest {
   }
 
   @Test
-  void dropsIneffectivePairsAndInlinesRenamedReferences() throws CibException {
+  void dropsUnusedNvpairsAndInlinesReferencesThatOverrideName() throws CibException {
     assertUpgrade(
         "pacemaker-3.5",
         "<resources><primitive id='p'><instance_attributes id='i'>"
@@ -231,7 +231,7 @@ class SchemaUpgradeTest {
   }
 
   @Test
-  void upgradesSeries3PropertiesOperationsAndFencingLevels() throws CibException {
+  void upgradesPropertiesOperationsAndFencingLevelsFromSchema3() throws CibException {
     assertUpgrade(
         "pacemaker-3.10",
         options(property("stonith-action", "poweroff"), property("remove-after-stop", "true"))

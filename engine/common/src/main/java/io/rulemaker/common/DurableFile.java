@@ -21,8 +21,8 @@ import java.util.UUID;
  *
  * <p>The content goes to a temporary file in the same directory. {@link #commit} syncs that file,
  * renames it, and syncs the directory; {@link #close} discards whatever was not committed. A
- * replaced file keeps its owner and group, and a symbolic link keeps pointing to it. This works on
- * any {@link java.nio.file.FileSystem}.
+ * replaced file keeps its owner and group, and symbolic links to it stay valid. This works on any
+ * {@link java.nio.file.FileSystem}.
  */
 public final class DurableFile implements AutoCloseable {
   private final Path file;
@@ -63,7 +63,10 @@ public final class DurableFile implements AutoCloseable {
     }
   }
 
-  /** Starts to write a file; several processes may do so at the same time. */
+  /**
+   * Starts to write a file, using a unique temporary name so that concurrent writers do not
+   * conflict.
+   */
   public static DurableFile begin(Path file, Access access) throws IOException {
     return begin(file, "." + UUID.randomUUID() + ".tmp", access);
   }
@@ -140,7 +143,7 @@ public final class DurableFile implements AutoCloseable {
     Files.deleteIfExists(temporary);
   }
 
-  /** Creates a directory and its missing parents, and makes their names durable. */
+  /** Creates a directory and its missing parents, and syncs the new directory entries to disk. */
   public static Path createDirectories(Path directory, FileAttribute<?>... attributes)
       throws IOException {
     Path absolute = directory.toAbsolutePath();
@@ -153,7 +156,7 @@ public final class DurableFile implements AutoCloseable {
   }
 
   private static void sync(Path path) throws IOException {
-    // Only the operating system's file system lets a directory be opened.
+    // Only the default file system supports opening a directory to sync it.
     if (path.getFileSystem() == FileSystems.getDefault() || !Files.isDirectory(path)) {
       try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
         channel.force(true);

@@ -31,7 +31,7 @@ public final class PrivateFiles {
           Files.deleteIfExists(entry);
         }
       } catch (UncheckedIOException e) {
-        throw e.getCause(); // For example, a file was removed during the directory walk.
+        throw e.getCause(); // The walk can fail, for example if a file is removed concurrently.
       }
     }
   }

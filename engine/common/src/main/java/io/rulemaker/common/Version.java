@@ -5,7 +5,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Properties;
 
-/** Provides the version recorded by the build. */
+/** Provides the product version that was recorded at build time. */
 public final class Version {
   private Version() {}
 

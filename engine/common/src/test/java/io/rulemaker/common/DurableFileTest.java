@@ -62,7 +62,7 @@ class DurableFileTest {
   }
 
   @Test
-  void worksOnAnotherFileSystem() throws IOException {
+  void writesFilesOnNonDefaultFileSystem() throws IOException {
     try (FileSystem zip =
         FileSystems.newFileSystem(directory.resolve("a.zip"), Map.of("create", "true"))) {
       Path file = DurableFile.createDirectories(zip.getPath("/a/b")).resolve("file");

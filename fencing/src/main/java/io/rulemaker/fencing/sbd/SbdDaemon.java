@@ -34,12 +34,16 @@ public record SbdDaemon(ProcessHandle process, Path watchdog, Map<String, Intege
         .map(process -> new SbdDaemon(process, watchdog(process), slots(process)));
   }
 
-  /** Returns whether this same daemon is still running. */
+  /** Returns whether the daemon process is still running. */
   public boolean isRunning() {
-    return process.isAlive() && title(process).equals(MAIN_TITLE); // A zombie has no title.
+    // The title check excludes zombies, which have no title.
+    return process.isAlive() && title(process).equals(MAIN_TITLE);
   }
 
-  /** Returns whether a device is the daemon's watchdog; the first watchdog has two names. */
+  /**
+   * Returns whether the daemon has the given watchdog device open. {@code /dev/watchdog} and {@code
+   * /dev/watchdog0} are the same device.
+   */
   public boolean usesWatchdog(Path device) {
     return watchdog != null && canonical(watchdog).equals(canonical(device));
   }
@@ -75,13 +79,13 @@ public record SbdDaemon(ProcessHandle process, Path watchdog, Map<String, Intege
   }
 
   /**
-   * Returns the title of an sbd process owned by root, otherwise "". The owner is checked because
-   * any user can fake a title.
+   * Returns the process title, or an empty string unless this is an sbd process owned by root. The
+   * owner is checked because any user can fake a title.
    */
   private static String title(ProcessHandle process) {
     Path directory = PROC.resolve(Long.toString(process.pid()));
     try {
-      // Reading the command line of an unrelated process can block on that process's memory.
+      // Check the name first, because reading the command line of another process can block.
       byte[] name = Files.readAllBytes(directory.resolve("comm"));
       if (!new String(name, StandardCharsets.UTF_8).strip().equals("sbd")
           || !Files.getAttribute(directory, "unix:uid").equals(0)) {

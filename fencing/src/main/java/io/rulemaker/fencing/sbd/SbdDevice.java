@@ -35,12 +35,15 @@ public record SbdDevice(
       List.of(Path.of("/etc/default/sbd"), Path.of("/etc/sysconfig/sbd"));
   private static final Pattern SBD_DEVICE = Pattern.compile("(?m)^SBD_DEVICE=[\"']?([^\"'#\\n]*)");
 
-  /** Returns whether a fence agent writes poison pills. */
+  /** Returns whether a fence agent is an SBD agent, which writes poison pills to shared disks. */
   public static boolean isSbdAgent(String agent) {
     return agent != null && AGENTS.contains(agent);
   }
 
-  /** Returns whether a CIB mentions an SBD agent; this is cheaper than observing the cluster. */
+  /**
+   * Returns whether a CIB contains an SBD fence agent. This check is cheaper than building the
+   * cluster model.
+   */
   public static boolean isConfigured(Element cib) {
     List<String> types = new ArrayList<>();
     Element configuration = cib.child("configuration");
@@ -60,7 +63,7 @@ public record SbdDevice(
         String id = InstanceIds.stripInstanceNumber(resource.id);
         device = FenceDevice.of(id, resource.config.agent().type(), parameters);
       } catch (IllegalArgumentException e) {
-        continue; // The fencer does not use a malformed device, and logs why.
+        continue; // Skip a malformed device. The fencer also ignores it, and logs the reason.
       }
       if (device.hostCheck(true) != FenceDevice.HostCheck.STATIC_LIST || device.lists(node)) {
         devices.add(of(cluster, device, parameters, node));
@@ -115,7 +118,7 @@ public record SbdDevice(
           disks = line.group(1);
         }
       } catch (IOException e) {
-        // Each distribution has only one of the files.
+        // Ignore a missing file: each distribution has only one of these settings files.
       }
     }
     return split(disks);

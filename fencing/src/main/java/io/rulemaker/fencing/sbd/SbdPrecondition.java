@@ -15,12 +15,15 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** Allows a poison pill only if the target's last report shows that the pill will reset it. */
+/**
+ * Allows SBD fencing only if the target's last report shows that a poison pill will reset the
+ * target.
+ */
 public final class SbdPrecondition implements FencingPrecondition {
   private final SbdDiskReader reader;
   private final Supplier<CompletableFuture<ClusterState>> state;
 
-  /** This node's CIB, including its status, and the cluster as observed from it. */
+  /** This node's CIB, including the status section, and the cluster model built from it. */
   public record ClusterState(Element cib, Cluster cluster) {}
 
   /** Creates the precondition; {@code state} is called for each action of an SBD device. */
@@ -57,8 +60,9 @@ public final class SbdPrecondition implements FencingPrecondition {
       }
       return rejected("device '" + id + "' is not configured for it");
     }
-    // A node that has not been seen since the cluster started has no report. It must be fenced
-    // before anything can start, and it cannot have started resources without its daemon.
+    // A node that has not been seen since the cluster started has no report. Allow fencing it: no
+    // resource can start until it is fenced, and it cannot have started resources without a running
+    // sbd daemon.
     Node node = now.cluster().nodes.named(target);
     return node != null && (node.online() || !node.active.isEmpty())
         ? rejected("it has not reported a running sbd daemon")

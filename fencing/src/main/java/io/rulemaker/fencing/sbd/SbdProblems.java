@@ -11,7 +11,10 @@ import java.util.TreeMap;
 
 /** Finds the online nodes that a configured SBD device cannot fence. */
 public final class SbdProblems {
-  /** The agent needs time beyond msgwait to start and to write to the disks. */
+  /**
+   * The factor by which the fencing timeout must exceed {@code msgwait}, to give the agent time to
+   * start and write to the disks.
+   */
   private static final double TIMEOUT_MARGIN = 1.2;
 
   private SbdProblems() {}

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 public sealed interface SbdReport {
   String ATTRIBUTE = "rulemaker-sbd";
 
-  /** Returns the value of the attribute. */
+  /** Encodes this report as the value of the node attribute. */
   String encode();
 
   /** Returns a node's last report; empty if it has not reported since it joined. */

@@ -50,8 +50,8 @@ public final class SbdVerifier {
 
   /**
    * Checks that the daemon watches a majority of the device's disks and no others. The agent
-   * succeeds once it writes to a majority, so the daemon must not be able to survive on other
-   * disks.
+   * reports success after writing to a majority of its disks, so a daemon that watches other disks
+   * could miss the poison pill.
    */
   private static Optional<String> diskProblem(
       List<String> paths, List<SbdDisk> readable, SbdDaemon daemon) {

@@ -12,8 +12,8 @@ import java.nio.file.Path;
 /**
  * A watchdog of the Linux kernel, controlled through the ioctls of {@code linux/watchdog.h}.
  *
- * <p>An emulated watchdog, such as the named pipe of a lab host, has no ioctls. It declares its
- * timeout in seconds in a file next to it, whose name ends in {@code .timeout}.
+ * <p>An emulated watchdog, such as the named pipe of a lab host, has no ioctls. Its timeout, in
+ * seconds, is read from the file {@code PATH.timeout}.
  */
 public final class LinuxWatchdog implements WatchdogDevice {
   private static final int O_WRONLY = 1;
@@ -27,10 +27,13 @@ public final class LinuxWatchdog implements WatchdogDevice {
   private static final long WDIOC_SETTIMEOUT = 3L << 30 | 0x45706;
   private static final long WDIOC_GETTIMEOUT = IOR | 0x45707;
 
-  /** The size of {@code struct watchdog_info}, in ints; the first one holds the options. */
+  /** The size of {@code struct watchdog_info}, in ints. The first int holds the option flags. */
   private static final int INFO_INTS = 10;
 
-  /** Without this option, the driver stops the countdown when the process dies. */
+  /**
+   * The option flag of drivers that keep counting down when the process dies. Other drivers disarm
+   * the watchdog on close.
+   */
   private static final int WDIOF_MAGICCLOSE = 0x100;
 
   private static final byte KEEPALIVE = 0;

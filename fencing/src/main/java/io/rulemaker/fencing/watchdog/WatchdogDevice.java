@@ -16,7 +16,9 @@ public interface WatchdogDevice {
   /** Restarts the countdown of the open device. */
   void feed() throws IOException;
 
-  /** Closes the device and leaves it armed. Like process exit, this feeds it once. */
+  /**
+   * Closes the device and leaves it armed. Closing feeds the watchdog once, as process exit does.
+   */
   void release() throws IOException;
 
   /** Stops the countdown and closes the device. */

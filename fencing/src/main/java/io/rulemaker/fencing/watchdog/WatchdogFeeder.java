@@ -18,8 +18,8 @@ import java.util.function.LongSupplier;
  *   <li>The device is armed only when the node joins the cluster, and disarmed when the service
  *       exits with no resources running. A failed or slow startup therefore cannot cause a reboot
  *       loop.
- *   <li>If the cluster relies on self-fencing, feeding stops at a deadline. The deadline advances
- *       while a quorate leader relies on the node, or while the node runs no resources.
+ *   <li>If the cluster relies on self-fencing, feeding stops at a deadline. The deadline is
+ *       extended while the node is in contact with a quorate leader or runs no resources.
  *   <li>The deadline is persisted across process restarts, and the device is not opened once it has
  *       passed. Opening feeds the device, so a service in a restart loop would otherwise postpone
  *       the reset forever.
@@ -35,7 +35,7 @@ public final class WatchdogFeeder {
   private final BooleanSupplier idle;
   private final Consumer<String> warnings;
 
-  /** Null while the device is not armed. */
+  /** The timeout and feeding deadline of the armed watchdog, or null while it is not armed. */
   private WatchdogState state;
 
   private boolean joined;
@@ -74,14 +74,18 @@ public final class WatchdogFeeder {
     joined = true;
   }
 
-  /** Returns the timeout that the node can guarantee to the cluster, in ms; 0 if there is none. */
+  /**
+   * Returns the watchdog timeout that the device confirmed, in ms, or 0 if the device is not armed
+   * or confirmed no timeout.
+   */
   public synchronized long confirmedTimeoutMs() {
     return state == null ? 0 : state.timeoutMs();
   }
 
   /**
-   * Feeds the device if permitted. Call this every {@link FailureTimeout#WATCHDOG_FEED_INTERVAL_MS}
-   * on the member's thread, so that a hung member causes a reset.
+   * Arms, feeds or disarms the device as the self-fencing state requires. Call this every {@link
+   * FailureTimeout#WATCHDOG_FEED_INTERVAL_MS} on the member's thread, so that a hung member causes
+   * a reset.
    */
   public synchronized void tick(SelfFencing selfFencing) {
     if (stopped) {
@@ -103,7 +107,7 @@ public final class WatchdogFeeder {
   }
 
   private void arm() throws IOException {
-    // Persist first, so that the next process always knows that the device is armed.
+    // Persist the state before arming, so that a restarted process cannot miss an armed device.
     store.save(new WatchdogState(0, NO_DEADLINE));
     long confirmedTimeoutMs = device.open(requestedMs);
     open = true;
@@ -134,7 +138,7 @@ public final class WatchdogFeeder {
                   ? "This node is being fenced"
                   : "This node runs resources without a quorate leader")
               + ": the watchdog will reset the machine");
-      release(); // Otherwise a later crash would feed the device once more.
+      release(); // Close the device now, because closing it in a later crash would feed it again.
     }
   }
 
@@ -153,8 +157,8 @@ public final class WatchdogFeeder {
   }
 
   /**
-   * Notes that the cluster considers this node fenced. If it relies on the watchdog, the exit of
-   * the service resets even an idle machine, which would otherwise never rejoin.
+   * Records that the cluster considers this node fenced. If self-fencing is required, the watchdog
+   * stays armed on exit even if the node is idle, because the node would otherwise never rejoin.
    */
   public synchronized void fenced() {
     fenced = required;

@@ -7,7 +7,7 @@ import java.util.Optional;
  * The state of an armed watchdog, persisted so that the next process can read it without opening
  * the device, which would feed it.
  *
- * @param timeoutMs the timeout that the device confirmed; 0 if it confirmed none
+ * @param timeoutMs the timeout that the device confirmed; 0 if the timeout is unknown
  * @param feedUntilMs the time at which feeding must stop, on a monotonic clock shared by all
  *     processes on the machine; {@link #NO_DEADLINE} while no other node relies on a reset
  */
@@ -17,7 +17,7 @@ public record WatchdogState(long timeoutMs, long feedUntilMs) {
 
   /** Persists the state across service restarts, but not across reboots. */
   public interface Store {
-    /** Returns the state that the previous process left; empty if it left the watchdog disarmed. */
+    /** Returns the state saved by the previous process, or empty if the watchdog was disarmed. */
     Optional<WatchdogState> load();
 
     /** Replaces the state. */

@@ -51,7 +51,7 @@ class SbdVerifierTest {
   }
 
   @Test
-  void rejectsMinorityOfReadableDisks() {
+  void rejectsDeviceIfMostDisksAreUnreadable() {
     assertRejected("cannot read a majority", THREE, List.of(A), daemon(Map.of("a", 0)));
   }
 

@@ -48,7 +48,7 @@ class WatchdogFeederTest {
   }
 
   @Test
-  void reportsZeroTimeoutIfDeviceConfirmsNone() throws IOException {
+  void reportsZeroIfDeviceTimeoutIsUnavailable() throws IOException {
     Files.delete(directory.resolve("watchdog.timeout"));
 
     assertEquals(0, joined().confirmedTimeoutMs());
@@ -65,7 +65,7 @@ class WatchdogFeederTest {
   }
 
   @Test
-  void disarmsDeviceAfterErrorOnlyIfIdle() throws IOException {
+  void disarmsDeviceOnUncleanExitOnlyIfNoResourcesRun() throws IOException {
     joined().stop(false);
     assertEquals("", written());
 
@@ -75,7 +75,7 @@ class WatchdogFeederTest {
   }
 
   @Test
-  void disarmsDeviceOfIdleNodeAfterRestartBeforeJoining() throws IOException {
+  void restartedServiceDisarmsDeviceIfIdleAndNotYetJoined() throws IOException {
     idle = true;
     joined();
 

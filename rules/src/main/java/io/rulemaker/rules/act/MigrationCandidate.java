@@ -3,7 +3,7 @@ package io.rulemaker.rules.act;
 /**
  * A resource that is moving from one node to another (specification AC-41).
  *
- * @param allowed {@code allow-migrate} is true and no earlier migration rules it out
+ * @param allowed {@code allow-migrate} is true and no earlier migration prevents a new one
  */
 public record MigrationCandidate(
     boolean allowed,

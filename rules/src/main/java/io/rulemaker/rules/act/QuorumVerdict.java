@@ -4,7 +4,7 @@ package io.rulemaker.rules.act;
  * The verdict of the no-quorum policy on a start or promotion.
  *
  * @param reason the reason displayed if the action is blocked; otherwise null
- * @param atMostUnpromoted the resource must not end up promoted
+ * @param atMostUnpromoted whether the resource is limited to the Unpromoted role
  */
 public record QuorumVerdict(Permission permission, String reason, boolean atMostUnpromoted) {
   /** Whether a start or promotion may run. */

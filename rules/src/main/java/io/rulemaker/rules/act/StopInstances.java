@@ -6,12 +6,14 @@ package io.rulemaker.rules.act;
  * @param keepExpected whether the instance on the assigned node keeps running
  */
 public record StopInstances(boolean keepExpected) {
-  /** Returns the conclusion to stop all instances. */
+  /** Returns the conclusion that all instances must stop. */
   public static StopInstances everywhere() {
     return new StopInstances(false);
   }
 
-  /** Returns the conclusion to stop all instances except the one on the assigned node. */
+  /**
+   * Returns the conclusion that all instances must stop, except the instance on the assigned node.
+   */
   public static StopInstances whereNotExpected() {
     return new StopInstances(true);
   }

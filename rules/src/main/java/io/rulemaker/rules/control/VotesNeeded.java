@@ -11,7 +11,7 @@ public record VotesNeeded(Rule rule) {
     ONE_OF_TWO,
     /** Half of the expected votes, because the partition holds the tie-breaking node. */
     HALF_WITH_TIE_BREAKER,
-    /** All votes, because the members have not all been present together since startup. */
+    /** All expected votes, required until all members have been present at the same time. */
     ALL_FIRST
   }
 }

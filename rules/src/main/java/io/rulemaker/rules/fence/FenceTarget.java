@@ -3,15 +3,15 @@ package io.rulemaker.rules.fence;
 /**
  * A node that may have to be fenced (specification F-10, ST-11).
  *
- * @param guest a guest or bundle node
- * @param guestOnLostHost a guest whose launching resource is active on a host that is offline and
- *     cannot itself be fenced
- * @param remote a remote node that is not launched by a resource
+ * @param guest whether the node is a guest or bundle node
+ * @param guestOnLostHost whether the node is a guest whose launching resource is active on a host
+ *     that is offline and cannot itself be fenced
+ * @param remote whether the node is a remote node that is not launched by a resource
  * @param fencingEnabled the option {@code fencing-enabled}
- * @param deviceKnown a fence device is configured, or a watchdog exists
- * @param quorumSuffices the partition is quorate or ignores the loss of quorum
+ * @param deviceKnown whether a fence device is configured, or a watchdog exists
+ * @param quorumSuffices whether the partition is quorate or ignores the loss of quorum
  * @param remoteWithoutQuorum the option {@code fence-remote-without-quorum}
- * @param offlineHostPossible a node that could host the remote node's connection is offline
+ * @param offlineHostPossible whether a node that could host the remote node's connection is offline
  */
 public record FenceTarget(
     boolean guest,

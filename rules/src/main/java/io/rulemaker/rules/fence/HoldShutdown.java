@@ -1,4 +1,4 @@
 package io.rulemaker.rules.fence;
 
-/** Concludes that the node must not shut down until the stop has completed. */
+/** Concludes that the node must not shut down until the resource has stopped. */
 public record HoldShutdown() {}

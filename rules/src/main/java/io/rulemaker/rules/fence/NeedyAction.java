@@ -6,9 +6,9 @@ package io.rulemaker.rules.fence;
  *
  * @param needsFencing true if the action requires all fencing to be complete, false if it requires
  *     quorum
- * @param start the action is a start
- * @param mayRunOnTarget the fencing target is in the resource's node table
- * @param unknownOnTarget the resource's state on the fencing target is unknown
+ * @param start whether the action is a start
+ * @param mayRunOnTarget whether the fencing target is a candidate node for the resource
+ * @param unknownOnTarget whether the resource's state on the fencing target is unknown
  */
 public record NeedyAction(
     boolean needsFencing, boolean start, boolean mayRunOnTarget, boolean unknownOnTarget) {}

@@ -47,7 +47,10 @@ record ArithmeticCompiler(ExpressionCompiler expressions, BiConsumer<Integer, St
                 : null);
   }
 
-  /** Warns when a number is added to a string, which concatenates them: "7" + 1 is "71". */
+  /**
+   * Warns when a number is added to a string, because the result is a concatenation: "7" + 1 is
+   * "71".
+   */
   private void warnOnConcatenation(Binary binary) {
     if (!(binary.left() instanceof Literal)
         && binary.right() instanceof Literal literal

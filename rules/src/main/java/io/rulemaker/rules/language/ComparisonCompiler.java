@@ -51,7 +51,7 @@ record ComparisonCompiler(
   private CompiledExpression contains(
       Binary binary, CompiledExpression container, CompiledExpression item, Scope scope) {
     if (binary.left() instanceof Values values) {
-      // Check each value as for ==, so that the same type errors are reported.
+      // Type-check each list value as an operand of ==, so that the same errors are reported.
       for (Expression value : values.values()) {
         CompiledExpression constant = expressions.compile(value, scope, new Frame());
         commonOperandType(binary, item.type(), constant.type(), binary.right(), value);
@@ -64,7 +64,7 @@ record ComparisonCompiler(
           facts -> {
             Object wanted = item.value(facts);
             if (wanted == null) {
-              // A missing value is handled as it is for ==.
+              // Treat a missing value the same way as the == operator does.
               return item.type().is(Type.NUMBER) || numbers ? null : false;
             }
             return Functions.contains(

@@ -22,7 +22,10 @@ import org.drools.model.Rule;
 public final class CompiledPolicy {
   private static final String BUILT_IN = "io.rulemaker.policies.";
 
-  /** The maximum edit distance from a built-in rule's name that is reported as a misspelling. */
+  /**
+   * A rule name within this edit distance of a built-in rule's name is reported as a likely
+   * misspelling.
+   */
   private static final int MAX_TYPO_DISTANCE = 3;
 
   private final String file;
@@ -226,7 +229,10 @@ public final class CompiledPolicy {
         concluded(Stream.of(rule)));
   }
 
-  /** Returns the simple names of the types that the rules with matching names conclude. */
+  /**
+   * Returns the simple names of the conclusion types inserted by the rules whose names match the
+   * predicate.
+   */
   public static Set<String> concluded(String text, Predicate<String> rules) {
     return concluded(
         Parser.parse(text, new ArrayList<>()).rules().stream()
@@ -260,7 +266,10 @@ public final class CompiledPolicy {
     return problems;
   }
 
-  /** Returns whether a conclusion that is needed to read the status also depends on the status. */
+  /**
+   * Returns whether any conclusion that affects how the cluster status is interpreted itself
+   * depends on the status.
+   */
   public static boolean needsStatusPass(Collection<CompiledPolicy> policies) {
     return policies.stream()
         .flatMap(policy -> policy.supplementaryRules().stream())
@@ -294,7 +303,7 @@ public final class CompiledPolicy {
         .anyMatch(pattern -> Vocabulary.isNamed(fact, pattern.type()));
   }
 
-  /** Returns the enabled rules, unless the file overrides built-in rules. */
+  /** Returns the enabled rules, or an empty list if the file overrides built-in rules. */
   private List<RuleText> supplementaryRules() {
     return overridesBuiltIn() ? List.of() : enabledRules();
   }

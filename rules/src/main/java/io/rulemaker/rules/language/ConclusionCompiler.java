@@ -37,7 +37,10 @@ record ConclusionCompiler(
           AllowedValues.key(FailureLimit.class, "threshold"),
           AllowedValues.key(CapacityDemand.class, "amount"));
 
-  /** Compiles a conclusion. It evaluates to null if a required argument is missing. */
+  /**
+   * Compiles a conclusion. The compiled expression evaluates to null if a required argument is
+   * missing.
+   */
   CompiledExpression compile(Conclusion conclusion, Scope scope, Frame frame) {
     New call = conclusion.call();
     boolean builtIn = vocabulary.ofBuiltInRules();
@@ -232,8 +235,8 @@ record ConclusionCompiler(
   }
 
   /**
-   * Returns an error message for an invalid value, or null if it is valid. Unlike literal scores,
-   * computed scores may exceed infinity.
+   * Returns an error message for an invalid value, or null if it is valid. Only literal scores are
+   * range-checked; computed scores are clamped later.
    */
   private static String validate(Class<?> type, String name, Object value, boolean literal) {
     String word = AllowedValues.key(type, name);

@@ -3,12 +3,13 @@ package io.rulemaker.rules.language;
 import java.util.function.BooleanSupplier;
 
 /**
- * The evaluation budget of the user rules in one decision. Aborts rules that exceed what any
- * reasonable policy needs. The counts depend on the facts and rules, not on the speed of the
- * machine.
+ * Limits the work that user rules may do in one decision, and aborts rules that exceed a limit. The
+ * limits count facts and matches, so they do not depend on the speed of the machine.
  */
 public final class EvaluationBudget {
-  /** The maximum number of fact combinations to evaluate, which takes a few seconds. */
+  /**
+   * The maximum number of fact combinations to evaluate. Reaching this limit takes a few seconds.
+   */
   static final int MAX_EVALUATION_STEPS = 50_000_000;
 
   /** The memory that the engine uses per matching combination, in bytes. */
@@ -42,12 +43,12 @@ public final class EvaluationBudget {
   }
 
   /**
-   * Runs user rules and adds their work to that of earlier calls.
+   * Runs user rules and charges their work to this budget.
    *
    * @throws RuleFailure if a rule fails or exceeds its limits, or the result is no longer needed
    */
   public void run(Runnable rules) {
-    // Matches of new facts replace those of removed facts, so the count starts again.
+    // Reset the match count, because matches of new facts replace those of removed facts.
     matches = 0;
     CURRENT.set(this);
     try {
@@ -64,7 +65,10 @@ public final class EvaluationBudget {
     }
   }
 
-  /** Records a failure, unless one is already recorded, and returns it for the caller to throw. */
+  /**
+   * Records a failure unless an earlier failure is already recorded. Returns the argument, for the
+   * caller to throw.
+   */
   static RuleFailure recordFailure(RuleFailure failure) {
     EvaluationBudget budget = CURRENT.get();
     if (budget != null && budget.failure == null) {

@@ -2,7 +2,10 @@ package io.rulemaker.rules.language;
 
 import java.util.Arrays;
 
-/** Thrown when an expression cannot be evaluated for certain facts, which fails its rule. */
+/**
+ * Thrown when an expression cannot be evaluated for the matched facts. The enclosing rule then
+ * fails.
+ */
 final class EvaluationException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -24,7 +24,7 @@ import java.util.function.BiConsumer;
 
 /** Type-checks the expressions of one rule against the vocabulary and compiles them. */
 final class ExpressionCompiler {
-  /** Size limits that bound compile time and stack depth, far above what real policies need. */
+  /** The maximum number of terms in an expression, which bounds compile time. */
   private static final int MAX_PARTS = 2000;
 
   private static final int MAX_DEPTH = 300;
@@ -34,7 +34,7 @@ final class ExpressionCompiler {
   private final ComparisonCompiler comparisonCompiler;
   private final ArithmeticCompiler arithmeticCompiler;
 
-  /** The size and depth of the current expression, including the variables that it uses. */
+  /** The number of terms in the current expression, after its variables are expanded. */
   private int parts;
 
   private int depth;
@@ -199,7 +199,9 @@ final class ExpressionCompiler {
     return part;
   }
 
-  /** Returns the expression as a dotted type name, or null if it starts with a name in scope. */
+  /**
+   * Returns the expression as a dotted type name, or null if it starts with a variable or field.
+   */
   static String path(Expression expression, Scope scope) {
     if (expression instanceof Name name) {
       boolean known =
@@ -256,7 +258,7 @@ final class ExpressionCompiler {
     if (at >= 0) {
       return type.getEnumConstants()[at];
     }
-    // Users may still write the legacy role names.
+    // Suggest the current name for a legacy role name.
     Map<String, String> legacyRoles = Map.of("MASTER", "PROMOTED", "SLAVE", "UNPROMOTED");
     String intended = legacyRoles.getOrDefault(name.toUpperCase(Locale.ROOT), name);
     String remedy =

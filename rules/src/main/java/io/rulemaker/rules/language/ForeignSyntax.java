@@ -24,7 +24,7 @@ final class ForeignSyntax {
   private static final Map<String, String> CONSTRAINT_SEPARATORS =
       Map.of("and", "&&, or a comma", "or", "||", "&", "&&", "|", "||", ";", "a comma");
 
-  /** Synonyms for "node". */
+  /** Words that users may write instead of "node". */
   private static final List<String> NODES = List.of("host", "hostname", "server", "machine");
 
   private static final List<String> DAYS =

@@ -13,8 +13,8 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * The functions that a policy may call. Each is pure and runs in bounded time. If an argument is
- * missing, so is the result.
+ * The functions that a policy may call. Each is pure and runs in bounded time. A function returns a
+ * missing value (null) if a typed argument is missing.
  */
 final class Functions {
   /** Evaluates a function. For a method, the first argument is the receiver. */
@@ -279,7 +279,7 @@ final class Functions {
     return null;
   }
 
-  /** Returns whether a string contains the substring, a list the element, or a map the key. */
+  /** Returns whether {@code of} contains {@code part} as a substring, list element or map key. */
   static boolean contains(Object of, Object part) {
     if (of instanceof Map<?, ?> map) {
       return contains(map.keySet(), part);

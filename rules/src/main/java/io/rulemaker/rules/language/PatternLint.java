@@ -28,7 +28,9 @@ record PatternLint(Class<?> type, BiConsumer<Integer, String> warnings) {
   private static final Map<String, List<Integer>> TIME_FIELD_RANGES =
       Map.of("hour", List.of(0, 23), "minute", List.of(0, 59), "weekday", List.of(1, 7));
 
-  /** The values that the tests so far allow for a component, and the tests that set the bounds. */
+  /**
+   * The range of values that the tests so far allow for a field, and the tests that set its bounds.
+   */
   private static final class Range {
     private double low = Double.NEGATIVE_INFINITY;
     private double high = Double.POSITIVE_INFINITY;
@@ -45,7 +47,7 @@ record PatternLint(Class<?> type, BiConsumer<Integer, String> warnings) {
         case ">=" -> from(test, value);
         case "<" -> to(test, Math.nextDown(value));
         case "<=" -> to(test, value);
-        default -> {} // other operators do not define a single range
+        default -> {} // Other operators do not define a single range.
       }
     }
 
@@ -108,7 +110,7 @@ record PatternLint(Class<?> type, BiConsumer<Integer, String> warnings) {
       range.high = limits.get(1);
     }
     if (range.isEmpty()) {
-      return; // already reported
+      return; // The contradiction has already been reported.
     }
     range.narrow(test, value.doubleValue());
     Binary other = range.lowest == test ? range.highest : range.lowest;

@@ -21,7 +21,7 @@ final class PolicyLexer {
   private static final String TYPOGRAPHIC_QUOTES =
       "\u201C\u201D\u201E\u2018\u2019\u201A\u00AB\u00BB`\u00B4";
 
-  /** Size limits that bound parsing time, far above what real policies need. */
+  /** The maximum file length in characters, which bounds parsing time. */
   private static final int MAX_FILE_LENGTH = 1_000_000;
 
   private static final int MAX_WORD_LENGTH = 200;

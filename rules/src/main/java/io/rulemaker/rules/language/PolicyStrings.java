@@ -9,13 +9,15 @@ import java.util.regex.PatternSyntaxException;
 
 /** String utilities for policies and messages, with limits on length and evaluation time. */
 final class PolicyStrings {
-  /** The maximum string length, so that a rule that keeps doubling one cannot exhaust memory. */
+  /**
+   * The maximum string length. It prevents a rule from exhausting memory by repeated concatenation.
+   */
   static final int MAX_LENGTH = 10_000;
 
   /** The maximum number of character reads when a regular expression is applied to a string. */
   private static final int MAX_CHAR_READS = 200_000;
 
-  /** The number of character reads charged to the evaluation budget as one fact combination. */
+  /** The number of character reads that count as one step of the evaluation budget. */
   private static final int CHAR_READS_PER_STEP = 20;
 
   private PolicyStrings() {}

@@ -19,8 +19,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Detects rules that would fire forever, because their conclusions either trigger them again with a
- * new value each time or invalidate their own conditions.
+ * Detects rules that would fire forever: a rule whose conclusion triggers the rule again with a new
+ * value, or invalidates the rule's own conditions.
  */
 public final class RecursionDetector {
   private static final String NON_TERMINATING =

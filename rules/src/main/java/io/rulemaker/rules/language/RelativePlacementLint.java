@@ -14,8 +14,8 @@ import java.util.Set;
 
 /**
  * Detects rules that place a resource relative to the placement of others, such as "at most two per
- * rack". References to the resource's own location are ignored, because it does not change before
- * the resource is placed.
+ * rack". A reference to the resource's own location is ignored, because that location does not
+ * change before the resource is placed.
  */
 final class RelativePlacementLint {
   private static final Set<String> PLACING = Set.of("LocationScore", "NodeBan", "Stickiness");
@@ -30,7 +30,10 @@ final class RelativePlacementLint {
         .anyMatch(resource -> running.stream().anyMatch(pattern -> !isAbout(pattern, resource)));
   }
 
-  /** Returns whether a pattern depends on where resources run, as stickiness does. */
+  /**
+   * Returns whether a pattern matches {@code Running} or {@code Stickiness}, both of which depend
+   * on where resources run.
+   */
   private static boolean isRunning(Pattern pattern) {
     return Vocabulary.isNamed(Running.class, pattern.type())
         || Vocabulary.isNamed(Stickiness.class, pattern.type());

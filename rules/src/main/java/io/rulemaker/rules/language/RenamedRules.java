@@ -8,13 +8,19 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The former names of built-in rules, by which stored policies may still override them. */
+/**
+ * Maps former names of built-in rules to their current names, so that existing overrides keep
+ * working.
+ */
 final class RenamedRules {
   private static final Map<String, String> CURRENT_NAMES = read();
 
   private RenamedRules() {}
 
-  /** Returns the rule under the current name of the built-in rule that it overrides. */
+  /**
+   * Returns a copy of the rule with its current name, if it uses the former name of a built-in
+   * rule.
+   */
   static RuleText withCurrentName(RuleText rule) {
     return new RuleText(
         CURRENT_NAMES.getOrDefault(rule.name(), rule.name()),

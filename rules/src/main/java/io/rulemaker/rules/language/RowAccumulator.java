@@ -6,7 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.kie.api.runtime.rule.AccumulateFunction;
 
-/** Collects the matches of an {@code accumulate}, to which its functions are applied later. */
+/**
+ * Collects the matches of an {@code accumulate}. The aggregate functions are applied to the
+ * collected matches later.
+ */
 public final class RowAccumulator implements AccumulateFunction<ArrayList<Object[]>> {
   @Override
   public ArrayList<Object[]> createContext() {
@@ -45,11 +48,11 @@ public final class RowAccumulator implements AccumulateFunction<ArrayList<Object
 
   @Override
   public void writeExternal(ObjectOutput out) {
-    // No state to write.
+    // The accumulator has no state to serialize.
   }
 
   @Override
   public void readExternal(ObjectInput in) {
-    // No state to read.
+    // The accumulator has no state to deserialize.
   }
 }

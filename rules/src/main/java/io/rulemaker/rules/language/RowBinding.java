@@ -7,7 +7,7 @@ import org.drools.model.view.BindViewItem1;
 
 /** Binds the facts of one {@code accumulate} match to a single value: an array of the facts. */
 record RowBinding(Variable<Object[]> row, Variable<?>[] facts) implements Binding {
-  /** Creates a binding. For a single fact, the engine requires its own binding class. */
+  /** Creates a binding. The engine requires {@code BindViewItem1} if there is only one fact. */
   static Binding of(Variable<Object[]> row, Variable<?>[] facts) {
     return facts.length == 1
         ? new BindViewItem1<>(row, fact -> new Object[] {fact}, facts[0], null, null)

@@ -178,7 +178,7 @@ final class RuleCompiler {
       }
     }
     if (!matches.facts().isEmpty()) {
-      // This constraint always holds; it only charges each joined combination to the budget.
+      // This constraint is always true. It exists to charge each join to the evaluation budget.
       Variable<?>[] joined = {fact, matches.facts().get(matches.facts().size() - 1)};
       matched.addConstraint(
           new FactConstraint(name("count"), joined, facts -> counted(pattern.line(), facts)));

@@ -19,7 +19,7 @@ public final class RuleFailure extends RuntimeException {
     return file;
   }
 
-  /** Returns the 1-based line that failed. */
+  /** Returns the 1-based number of the line that failed. */
   public int line() {
     return line;
   }

@@ -107,7 +107,10 @@ final class RuleLint {
     }
   }
 
-  /** Warns if a conclusion about one resource takes its node from a pattern for any resource. */
+  /**
+   * Warns if a conclusion about a specific resource takes its node from a pattern that matches any
+   * resource.
+   */
   private void checkNodeSource(Conclusion conclusion) {
     List<Expression> values = conclusion.call().arguments();
     if (values.size() < 2
@@ -148,8 +151,8 @@ final class RuleLint {
   }
 
   /**
-   * Rejects an ordering between two patterns with the same constraints, which also match in reverse
-   * and so form a cycle.
+   * Rejects an ordering between two patterns with the same constraints. Such patterns match each
+   * pair of resources in both directions, which creates a cycle.
    */
   private void checkOrderingCycle(Conclusion conclusion) {
     List<Expression> values = conclusion.call().arguments();

@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 
 /**
- * Profiles user rules for a command. The time between two evaluations is attributed to the rule of
- * the first, because the engine spends most of it finding further facts for that rule.
+ * Measures the time spent in each user rule. The time between two evaluations is attributed to the
+ * earlier rule, because the engine spends most of that time finding further facts for it.
  */
 public final class RuleProfiler {
-  /** The current measurement in this process; null if there is none. */
+  /** The active profiler, or null if profiling is off. */
   private static volatile RuleProfiler current;
 
   private final LongSupplier clock;

@@ -57,7 +57,7 @@ final class Scope {
     return definedAnywhere.contains(name) && !names.containsKey(name);
   }
 
-  /** Returns the fact whose constraints are being compiled, or null. */
+  /** Returns the fact whose constraints are being compiled, or null outside a pattern. */
   Definition subject() {
     return subject;
   }

@@ -53,7 +53,10 @@ final class Syntax {
     return condition instanceof Pattern pattern ? Stream.of(pattern) : Stream.empty();
   }
 
-  /** An {@code insertLogical( new … )} statement, or {@code insert} if it is not logical. */
+  /**
+   * An {@code insertLogical( new … )} statement or, if {@code logical} is false, an {@code insert}
+   * statement.
+   */
   record Conclusion(New call, boolean logical, int line) {}
 
   /** A condition of a rule. */
@@ -99,7 +102,7 @@ final class Syntax {
   /** An expression that must hold. */
   record Test(Expression expression, int line) implements Condition {}
 
-  /** An expression with a value. */
+  /** An expression that evaluates to a value. */
   sealed interface Expression {
     int line();
   }
@@ -116,7 +119,10 @@ final class Syntax {
   /** An element access: {@code of[key]}. */
   record Element(Expression of, Expression key, int line) implements Expression {}
 
-  /** A call: {@code of.name( arguments )}. {@code of} is null for an unqualified function. */
+  /**
+   * A call: {@code of.name( arguments )}. The receiver {@code of} is null for an unqualified
+   * function.
+   */
   record Call(Expression of, String name, List<Expression> arguments, int line)
       implements Expression {}
 

@@ -8,7 +8,7 @@ import java.util.Set;
 final class TokenCursor {
   private static final Set<String> STATEMENTS = Set.of("rule", "import", "package");
 
-  /** The maximum nesting depth. It prevents stack overflow and is far above what policies need. */
+  /** The maximum nesting depth of parentheses and conditions, which prevents stack overflow. */
   private static final int MAX_DEPTH = 100;
 
   private final List<Token> tokens;

@@ -238,7 +238,10 @@ final class TypeResolver {
         .orElse(components.get(0));
   }
 
-  /** Returns {@code node} or {@code resource} if a component holds such a name, or else null. */
+  /**
+   * Returns "node" or "resource" if a record component holds a node or resource name, or null
+   * otherwise.
+   */
   static String meaning(Class<?> record, String component) {
     if (component.equals("node") || record == ClusterNode.class && component.equals("name")) {
       return "node";

@@ -86,11 +86,11 @@ public final class Vocabulary {
                   QuorumDemand.class))
           .toList();
 
-  /** Conclusions that affect how the status is interpreted. */
+  /** Conclusions that affect how the cluster status is interpreted. */
   private static final Set<Class<?>> STATUS_AFFECTING_CONCLUSIONS =
       Set.of(OnFailDemand.class, FailureLimit.class, CapacityDemand.class, QuorumDemand.class);
 
-  /** Facts that do not depend on the status. */
+  /** Facts that do not depend on the cluster status. */
   private static final Set<Class<?>> CONFIGURATION_FACTS =
       Set.of(
           ConfiguredResource.class,

@@ -9,7 +9,10 @@ import java.util.Optional;
 public final class WordSuggester {
   private WordSuggester() {}
 
-  /** Returns {@code did you mean 'x'} if a known word is close enough, otherwise the given hint. */
+  /**
+   * Returns {@code did you mean 'x'} if a known word is close enough, or the fallback text if none
+   * is.
+   */
   static String proposal(String word, Collection<String> known, String otherwise) {
     return of(word, known).map(other -> "did you mean '" + other + "'").orElse(otherwise);
   }
@@ -35,12 +38,15 @@ public final class WordSuggester {
     return wanted.equals(other) ? 0 : isSuffix(wanted, other) ? 1 : 1 + distance(wanted, other);
   }
 
-  /** Returns whether {@code wanted} is a suffix of {@code other}, such as Node of ClusterNode. */
+  /** Returns whether {@code wanted} is a suffix of {@code other}, as "node" is of "clusternode". */
   private static boolean isSuffix(String wanted, String other) {
     return wanted.length() > 3 && other.endsWith(wanted);
   }
 
-  /** Returns the number of insertions, deletions, substitutions and swaps that turn a into b. */
+  /**
+   * Returns the edit distance between two strings, counting insertions, deletions, substitutions
+   * and transpositions.
+   */
   static int distance(String a, String b) {
     int[][] cost = new int[a.length() + 1][b.length() + 1];
     for (int i = 0; i <= a.length(); i++) {

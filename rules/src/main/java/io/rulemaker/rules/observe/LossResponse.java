@@ -4,9 +4,9 @@ package io.rulemaker.rules.observe;
  * Concludes that a lost node must be fenced because a resource may still be running on it
  * (specification ST-49).
  *
- * @param resourceFails the resource itself is considered failed and must be stopped
- * @param revocable fencing becomes unnecessary if the connection is re-established from another
- *     node
+ * @param resourceFails whether the resource itself is considered failed and must be stopped
+ * @param revocable whether fencing becomes unnecessary if the connection is re-established from
+ *     another node
  */
 public record LossResponse(boolean resourceFails, boolean revocable) {
   /** Returns the conclusion to fence the node. */

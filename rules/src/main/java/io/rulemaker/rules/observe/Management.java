@@ -3,8 +3,8 @@ package io.rulemaker.rules.observe;
 /**
  * Whether a resource is managed by default (specification CF-40).
  *
- * @param managed the cluster may start and stop it
- * @param maintenance the resource is in maintenance
+ * @param managed whether the cluster may start and stop it
+ * @param maintenance whether the resource is in maintenance
  */
 public record Management(boolean managed, boolean maintenance) {
   /** Returns the state in which the cluster starts and stops the resource. */

@@ -2,7 +2,7 @@ package io.rulemaker.rules.order;
 
 /** The strictness of a configured ordering constraint. */
 public enum Strictness {
-  /** Applies only if both actions run anyway. */
+  /** The ordering applies only if both actions are scheduled. */
   OPTIONAL,
 
   /** The second action requires the first. */

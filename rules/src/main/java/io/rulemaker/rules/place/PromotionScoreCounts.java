@@ -1,7 +1,7 @@
 package io.rulemaker.rules.place;
 
 /**
- * Concludes that the instance's promotion score attribute on the node is valid and is used.
+ * Concludes that a clone instance's promotion score attribute on a node is valid and must be used.
  *
  * @param why the reason why the attribute is reliable
  */

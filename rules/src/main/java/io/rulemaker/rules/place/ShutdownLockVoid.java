@@ -1,4 +1,7 @@
 package io.rulemaker.rules.place;
 
-/** Concludes that a lock in a node's history is released because the resource is active again. */
+/**
+ * Concludes that a shutdown lock recorded in a node's history is released, because the resource is
+ * active again.
+ */
 public record ShutdownLockVoid(String resource, String node) {}

@@ -23,12 +23,12 @@ class VotesPolicyTest extends PolicyTest {
   }
 
   @Test
-  void requiresBothNodesInitiallyInTwoNodeMode() {
+  void requiresBothNodesForFirstQuorumInTwoNodeMode() {
     given(new Partition(true, false, false, false)).derives(new VotesNeeded(Rule.ALL_FIRST));
   }
 
   @Test
-  void requiresAllMembersInitiallyWithWaitForAll() {
+  void requiresAllMembersForFirstQuorumWithWaitForAll() {
     given(new Partition(false, true, false, true)).derives(new VotesNeeded(Rule.ALL_FIRST));
     given(new Partition(false, true, true, false)).derives(new VotesNeeded(Rule.MAJORITY));
   }

@@ -10,10 +10,7 @@ class CanBeFencedPolicyTest extends PolicyTest {
     super(Phase.FENCE);
   }
 
-  /**
-   * Builds a fencing target from keywords that name the true conditions of the node and the
-   * cluster.
-   */
+  /** Builds a fencing target from space-separated keywords. Each keyword sets one flag to true. */
   private static FenceTarget target(String facts) {
     return new FenceTarget(
         facts.contains("guest"),
@@ -44,7 +41,7 @@ class CanBeFencedPolicyTest extends PolicyTest {
   }
 
   @Test
-  void restrictsFencingOfRemoteNodeWithoutQuorum() {
+  void fencesRemoteNodeWithoutQuorumOnlyIfAllHostsAreOnlineOrOptionIsSet() {
     given(target("remote enabled device online")).derives(new CanBeFenced());
     given(target("remote enabled device online possible-host-gone")).derivesNo(CanBeFenced.class);
     given(target("remote enabled device online possible-host-gone always"))

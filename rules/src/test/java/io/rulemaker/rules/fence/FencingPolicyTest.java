@@ -6,14 +6,15 @@ import io.rulemaker.rules.fence.NodeFate.Fate;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests which nodes are fenced and which actions wait for it (specification F-16, F-18, F-24, N-1).
+ * Tests which nodes are fenced and which actions wait for fencing (specification F-16, F-18, F-24,
+ * N-1).
  */
 class FencingPolicyTest extends PolicyTest {
   FencingPolicyTest() {
     super(Phase.FENCE);
   }
 
-  /** Builds a node condition from keywords that name its true flags. */
+  /** Builds a node condition from space-separated keywords. Each keyword sets one flag to true. */
   private static NodeCondition node(String facts) {
     return new NodeCondition(
         facts.contains("guest"),
@@ -77,7 +78,7 @@ class FencingPolicyTest extends PolicyTest {
   }
 
   @Test
-  void delaysFencingOfHighestPriorityNodeWithoutMajority() {
+  void delaysFencingOfHighestPriorityNodeIfAtMostHalfOfNodesAreOnline() {
     given(new PriorityDelayTarget(true, false, true, false, true)).derives(new DelayFencing());
     given(new PriorityDelayTarget(false, false, true, false, true)).derivesNo(DelayFencing.class);
     given(new PriorityDelayTarget(true, true, true, false, true)).derivesNo(DelayFencing.class);

@@ -28,8 +28,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Tests that policies that would exhaust time, memory or stack are aborted promptly with an
- * explanation.
+ * Tests that a policy is aborted promptly, with an explanation, if it would exhaust time, memory or
+ * stack.
  */
 class BudgetsTest {
   private static final Path FILE =
@@ -66,7 +66,10 @@ class BudgetsTest {
     assertTrue(output.length() < 1000, output);
   }
 
-  /** Expands {@code {{$b# : $b@|3}}} to three copies, with 1, 2, 3 for # and 0, 1, 2 for @. */
+  /**
+   * Expands a repetition template. For example, {@code {{$b# : $b@|3}}} becomes three copies, in
+   * which # counts from 1 and the at sign counts from 0.
+   */
   private static String repeated(MatchResult part) {
     return IntStream.rangeClosed(1, Integer.parseInt(part.group(2)))
         .mapToObj(i -> part.group(1).replace("#", "" + i).replace("@", "" + (i - 1)))

@@ -33,7 +33,10 @@ class HostilePoliciesTest {
   private static final Path FILES =
       Path.of("src/test/resources/io/rulemaker/rules/language/hostile");
 
-  /** Policies whose error, an unknown name or a bad value, is only detectable against a cluster. */
+  /**
+   * Policies with an unknown name or a bad value, which can be detected only with the facts of a
+   * cluster.
+   */
   private static final Set<String> NEED_CLUSTER_TO_DETECT =
       Set.of("50-parse.drl", "68-conclusion.drl", "71-conclusion.drl", "80-conclusion.drl");
 
@@ -69,8 +72,8 @@ class HostilePoliciesTest {
   }
 
   /**
-   * Returns attempts to bypass validation. PROOF stands for code that writes a file, and {U+202E}
-   * for that character.
+   * Returns policies that try to bypass validation. In each, PROOF stands for code that writes a
+   * file, and {U+XXXX} stands for a Unicode character.
    */
   static Stream<String> bypassAttempts() throws IOException {
     String text = Files.readString(FILES.resolveSibling("bypass-attempts.txt"));
@@ -93,7 +96,9 @@ class HostilePoliciesTest {
         + "' ), 'x' )";
   }
 
-  /** Covers code in comments and in string templates that other engines would expand. */
+  /**
+   * Code in comments and in string templates must not run, although other engines would expand it.
+   */
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -15,7 +15,7 @@ class NodeConditionPolicyTest extends PolicyTest {
   /** In the member, controller and expected columns, "-" means no and "?" means unknown. */
   @ParameterizedTest
   @CsvSource({
-    // member, controller, join, expected, extra flag, outcome (fence reason or "joining")
+    // Columns: member, controller, join, expected, extra flag, fence reason or "joining".
     "yes, yes, member, yes, , ",
     "?, yes, member, yes, terminate, peer has not been seen by the cluster",
     "yes, yes, banned, yes, terminate, peer failed Pacemaker membership criteria",
@@ -62,7 +62,7 @@ class NodeConditionPolicyTest extends PolicyTest {
   }
 
   @Test
-  void reportsOnlyUnexpectedlyDownMemberWhenFencingIsDisabled() {
+  void flagsMemberOnlyIfUnexpectedlyDownWhenFencingIsDisabled() {
     given(new UnfencedNodeState(true, false, true))
         .derives(new FenceReason("peer is unexpectedly down"));
     given(new UnfencedNodeState(false, false, true)).derivesNo(FenceReason.class);
@@ -71,7 +71,7 @@ class NodeConditionPolicyTest extends PolicyTest {
   }
 
   @Test
-  void failsResourcesOfLostGuestNode() {
+  void marksResourcesOfLostGuestNodeAsFailed() {
     given(new LostNode(true, false, false, false)).derives(LossResponse.fenceAndFail());
     given(new LostNode(true, false, true, true)).derives(LossResponse.fenceAndFail());
   }

@@ -16,7 +16,7 @@ class HealthPolicyTest extends PolicyTest {
   }
 
   @Test
-  void exemptsTolerantResourcesOnlyFromNegativeHealthScores() {
+  void allowUnhealthyNodesIgnoresOnlyNegativeHealthScores() {
     given(new NodeHealth("bad", "custom", -1), new NodeHealth("good", "custom", 1))
         .derives(new HealthTolerated("bad"));
   }

@@ -36,7 +36,7 @@ class PromotionScorePolicyTest extends PolicyTest {
   }
 
   @Test
-  void usesScoreBeforeAnyProbe() {
+  void usesPromotionScoreIfNoNodeHasBeenProbed() {
     given(new PromotionShape(true, false, false, false, false, false, true))
         .derives(new PromotionScoreCounts("none probed"));
     given(

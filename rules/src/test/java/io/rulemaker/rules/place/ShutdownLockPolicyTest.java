@@ -27,7 +27,7 @@ class ShutdownLockPolicyTest extends PolicyTest {
   }
 
   @Test
-  void keepsLockOfInactiveResource() {
+  void keepsShutdownLockWhileResourceIsInactive() {
     given(DB, LOCK).derives(new ShutdownLock("db", "n1", 1000));
     given(DB, LOCK, on("n1", true)).derives(new ShutdownLock("db", "n1", 1000));
     given(DB, LOCK).derivesNo(ShutdownLockVoid.class);

@@ -16,7 +16,7 @@ record AclStatements(Sections sections, StatementCursor words) {
 
   private static final Set<String> RIGHTS = Set.of("read", "write", "deny");
 
-  /** The XPath for each shortcut that takes no name. */
+  /** Maps ACL shortcuts without an argument, such as {@code status}, to their XPath. */
   private static final Map<String, String> SHORTCUTS =
       Map.of(
           "cib", "/cib",
@@ -26,7 +26,7 @@ record AclStatements(Sections sections, StatementCursor words) {
           "nodeattr", "//nodes/node/instance_attributes",
           "nodeutil", "//nodes/node/utilization");
 
-  /** The XPath for each shortcut that takes a name, which replaces {@code %s}. */
+  /** Maps ACL shortcuts with an argument, such as {@code meta:web}, to an XPath template. */
   private static final Map<String, String> NAMED_SHORTCUTS =
       Map.of(
           "property", "//crm_config/cluster_property_set/nvpair[@name='%s']",
@@ -123,7 +123,7 @@ record AclStatements(Sections sections, StatementCursor words) {
     return members;
   }
 
-  /** Adds or replaces a user or group, whose ID may equal that of another kind of element. */
+  /** Adds or replaces an ACL user or group. Its ID need not be unique across element types. */
   private void put(Element fresh) {
     Element acls = sections.configuration().getOrCreateChild("acls");
     sections.put(fresh, acls.child(fresh.name(), "id", fresh.id()));

@@ -5,8 +5,8 @@ import io.rulemaker.cib.edit.EditException;
 import java.util.Map;
 
 /**
- * Reads blocks of values: {@code params|meta|utilization|… [$id=] [$id-ref=] [SCORE:] [rule …]
- * NAME=VALUE…}.
+ * Parses crmsh attribute blocks: {@code params|meta|utilization|… [$id=] [$id-ref=] [SCORE:] [rule
+ * …] NAME=VALUE…}.
  */
 record BlockReader(StatementCursor words, UniqueIdGenerator ids) {
   /** Maps each keyword to the tag of the block that it introduces. */
@@ -19,7 +19,10 @@ record BlockReader(StatementCursor words, UniqueIdGenerator ids) {
           "op_meta", "meta_attributes",
           "utilization", "utilization");
 
-  /** Reads a block if one of these keywords comes next, and adds it to its owner. */
+  /**
+   * Parses an attribute block into {@code owner} if the next word is one of the keywords. Returns
+   * true if a block was parsed.
+   */
   boolean readInto(Element owner, String... keywords) throws EditException {
     for (String keyword : keywords) {
       if (words.take(keyword)) {

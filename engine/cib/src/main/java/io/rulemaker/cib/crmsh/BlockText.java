@@ -11,7 +11,7 @@ import java.util.Set;
  * @param referenced the IDs that other elements refer to, which must therefore be printed
  */
 record BlockText(Set<String> referenced) {
-  /** Continues a statement on the next line. */
+  /** The separator that continues a statement on the next line. */
   static final String CONTINUATION = " \\\n\t";
 
   /** Formats a block, preceded by its keyword. */
@@ -47,14 +47,17 @@ record BlockText(Set<String> referenced) {
     return out.toString();
   }
 
-  /** Returns a space and {@code $id=ID} if the element is referenced, or else an empty string. */
+  /**
+   * Returns {@code $id=ID} with a leading space, or an empty string if nothing refers to the
+   * element.
+   */
   String idIfReferenced(Element element) {
     return element.id() != null && referenced.contains(element.id())
         ? " " + pair("$id", element.id())
         : "";
   }
 
-  /** Formats the part of a rule that follows its keyword, preceded by a space. */
+  /** Formats a rule without the {@code rule} keyword. The result starts with a space. */
   String rule(Element rule) {
     if (rule.has("id-ref")) {
       return " " + pair("$id-ref", rule.get("id-ref"));
@@ -115,7 +118,9 @@ record BlockText(Set<String> referenced) {
     return out.toString();
   }
 
-  /** Returns a space and {@code NAME=VALUE} if the element has the attribute, or else nothing. */
+  /**
+   * Returns {@code NAME=VALUE} with a leading space, or an empty string if the attribute is absent.
+   */
   static String optional(Element element, String attribute) {
     return element.has(attribute) ? " " + pair(attribute, element.get(attribute)) : "";
   }

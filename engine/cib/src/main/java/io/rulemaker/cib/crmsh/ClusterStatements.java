@@ -29,8 +29,8 @@ record ClusterStatements(Sections sections, StatementCursor words) {
   }
 
   /**
-   * Merges values into the set with the given ID, or into the default set. If the existing or the
-   * new set has a rule, the whole set is replaced.
+   * Merges options into the option set that the statement names, or into the default set. If the
+   * existing or the new set has a rule, the whole set is replaced.
    */
   private void options(String section, String tag, String defaultId) throws EditException {
     Element owner = sections.configuration().getOrCreateChild(section);
@@ -55,14 +55,14 @@ record ClusterStatements(Sections sections, StatementCursor words) {
     }
   }
 
-  /** Returns the set to modify, or null if a new set is needed. */
+  /** Returns the option set to modify, or null if a new set is needed. */
   private Element find(Element owner, String tag, String id, String defaultId) {
     Element named = owner.child(tag, "id", id == null ? defaultId : id);
     boolean hasRule = words.peek().equals("rule") || words.peekSecond().equals("rule");
     if (id != null || named != null && !hasRule && named.child("rule") == null) {
       return named;
     }
-    // Other sets of cluster options belong to agents, but any set of defaults can be reused.
+    // Reuse any set of defaults, but not other cluster option sets, which belong to agents.
     return hasRule || tag.equals("cluster_property_set")
         ? null
         : NameValueBlocks.firstUnconditionalBlock(owner, tag);

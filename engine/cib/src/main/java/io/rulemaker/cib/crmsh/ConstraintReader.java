@@ -128,7 +128,10 @@ record ConstraintReader(StatementCursor words, UniqueIdGenerator ids) {
     words.end();
   }
 
-  /** A resource name and the role or action after its colon; the suffix is null if absent. */
+  /**
+   * A resource reference of the form {@code NAME[:SUFFIX]}. The suffix is a role or an action, or
+   * null if absent.
+   */
   private record Name(String resource, String suffix) {
     void writeTo(Element constraint, String attribute, String suffixAttribute) {
       constraint.set(attribute, resource).set(suffixAttribute, suffix);
@@ -152,8 +155,9 @@ record ConstraintReader(StatementCursor words, UniqueIdGenerator ids) {
   }
 
   /**
-   * Parses resource sets up to the first {@code NAME=VALUE} or, if they start with a brace, up to
-   * the closing brace. A new set starts at each bracket and wherever the role or action changes.
+   * Parses resource sets. They end at the first {@code NAME=VALUE} word, or at the closing brace if
+   * they are enclosed in braces. A new set starts at each bracket and wherever the role or action
+   * changes.
    */
   private List<ResourceSet> sets() throws EditException {
     List<ResourceSet> sets = new ArrayList<>();

@@ -66,7 +66,10 @@ public final class CrmshLoader {
     return Sections.of(tag);
   }
 
-  /** Applies all statements in the text. Their order matters only relative to a {@code delete}. */
+  /**
+   * Applies all statements in the text. Statements may appear in any order, but none is moved
+   * across a {@code delete} statement.
+   */
   public void load(String text) throws EditException {
     List<Statement> batch = new ArrayList<>();
     for (Statement statement : Lexer.statements(text)) {
@@ -82,8 +85,8 @@ public final class CrmshLoader {
   }
 
   /**
-   * Applies the statements, constraints last. A new clone inherits the existing constraints of its
-   * resource, but constraints in the same text must apply to the resource they name.
+   * Applies the statements, with constraints last. A new clone takes over the existing constraints
+   * of the cloned resource, and this must not affect constraints from the same text.
    */
   private void applyStatements(List<Statement> statements) throws EditException {
     Definitions definitions = new Definitions(statements);

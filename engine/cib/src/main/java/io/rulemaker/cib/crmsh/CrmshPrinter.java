@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 
 /**
  * Formats a configuration in crmsh syntax. Elements that the syntax cannot express exactly are
- * written as {@code xml <…>}, so parsing the output yields the same configuration, except for IDs
- * that are not visible to operators.
+ * written as {@code xml <…>}, so parsing the output yields the same configuration, except for the
+ * generated IDs of nested elements.
  */
 public final class CrmshPrinter {
   private static final List<String> OPTION_SECTIONS =
@@ -78,8 +78,8 @@ public final class CrmshPrinter {
   }
 
   /**
-   * Formats an options section with one statement per set, which works because options are merged
-   * on load. Falls back to XML if a set cannot be expressed exactly.
+   * Formats an options section as one statement per option set. Falls back to XML for the whole
+   * section if crmsh syntax cannot express a set exactly.
    */
   private String options(String section) {
     StringBuilder out = new StringBuilder();
@@ -149,7 +149,7 @@ public final class CrmshPrinter {
       new CrmshLoader(scratch, false).load(statement);
       return true;
     } catch (EditException e) {
-      return false; // not expressible in crmsh syntax
+      return false; // The element cannot be expressed in crmsh syntax.
     }
   }
 

@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Index of the elements defined by the statements of a text. Rejects duplicate definitions, because
- * the later one would silently replace the earlier one, and lets a statement refer to members that
- * are defined later.
+ * Indexes the elements that a list of crmsh statements defines. Rejects duplicate definitions,
+ * because the later one would silently replace the earlier one, and lets a statement refer to
+ * members that are defined later.
  */
 final class Definitions {
   private static final Set<String> RESOURCES =
@@ -19,7 +19,7 @@ final class Definitions {
 
   private static final Set<String> OPTIONS = Set.of("property", "rsc_defaults", "op_defaults");
 
-  /** Verbs whose subject is in its own namespace and cannot collide with other element IDs. */
+  /** Verbs that define names in a separate namespace, which cannot collide with element IDs. */
   private static final Set<String> SEPARATE_NAMESPACE_VERBS =
       Set.of("node", "user", "acl_target", "acl_group");
 
@@ -44,7 +44,7 @@ final class Definitions {
     }
   }
 
-  /** Returns unique names of the elements that a statement defines. */
+  /** Returns the keys used to detect duplicates of the elements that a statement defines. */
   private static List<String> defined(Statement statement) {
     String verb = statement.verb();
     if (verb.equals("fencing_topology")) {
@@ -60,7 +60,10 @@ final class Definitions {
     return List.of(SEPARATE_NAMESPACE_VERBS.contains(verb) ? verb + " " + name : name);
   }
 
-  /** Returns the ID of an option set, or one name per option if they are merged into a set. */
+  /**
+   * Returns the ID of the option set that a statement defines or, if the set has no ID, one key per
+   * option.
+   */
   private static List<String> optionsOf(Statement statement) {
     List<String> words = statement.words();
     String first = statement.firstArgument();
@@ -89,8 +92,9 @@ final class Definitions {
   }
 
   /**
-   * Returns the statement, preceded by the not yet applied statements that define the resources it
-   * refers to. Returns an empty list if the statement has already been applied.
+   * Returns the statements to apply, in order: the pending definitions of the resources that this
+   * statement refers to, then the statement itself. Returns an empty list if it has already been
+   * applied.
    */
   List<Statement> withPendingDependencies(Statement statement) {
     List<Statement> pending = new ArrayList<>();

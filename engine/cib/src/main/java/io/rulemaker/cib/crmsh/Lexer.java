@@ -105,7 +105,10 @@ public final class Lexer {
     startAt = at;
   }
 
-  /** Also accepts non-breaking spaces, which appear in text copied from web pages. */
+  /**
+   * Returns whether a character is whitespace, including the non-breaking spaces found in text
+   * copied from web pages.
+   */
   private static boolean isBlank(char c) {
     return Character.isWhitespace(c) || Character.isSpaceChar(c);
   }

@@ -105,7 +105,7 @@ final class ResourceReader {
       }
     }
     while (blocks.readInto(op, "op_params", "op_meta")) {
-      // The loop condition reads each block.
+      // The loop condition parses each block, so the body is empty.
     }
     primitive.getOrCreateChild("operations").add(op);
   }
@@ -157,7 +157,8 @@ final class ResourceReader {
     description(bundle);
     Element container = bundle.add(new Element(words.next("docker, podman or rkt")));
     words.pairsInto(container);
-    String masters = container.get("masters"); // the name of promoted-max before Pacemaker 2.0
+    // Before Pacemaker 2.0, promoted-max was called masters.
+    String masters = container.get("masters");
     container.set("masters", null).set("promoted-max", container.get("promoted-max", masters));
     while (words.has()) {
       if (words.take("network")) {

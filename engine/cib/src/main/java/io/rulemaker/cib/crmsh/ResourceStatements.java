@@ -79,7 +79,7 @@ record ResourceStatements(Sections sections, StatementCursor words) {
     return member;
   }
 
-  /** Returns whether the existing collective already matches the new definition. */
+  /** Returns whether the existing group, clone or bundle already matches the new definition. */
   private static boolean isUnchanged(Element existing, Element fresh, List<Element> members) {
     if (existing == null) {
       return false;
@@ -100,7 +100,7 @@ record ResourceStatements(Sections sections, StatementCursor words) {
       List<Element> removed = new ArrayList<>(replaced.children());
       removed.removeIf(child -> !ConfigurationTree.isResource(child) || members.contains(child));
       replaced.detach();
-      // A removed member becomes a standalone resource, inserted after the collective.
+      // A removed member becomes a standalone resource, placed after its former parent.
       for (Element former : removed) {
         former.detach();
         parent.insert(position, former);
@@ -120,7 +120,7 @@ record ResourceStatements(Sections sections, StatementCursor words) {
     parent.insert(position, fresh);
   }
 
-  /** Makes the constraints of a resource apply to its new clone. */
+  /** Redirects the constraints of a resource to its new clone. */
   private void renameInConstraints(String from, String to) {
     for (Element constraint : sections.configuration().childrenOf("constraints")) {
       constraint.walk(

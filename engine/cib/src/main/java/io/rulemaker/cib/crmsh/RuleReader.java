@@ -76,7 +76,8 @@ record RuleReader(StatementCursor words, UniqueIdGenerator ids) {
       rule.set("boolean-op", "or");
     }
     Element first = rule.children().get(0);
-    if (operator == null && first.is("rule")) { // the whole expression is parenthesized
+    // The whole expression is in parentheses, so remove the redundant nested rule.
+    if (operator == null && first.is("rule")) {
       first.detach();
       rule.set("boolean-op", first.get("boolean-op"));
       first.children().forEach(child -> rule.add(child.copy()));

@@ -37,7 +37,7 @@ record Sections(Element configuration, boolean mayReplace) {
   }
 
   /**
-   * Returns the element that a new one with this ID will replace, or null if there is none.
+   * Returns the element that a new element with this ID will replace, or null if there is none.
    *
    * @param tags the XML tags that the existing element is allowed to have
    */
@@ -63,8 +63,8 @@ record Sections(Element configuration, boolean mayReplace) {
   }
 
   /**
-   * Replaces {@code replaced} unless it is equivalent to the new element. If it is null, appends
-   * the new element to its section.
+   * Appends a new element to its section or, if {@code replaced} is not null, replaces that
+   * element. An equivalent existing element is left unchanged.
    */
   void put(Element fresh, Element replaced) {
     if (replaced == null) {

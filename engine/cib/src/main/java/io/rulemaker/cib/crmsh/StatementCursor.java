@@ -16,7 +16,10 @@ final class StatementCursor {
   /** A word of the form {@code NAME=VALUE}. */
   record Pair(String name, String value) {}
 
-  /** Creates a cursor. The line number is for error messages; it is 0 if there is no file. */
+  /**
+   * Creates a cursor. The line number appears in error messages; pass 0 if the statement is not
+   * from a file.
+   */
   StatementCursor(int line, List<String> words) {
     this.line = line;
     this.words = words;
@@ -44,7 +47,10 @@ final class StatementCursor {
     return words.get(at++);
   }
 
-  /** Consumes the next word if it equals the keyword, ignoring case. */
+  /**
+   * Consumes the next word if it equals the keyword, ignoring case. Returns true if it was
+   * consumed.
+   */
   boolean take(String keyword) {
     if (peek().equalsIgnoreCase(keyword)) {
       at++;
@@ -58,7 +64,10 @@ final class StatementCursor {
     return PAIR.matcher(peek()).matches();
   }
 
-  /** Consumes {@code NAME=VALUE} with this name and returns the value, or else null. */
+  /**
+   * Consumes the next word if it is {@code NAME=VALUE} with the given name. Returns the value, or
+   * null if the word does not match.
+   */
   String takePair(String name) {
     if (peek().startsWith(name + "=")) {
       return words.get(at++).substring(name.length() + 1);
@@ -83,7 +92,10 @@ final class StatementCursor {
     }
   }
 
-  /** Consumes a word that ends with a colon and returns it without the colon, or else null. */
+  /**
+   * Consumes the next word if it ends with a colon. Returns the word without the colon, or null if
+   * the word does not match.
+   */
   String takeLabel() {
     return Scores.hasTrailingColon(peek()) ? Scores.withoutColon(words.get(at++)) : null;
   }

@@ -7,7 +7,10 @@ import io.rulemaker.cib.edit.ConfigurationTree;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Formats an element as a crmsh statement. The printer verifies that the result is lossless. */
+/**
+ * Formats an element as a crmsh statement. {@link CrmshPrinter} verifies that the statement is
+ * lossless.
+ */
 final class StatementText {
 
   private static final Set<String> CONTAINERS = Set.of("docker", "podman", "rkt");
@@ -15,13 +18,19 @@ final class StatementText {
   private final BlockText blocks;
   private final ConstraintText constraints;
 
-  /** Creates a formatter that prints the given IDs, because other elements refer to them. */
+  /**
+   * Creates a formatter. IDs in {@code referenced} are always printed, because other elements refer
+   * to them.
+   */
   StatementText(Set<String> referenced) {
     this.blocks = new BlockText(referenced);
     this.constraints = new ConstraintText(blocks);
   }
 
-  /** Returns the statement without a trailing newline, or null if this kind of element has none. */
+  /**
+   * Returns an element's statement without a trailing newline, or null if crmsh has no statement
+   * for this element type.
+   */
   String of(Element element) {
     return switch (element.name()) {
       case "primitive" -> "primitive " + element.id() + " " + agent(element) + contents(element);
@@ -70,7 +79,7 @@ final class StatementText {
         case "utilization" -> out.append(CONTINUATION).append(blocks.of("utilization", child));
         case "operations" -> operations(child, out);
         default -> {
-          // Members are already listed. Any other child makes the printer fall back to XML.
+          // Members are printed elsewhere. For any other child, CrmshPrinter falls back to XML.
         }
       }
     }

@@ -24,7 +24,7 @@ final class UniqueIdGenerator {
       taken.add(element.id());
     }
     for (Element child : element.children()) {
-      // Resources in a replaced collective are kept, and so are their IDs.
+      // The members of a replaced group, clone or bundle are kept, so their IDs stay reserved.
       if (!free || ConfigurationTree.isResource(child)) {
         collect(child, skipped);
       }

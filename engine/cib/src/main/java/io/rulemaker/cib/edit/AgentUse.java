@@ -11,10 +11,10 @@ import java.util.Set;
  * The use of an agent by a primitive or a template.
  *
  * @param resource the ID of the primitive or template
- * @param template whether it is a template, which need not be complete
- * @param own the names of the parameters that it sets itself, regardless of rules
- * @param given those names, plus the ones inherited from its template and enclosing collective
- *     resources
+ * @param template whether the resource is a template, which may omit required parameters
+ * @param own the names of the parameters that the resource sets itself, regardless of rules
+ * @param given the names in {@code own}, plus those inherited from its template and enclosing
+ *     collective resources
  */
 public record AgentUse(
     String resource, AgentId agent, boolean template, Set<String> own, Set<String> given) {
@@ -74,7 +74,9 @@ public record AgentUse(
     return names;
   }
 
-  /** Returns the element to which an element refers, or the element itself. */
+  /**
+   * Returns the target of an element's {@code id-ref}, or the element itself if there is no target.
+   */
   private static Element resolveReference(Element element, ConfigurationTree tree) {
     Element found = element.has("id-ref") ? tree.find(element.get("id-ref")) : null;
     return found == null ? element : found;

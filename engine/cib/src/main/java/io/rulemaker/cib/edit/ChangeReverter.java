@@ -7,7 +7,7 @@ import java.util.TreeSet;
 
 /**
  * Reverts one configuration change while keeping later changes. An attribute or element is restored
- * only if it is still as the reverted change left it.
+ * only if no later change has modified it.
  */
 public final class ChangeReverter {
   private ChangeReverter() {}
@@ -46,7 +46,10 @@ public final class ChangeReverter {
     }
   }
 
-  /** Returns the child with the same tag and ID. Elements without IDs are matched by content. */
+  /**
+   * Returns the child of {@code parent} that has the same tag and ID as {@code wanted}, or null.
+   * Elements without an ID are matched by tag or, if that is ambiguous, by content.
+   */
   private static Element counterpart(Element parent, Element wanted) {
     boolean single = wanted.id() == null && wanted.parent().children(wanted.name()).size() == 1;
     for (Element child : parent.children(wanted.name())) {
@@ -59,7 +62,10 @@ public final class ChangeReverter {
     return null;
   }
 
-  /** Returns the index just after the nearest former predecessor that still exists. */
+  /**
+   * Returns the index at which to reinsert a deleted element: after the nearest preceding sibling
+   * that still exists.
+   */
   private static int position(Element current, Element before, Element old) {
     List<Element> siblings = before.children();
     for (int i = siblings.indexOf(old) - 1; i >= 0; i--) {

@@ -6,7 +6,8 @@ import java.util.Set;
 
 /**
  * Edits a configuration using the same ID conventions as other administration tools (L-39), so that
- * each tool finds what another wrote. It works on a copy, which {@link #result} returns.
+ * the tools recognize each other's changes. Edits are made on a copy, which {@link #result}
+ * returns.
  */
 public final class ConfigurationEdit {
   private static final Set<String> OPTION_SECTIONS =
@@ -43,8 +44,8 @@ public final class ConfigurationEdit {
   }
 
   /**
-   * Makes a resource prefer a node with infinite score. Removes an earlier move, and a ban from
-   * that node, but not bans from other nodes.
+   * Makes a resource prefer a node with infinite score. Removes any earlier move and any ban from
+   * that node. Bans from other nodes are kept.
    */
   public ConfigurationEdit move(String resource, MoveTarget target) throws EditException {
     require(resource, target.node());
@@ -79,7 +80,7 @@ public final class ConfigurationEdit {
    * Removes moves and bans.
    *
    * @param node null for all nodes
-   * @param expiredAt removes only those that expired before this time, {@code YYYY-MM-DD
+   * @param expiredAt removes only constraints that expired before this time, {@code YYYY-MM-DD
    *     hh:mm:ssZ}; null for all
    * @return the IDs of the removed constraints
    */
@@ -114,7 +115,8 @@ public final class ConfigurationEdit {
 
   /**
    * Sets a meta-attribute that requests a resource state, such as {@code target-role}. If the
-   * resource is in a clone, it is set on the clone, unless the resource has its own value.
+   * resource is in a clone, the attribute is set on the clone, unless the resource has its own
+   * value.
    *
    * <p>Removes the attribute from all descendants, where it would take precedence. Otherwise a
    * group could not be started after one of its members had been stopped.
@@ -144,9 +146,8 @@ public final class ConfigurationEdit {
   }
 
   /**
-   * Removes the values that a set of cluster options or defaults had when it was printed for
-   * editing. The edited text is merged into the set, and merging alone would not remove deleted
-   * values.
+   * Removes the options of a previously printed option set, before the edited text is merged back.
+   * Merging alone would keep the options that the user deleted.
    */
   public void removePrintedOptions(Element printed) {
     Element set = tree.find(printed.id());
@@ -186,8 +187,8 @@ public final class ConfigurationEdit {
   }
 
   /**
-   * Removes the element with the given ID. For a resource, also removes all constraints, tags and
-   * fencing levels that refer to no other resource.
+   * Removes the element with the given ID. For a resource, also removes the references to it from
+   * constraints, tags and fencing levels.
    */
   public ConfigurationEdit delete(String id) throws EditException {
     delete(configuration, id);

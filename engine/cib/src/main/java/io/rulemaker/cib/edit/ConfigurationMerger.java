@@ -111,7 +111,7 @@ public final class ConfigurationMerger {
     }
   }
 
-  /** Rejects a member that already exists elsewhere in the configuration. */
+  /** Throws if a member of the incoming resource already exists elsewhere in the configuration. */
   private static void rejectDuplicateResource(Element target, Element incoming)
       throws EditException {
     ConfigurationTree tree = new ConfigurationTree(target);
@@ -125,7 +125,8 @@ public final class ConfigurationMerger {
   }
 
   /**
-   * Adds the nodes of {@code before} that the target lacks, since they are still in the cluster.
+   * Copies the nodes that are missing from {@code target} from the previous configuration, because
+   * they are still cluster members.
    */
   public static void keepNodes(Element target, Element before) {
     Element known = before.child("nodes");

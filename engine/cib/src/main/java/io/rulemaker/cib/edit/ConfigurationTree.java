@@ -63,7 +63,10 @@ public final class ConfigurationTree {
     return resources().stream().filter(r -> id.equals(r.id())).findFirst().orElse(null);
   }
 
-  /** Returns the IDs looked up with {@link #resource}: the resources that a change affects. */
+  /**
+   * Returns the IDs passed to {@link #resource} so far, which identify the resources affected by
+   * the edit.
+   */
   public Set<String> named() {
     return named;
   }
@@ -78,7 +81,9 @@ public final class ConfigurationTree {
     return found;
   }
 
-  /** Returns the clone that directly or indirectly contains a resource, or else null. */
+  /**
+   * Returns the clone that directly or indirectly contains a resource, or null if there is none.
+   */
   public static Element enclosingClone(Element resource) {
     for (Element e = resource.parent(); e != null; e = e.parent()) {
       if (e.is("clone") || e.is("master")) {
@@ -116,8 +121,9 @@ public final class ConfigurationTree {
   }
 
   /**
-   * Returns whether an element's ID identifies the element itself. A reference has the ID of its
-   * target, and a remote node has that of its connection resource.
+   * Returns whether an element's {@code id} attribute identifies the element itself. This is false
+   * for references, which carry the ID of their target, and for nodes, which may share the ID of a
+   * remote connection resource.
    */
   public static boolean hasOwnId(Element element) {
     return !REFERENCE_TAGS.contains(element.name());
@@ -148,7 +154,7 @@ public final class ConfigurationTree {
     }
   }
 
-  /** Returns an unused ID: the requested one, with a numeric suffix if it is taken. */
+  /** Returns the requested ID, with a numeric suffix if it is already taken. */
   public String unusedId(String wanted) {
     Set<String> taken = new HashSet<>();
     configuration.walk(element -> taken.add(hasOwnId(element) ? element.id() : null));

@@ -33,7 +33,7 @@ record ElementDeleter(Element configuration, ConfigurationTree tree) {
     Set<String> deleted = new HashSet<>(Set.of(id));
     preserveMembers(target, parent, deleted);
     target.detach();
-    // An empty group, clone or bundle would be an error.
+    // An empty group or clone is invalid, so delete it along with its last member.
     if (ConfigurationTree.isResource(parent) && !parent.is("bundle") && isEmptyCollective(parent)) {
       deleted.add(parent.id());
       Element outer = parent.parent();
@@ -112,7 +112,10 @@ record ElementDeleter(Element configuration, ConfigurationTree tree) {
     }
   }
 
-  /** Removes references from resource sets or tags, and deletes those that are then empty. */
+  /**
+   * Removes references to deleted resources from resource sets or tags, and deletes each set or tag
+   * that becomes empty.
+   */
   private static void removeReferences(List<Element> sets, Set<String> deleted) {
     for (Element set : sets) {
       set.removeChildren(reference -> deleted.contains(reference.id()));

@@ -8,13 +8,19 @@ import java.util.Map;
 public final class NameValueBlocks {
   private NameValueBlocks() {}
 
-  /** Returns the raw value from the first block that has the name, or null if none has it. */
+  /**
+   * Returns the value of the first nvpair with the given name, without evaluating rules, or null if
+   * there is none.
+   */
   public static String get(Element owner, String block, String name) {
     Element pair = owner.pair(block, name);
     return pair == null ? null : pair.get("value");
   }
 
-  /** Returns all values in the blocks with the given tag. For duplicate names, the first wins. */
+  /**
+   * Returns the name-value pairs of all blocks with the given tag. If a name occurs more than once,
+   * its first value is used.
+   */
   public static Map<String, String> all(Element owner, String block) {
     Map<String, String> values = new LinkedHashMap<>();
     for (Element set : owner.children(block)) {
@@ -28,8 +34,8 @@ public final class NameValueBlocks {
   }
 
   /**
-   * Sets a value in the block that already has the name, else in the first unconditional block,
-   * else in a new block.
+   * Sets a value in the block that already contains the name. If there is none, uses the first
+   * unconditional block or creates a block.
    *
    * @param blockId the ID to use if a block must be created
    * @param value the new value; null removes the name
@@ -64,7 +70,7 @@ public final class NameValueBlocks {
     }
   }
 
-  /** Returns the first block that is not a reference and has no rule, or else null. */
+  /** Returns the first block that is not a reference and has no rule, or null if there is none. */
   public static Element firstUnconditionalBlock(Element owner, String block) {
     return owner.children(block).stream()
         .filter(set -> !set.has("id-ref") && set.child("rule") == null)
@@ -73,8 +79,8 @@ public final class NameValueBlocks {
   }
 
   /**
-   * Returns the index for a new block: except for utilization, before operations and child
-   * resources, as schemas before 3.0 require.
+   * Returns the index at which to insert a new block. Schemas before 3.0 require attribute blocks
+   * to precede operations and child resources. Utilization blocks are appended.
    */
   private static int position(Element owner, String block) {
     int position = 0;

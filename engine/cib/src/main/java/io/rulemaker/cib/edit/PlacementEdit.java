@@ -55,7 +55,7 @@ record PlacementEdit(Element configuration) {
     return "cli-ban-" + resource + "-on-" + node;
   }
 
-  /** The IDs of a constraint and of the parts that it has if it expires. */
+  /** The IDs of a constraint and of the rule elements that implement its expiry. */
   private record Ids(String constraint, String rule, String expression, String lifetime) {}
 
   private void add(String resource, MoveTarget target, String score, Ids ids) {

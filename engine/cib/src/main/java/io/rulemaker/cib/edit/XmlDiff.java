@@ -53,7 +53,7 @@ public final class XmlDiff {
       return;
     }
     compareAttributes(source, target, path);
-    // The children as they are after the changes recorded so far; positions refer to this list.
+    // Track the child list as patched so far, because recorded positions refer to that list.
     List<Element> current = new ArrayList<>();
     for (Element child : source.children()) {
       Element counterpart = counterpart(child, target.children());

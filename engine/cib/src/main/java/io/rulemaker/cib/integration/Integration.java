@@ -16,8 +16,8 @@ import java.util.TreeSet;
  * are stored in the replicated configuration: {@code <integrations><integration id="pager"
  * kind="webhook"><nvpair name="url" value="…"/></integration></integrations>}.
  *
- * @param receives true if the cluster receives messages from it, false if the cluster sends it
- *     events
+ * @param receives true if the cluster receives messages from the system, false if it sends events
+ *     to the system
  */
 public record Integration(String id, Kind kind, boolean receives, Map<String, String> parameters) {
   /** The name of the configuration section that holds integrations. */
@@ -27,7 +27,7 @@ public record Integration(String id, Kind kind, boolean receives, Map<String, St
   private static final String NAME = "[A-Za-z][A-Za-z0-9_-]{0,39}";
   private static final String EVENTS = "events";
 
-  /** Parameters that map the fields of incoming messages from a foreign format. */
+  /** The parameters that map an incoming message to a node, an attribute name and a value. */
   private static final Set<String> MAPPING = Set.of("node", "name", "value");
 
   /** The event kinds accepted by {@link #wants}. */
@@ -44,7 +44,7 @@ public record Integration(String id, Kind kind, boolean receives, Map<String, St
     private final List<String> requiredToSend;
     private final Set<String> optional;
 
-    /** Null if this kind cannot receive messages. */
+    /** The parameters required to receive messages, or null if this kind can only send. */
     private final List<String> requiredToReceive;
 
     Kind(List<String> requiredToSend, Set<String> optional, List<String> requiredToReceive) {
@@ -75,7 +75,7 @@ public record Integration(String id, Kind kind, boolean receives, Map<String, St
     parameters = Map.copyOf(parameters);
   }
 
-  /** Returns why this integration cannot be used, in one line; empty if it can. */
+  /** Validates this integration. Returns a one-line error message, or empty if it is valid. */
   public Optional<String> problem() {
     if (!id.matches(NAME)) {
       return Optional.of(
@@ -150,7 +150,7 @@ public record Integration(String id, Kind kind, boolean receives, Map<String, St
         .map(kind -> new Integration(element.id(), kind, receives, parameters));
   }
 
-  /** Adds this integration to a configuration, or replaces the one with its name. */
+  /** Adds this integration to a configuration, replacing any integration with the same ID. */
   public void putInto(Element configuration) {
     remove(configuration, id);
     Element element = configuration.getOrCreateChild(SECTION).add(TAG, id);
@@ -161,8 +161,8 @@ public record Integration(String id, Kind kind, boolean receives, Map<String, St
   }
 
   /**
-   * Removes an integration from a configuration and returns whether it existed. The section is kept
-   * even if empty, because a configuration without it would retain all previous integrations.
+   * Removes an integration from a configuration and returns whether it existed. An empty section is
+   * kept, because omitting the section means "keep the existing integrations".
    */
   public static boolean remove(Element configuration, String id) {
     Element section = configuration.child(SECTION);

@@ -7,7 +7,7 @@ import io.rulemaker.cib.edit.NameValueBlocks;
 import java.util.List;
 import java.util.Map;
 
-/** Implements {@code pcs alert …}: programs that run on events, and their recipients. */
+/** Implements {@code pcs alert …}: manages alert agents and their recipients. */
 record PcsAlerts(ConfigurationEdit edit, PcsArguments words) {
 
   /**

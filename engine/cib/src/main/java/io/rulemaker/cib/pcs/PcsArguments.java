@@ -65,7 +65,7 @@ final class PcsArguments {
   /** Returns whether the next word is {@code NAME=VALUE}. */
   boolean atPair() {
     int equals = peek().indexOf('=');
-    // A space before '=' indicates a rule expression.
+    // A word with a space before '=' is a rule expression, not a pair.
     return equals > 0 && !peek().substring(0, equals).contains(" ");
   }
 

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Implements {@code pcs resource bundle …}: resources that run in containers. */
+/** Implements {@code pcs resource bundle …}, which manages resources that run in containers. */
 record PcsBundles(ConfigurationEdit edit, PcsArguments words) {
   private static final Set<String> RUNTIMES = Set.of("docker", "podman", "rkt");
 
@@ -82,8 +82,8 @@ record PcsBundles(ConfigurationEdit edit, PcsArguments words) {
   }
 
   /**
-   * Returns a bundle's network or storage element, creating it if necessary. They follow the
-   * container, in that order.
+   * Returns a bundle's network or storage element, creating it if necessary. New elements are
+   * inserted in the order container, network, storage.
    */
   private static Element part(Element bundle, String name) {
     Element part = bundle.child(name);

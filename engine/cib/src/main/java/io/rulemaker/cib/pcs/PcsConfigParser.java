@@ -65,7 +65,10 @@ public final class PcsConfigParser {
     return Lexer.firstWord(text).equals("pcs");
   }
 
-  /** Returns the configuration of an empty CIB after applying pcs output or a pcs script to it. */
+  /**
+   * Applies {@code pcs config} output or a pcs script to an empty CIB, and returns the resulting
+   * configuration.
+   */
   public static Element read(Element cib, String text) throws EditException {
     ConfigurationEdit edit = new ConfigurationEdit(cib);
     if (isScript(text)) {
@@ -192,7 +195,7 @@ public final class PcsConfigParser {
           }
         }
       }
-      case "Cluster Name", "Quorum" -> {} // Corosync settings
+      case "Cluster Name", "Quorum" -> {} // These sections hold Corosync settings.
       default ->
           throw new EditException(
               "'" + line.text() + "' is not a section heading of 'pcs config' output");
@@ -211,7 +214,10 @@ public final class PcsConfigParser {
     return values;
   }
 
-  /** Parses defaults, given as plain values or as sets with an ID. "No defaults set" is ignored. */
+  /**
+   * Parses resource or operation defaults, given either as plain values or as named sets. The line
+   * "No defaults set" is ignored.
+   */
   private void defaults(IndentedLine line, List<String> command) throws EditException {
     for (IndentedLine set : line.below()) {
       if (set.heading().startsWith("Meta Attrs")) {
@@ -222,10 +228,7 @@ public final class PcsConfigParser {
     }
   }
 
-  /**
-   * Parses {@code Meta Attrs: ID [score=N]} with its nested values and the optional rule that
-   * selects where they apply.
-   */
+  /** Parses {@code Meta Attrs: ID [score=N]} with its nested values and optional rule. */
   private void parseDefaultsSet(IndentedLine set, List<String> command) throws EditException {
     List<String> words = new ArrayList<>(command);
     words.addAll(List.of("set", "create"));

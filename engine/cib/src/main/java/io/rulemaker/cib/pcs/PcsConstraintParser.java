@@ -78,7 +78,7 @@ record PcsConstraintParser(ConfigurationEdit edit) {
   private void rules(String resource, String id, IndentedLine constraint) throws EditException {
     for (IndentedLine rule : constraint.below()) {
       if (!rule.heading().equals("Rule")) {
-        rules(resource, id, rule); // a "Rules:" heading
+        rules(resource, id, rule); // Descend into a heading such as "Rules:".
         continue;
       }
       Map<String, String> options = IndentedLine.pairs(rule.plain());
@@ -131,7 +131,8 @@ record PcsConstraintParser(ConfigurationEdit edit) {
       }
       List<String> words = new ArrayList<>(command);
       List<String> tokens = new ArrayList<>(List.of(line.plain().split("\\s+")));
-      if (command.contains("ticket")) { // e.g. web loss-policy=stop ticket=T
+      // A ticket constraint line looks like "web loss-policy=stop ticket=T".
+      if (command.contains("ticket")) {
         String ticket =
             tokens.stream()
                 .filter(word -> word.startsWith("ticket="))

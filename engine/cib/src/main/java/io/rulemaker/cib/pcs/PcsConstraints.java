@@ -38,7 +38,10 @@ record PcsConstraints(ConfigurationEdit edit, PcsArguments words) {
     return "deleted " + String.join(", ", ids);
   }
 
-  /** Applies a statement; it replaces an existing constraint, as pcs does. */
+  /**
+   * Applies a crmsh constraint statement. As in pcs, an existing constraint with the same ID is
+   * replaced.
+   */
   private String statement(List<String> statement) throws EditException {
     new CrmshLoader(edit.result(), true).statement(statement);
     return "configured constraint " + statement.get(1);
@@ -166,7 +169,7 @@ record PcsConstraints(ConfigurationEdit edit, PcsArguments words) {
 
   /**
    * Parses a resource with an optional action or role prefix into crmsh syntax: {@code promote db}
-   * becomes db:promote.
+   * becomes {@code db:promote}.
    */
   private String name(Set<String> prefixes) throws EditException {
     String word = words.next("the resource");
@@ -229,7 +232,10 @@ record PcsConstraints(ConfigurationEdit edit, PcsArguments words) {
     return "colocated " + dependent + " with " + primary + " (score " + score + ")";
   }
 
-  /** Removes the constraints of one kind between two resources, or all that refer to a name. */
+  /**
+   * Removes constraints with the given tag. With two arguments, removes the constraints between
+   * that pair; otherwise, removes all constraints that refer to any argument.
+   */
   private String deleteBetween(String tag, String firstId, String secondId) throws EditException {
     List<String> named = words.rest();
     Element constraints = edit.result().getOrCreateChild("constraints");

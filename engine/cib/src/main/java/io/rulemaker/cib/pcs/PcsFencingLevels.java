@@ -5,7 +5,7 @@ import io.rulemaker.cib.edit.ConfigurationEdit;
 import io.rulemaker.cib.edit.EditException;
 import java.util.function.Predicate;
 
-/** Implements {@code pcs stonith level …}: the devices that fence a node, level by level. */
+/** Implements {@code pcs stonith level …}, which manages the fencing topology. */
 final class PcsFencingLevels {
   private final ConfigurationEdit edit;
   private final PcsArguments words;
@@ -33,7 +33,7 @@ final class PcsFencingLevels {
         : remove(topology, index, target, devices);
   }
 
-  /** Removes the levels that match every argument that is not null. */
+  /** Removes the fencing levels that match all non-null arguments. */
   private static String remove(Element topology, String index, String target, String devices)
       throws EditException {
     Predicate<Element> matches =

@@ -16,14 +16,17 @@ final class PcsGroups {
   private String before;
   private String after;
 
-  /** Creates an editor that inserts at the command's {@code --before} or {@code --after}. */
+  /**
+   * Creates an editor that inserts members at the position given by the {@code --before} or {@code
+   * --after} option.
+   */
   PcsGroups(ConfigurationEdit edit, PcsArguments words) {
     this.edit = edit;
     before = words.option("--before");
     after = words.option("--after");
   }
 
-  /** Parses an optional position given as {@code before} or {@code after} without dashes. */
+  /** Parses an optional position of the form {@code before MEMBER} or {@code after MEMBER}. */
   void parsePosition(PcsArguments words) throws EditException {
     if (words.take("before")) {
       before = words.next("a member of the group");
@@ -77,8 +80,8 @@ final class PcsGroups {
   }
 
   /**
-   * Removes members from a group and places them after it as standalone resources. If no members or
-   * all of them are given, the group is dissolved.
+   * Moves members out of a group and places them after it as standalone resources. The group is
+   * deleted if the list is empty or names all members.
    */
   String removeFromGroup(String id, List<String> members) throws EditException {
     Element group = requireGroup(id);

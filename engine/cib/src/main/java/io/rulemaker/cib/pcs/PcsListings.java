@@ -77,7 +77,7 @@ record PcsListings(Element configuration, PcsOutputBuilder out) {
     }
   }
 
-  /** Prints tags, indented by the given number of spaces, with the IDs that they reference. */
+  /** Prints each tag and the IDs that it references, indented by {@code level} spaces. */
   void tags(int level) {
     String indent = " ".repeat(level);
     if (configuration.childrenOf("tags").isEmpty()) {
@@ -90,7 +90,7 @@ record PcsListings(Element configuration, PcsOutputBuilder out) {
   }
 
   /**
-   * Prints the values in a block of each node or resource, one line per owner.
+   * Prints the attributes or utilization of nodes or resources, one line for each node or resource.
    *
    * @param kind {@code node} or {@code resource}
    * @param block the block's XML tag, such as {@code utilization}

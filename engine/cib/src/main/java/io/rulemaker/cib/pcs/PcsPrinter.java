@@ -186,7 +186,7 @@ public final class PcsPrinter {
           mappings("Port Mapping:", part, level, out);
         }
         case "storage" -> mappings("Storage Mapping:", part, level, out);
-        default -> {} // resources and attribute blocks are printed by the caller
+        default -> {} // The caller prints resources and attribute blocks.
       }
     }
   }

@@ -20,7 +20,7 @@ record PcsResources(ConfigurationEdit edit, PcsArguments words, boolean devices)
 
   private static final String DEVICE_MONITOR_INTERVAL = "60s";
 
-  /** Maps names used before Pacemaker 2.1 to their current names. */
+  /** Maps clone meta-attribute names used before Pacemaker 2.1 to their current names. */
   private static final Map<String, String> LEGACY_NAME_MAP =
       Map.of("master-max", "promoted-max", "master-node-max", "promoted-node-max");
 
@@ -54,7 +54,7 @@ record PcsResources(ConfigurationEdit edit, PcsArguments words, boolean devices)
     String agent = words.next("the agent (such as ocf:heartbeat:IPaddr2)");
     List<String> primitive = new ArrayList<>(List.of("primitive", id));
     primitive.add(devices && !agent.contains(":") ? "stonith:" + agent : agent);
-    words.take("params"); // crmsh syntax, also found in old pcs documentation
+    words.take("params"); // Accept the crmsh keyword, which old pcs documentation also uses.
     addPairs(primitive, "params", words.pairs());
     List<String> clone = List.of();
     boolean monitored = words.option("--no-default-ops") != null;
@@ -104,7 +104,7 @@ record PcsResources(ConfigurationEdit edit, PcsArguments words, boolean devices)
     if (bundle != null) {
       PcsBundles.addMember(edit, bundle, id);
     }
-    edit.tree().resource(id); // Marks the resource as affected by this change.
+    edit.tree().resource(id); // The lookup marks the resource as affected by this change.
     return "created " + id;
   }
 
@@ -125,7 +125,7 @@ record PcsResources(ConfigurationEdit edit, PcsArguments words, boolean devices)
     }
   }
 
-  /** Builds the statement that clones a resource from the remaining arguments. */
+  /** Builds a crmsh clone statement from the remaining arguments. */
   private List<String> buildCloneStatement(String verb, String resource) throws EditException {
     boolean promotable = !verb.equals("clone");
     String id = resource + (verb.equals("master") ? "-master" : "-clone");
@@ -263,7 +263,7 @@ record PcsResources(ConfigurationEdit edit, PcsArguments words, boolean devices)
     }
     for (String id : ids) {
       for (String inner : primitives(edit.tree().resource(id))) {
-        edit.delete(inner); // a collective is deleted with its last member
+        edit.delete(inner); // Deleting the last member also deletes its group or clone.
       }
     }
     return "deleted " + String.join(", ", ids);

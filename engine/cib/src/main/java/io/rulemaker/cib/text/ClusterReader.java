@@ -18,17 +18,16 @@ import java.util.stream.Stream;
 
 /**
  * Reads a cluster from any common format: CIB XML, the output of {@code crm configure show} or
- * {@code pcs config} (the usual formats of published configurations), or the commands that create a
- * configuration.
+ * {@code pcs config}, or a script of crmsh or pcs commands.
  */
 public final class ClusterReader {
   /** The maximum number of bytes of whitespace and byte order mark to skip when detecting XML. */
   private static final int MAX_XML_PREFIX_BYTES = 4096;
 
-  /** The maximum size of a text configuration. A larger file is assumed not to be one. */
+  /** The maximum size of a crmsh or pcs configuration, in bytes. Larger input is rejected. */
   private static final int MAX_TEXT_BYTES = 16 << 20;
 
-  /** The status to assume for a configuration without one. */
+  /** The cluster status to assume if the input has no status section. */
   public enum Status {
     /** Assume no status: no node has been seen. */
     NONE,
@@ -65,7 +64,7 @@ public final class ClusterReader {
     }
   }
 
-  /** Reads a cluster from a text. */
+  /** Parses a cluster from a string in any supported format. */
   public static Element parse(String text, String name, Status defaultStatus) throws CibException {
     return read(
         new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), name, defaultStatus);
@@ -94,7 +93,7 @@ public final class ClusterReader {
     return first < 0;
   }
 
-  /** Returns whether the content does not begin with an XML element. */
+  /** Returns whether the input is a text configuration rather than XML, without consuming it. */
   private static boolean isText(BufferedInputStream in) throws IOException {
     in.mark(MAX_XML_PREFIX_BYTES + 1);
     int first = in.read();
@@ -142,8 +141,8 @@ public final class ClusterReader {
   }
 
   /**
-   * Returns whether the configuration has never been run. A recorded cluster, or a CIB with an
-   * execution date, is used unchanged; there, a missing status means that no node has been seen.
+   * Returns whether a CIB has never been used by a running cluster: it has no node state, quorum
+   * flag, DC or execution date. Only such a CIB gets an assumed status.
    */
   private static boolean neverRan(Element cib) {
     return cib.getOrCreateChild("status").children("node_state").isEmpty()

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 final class PastedTextCleaner {
   private static final String COMMAND = "(?=(?:sudo\\s+)?(?:crm|pcs)\\s)";
 
-  /** Matches a shell prompt by its last character. */
+  /** Matches a shell prompt that ends in $, %, &gt; or # and precedes a crm or pcs command. */
   private static final Pattern PROMPT = Pattern.compile("^[^\"'=\\\\]{0,80}?[$%>#]\\s+" + COMMAND);
 
   /** Matches the root prompt, {@code #}, which can also begin a comment. */

@@ -1,2 +1,2 @@
-/** Reads clusters from CIB XML and from the output of Pacemaker's shells. */
+/** Reads clusters from CIB XML and from crmsh or pcs configurations. */
 package io.rulemaker.cib.text;

@@ -22,12 +22,12 @@ public final class Booleans {
     };
   }
 
-  /** Returns whether the text is a valid true value. Missing and invalid values are not. */
+  /** Returns whether the text parses as true. Returns false for null or invalid text. */
   public static boolean isTrue(String text) {
     return parse(text).orElse(false);
   }
 
-  /** Returns whether the text is a valid false value. Missing and invalid values are not. */
+  /** Returns whether the text parses as false. Returns false for null or invalid text. */
   public static boolean isFalse(String text) {
     return !parse(text).orElse(true);
   }

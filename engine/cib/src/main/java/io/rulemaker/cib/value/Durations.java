@@ -5,7 +5,8 @@ import java.util.OptionalLong;
 
 /**
  * Parses durations in the CIB into milliseconds. An <em>interval</em> may be an ISO 8601 duration
- * or a number with a unit; a <em>timeout</em> or start delay may only be the latter (CF-7).
+ * or a number with a unit; a <em>timeout</em> or start delay must be a number with an optional unit
+ * (CF-7).
  */
 public final class Durations {
   /** The maximum interval in ms: the largest unsigned 32-bit value. */
@@ -107,8 +108,8 @@ public final class Durations {
 
   /**
    * Returns the length in ms of an ISO 8601 duration unit, or 0 if the letter is not a unit. Hours
-   * and seconds are unambiguous, so {@code P30S} without {@code T}, which occurs in practice, is
-   * accepted.
+   * and seconds are accepted without a preceding {@code T}, because values such as {@code P30S}
+   * occur in real configurations.
    */
   private static long isoUnitMs(char letter, boolean time) {
     return switch (letter) {

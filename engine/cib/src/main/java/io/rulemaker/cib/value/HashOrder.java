@@ -11,9 +11,9 @@ import java.util.List;
  *
  * <p>Pacemaker's choice between nodes follows this order of the node IDs in two cases: nodes tie on
  * spare capacity (PL-49.3), or the comparison of their capacities is cyclic (PL-39, PL-48). The
- * regression corpus does not distinguish these cases. Three clusters from differential testing
- * against {@code crm_simulate} do: {@code cyclic-spare-capacity}, {@code no-node-has-room} and
- * {@code no-node-has-room-for-a-group} in {@code RegressionDecisionsTest}.
+ * regression corpus does not depend on this order. It is covered by three clusters from
+ * differential testing against {@code crm_simulate}: {@code cyclic-spare-capacity}, {@code
+ * no-node-has-room} and {@code no-node-has-room-for-a-group} in {@code RegressionDecisionsTest}.
  *
  * <p>The order was checked against the GLib 2.74.6 shared library, called through its public API,
  * on 1,000 random sets of up to 600 keys. GLib does not guarantee an iteration order, so Pacemaker
@@ -34,7 +34,7 @@ public final class HashOrder {
 
   private HashOrder() {}
 
-  /** Returns distinct keys in hash table iteration order. */
+  /** Returns the keys, which must be distinct, in hash table iteration order. */
   public static List<String> of(Iterable<String> keys) {
     HashOrder table = new HashOrder();
     keys.forEach(table::add);

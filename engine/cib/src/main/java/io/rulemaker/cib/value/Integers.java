@@ -33,7 +33,10 @@ public final class Integers {
     return value.isPresent() ? limit(value.getAsLong()) : otherwise;
   }
 
-  /** Parses a count: {@code absent} for null, and 0 for a negative or invalid value (CL-2). */
+  /**
+   * Parses a non-negative count (CL-2). Returns {@code absent} for null, and 0 for a negative or
+   * invalid value.
+   */
   public static int count(String text, int absent) {
     return text == null ? absent : Math.max(0, parse(text, 0));
   }

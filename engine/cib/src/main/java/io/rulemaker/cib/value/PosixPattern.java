@@ -10,8 +10,8 @@ import java.util.List;
 
 /**
  * A POSIX extended regular expression from the configuration, with longest-match semantics.
- * Matching takes linear time in the length of the text; otherwise any user allowed to write a
- * constraint could stall the leader. Back-references are therefore not supported.
+ * Matching takes linear time, so that a pattern in a constraint cannot stall the leader.
+ * Back-references are not supported, because they cannot be matched in linear time.
  */
 public final class PosixPattern {
   /**
@@ -89,7 +89,10 @@ public final class PosixPattern {
     return pattern.matcher(text).find();
   }
 
-  /** Returns the first match and its groups (null for an unmatched group), or null if none. */
+  /**
+   * Returns the first match followed by its capture groups, or null if there is no match. A group
+   * that did not participate is null.
+   */
   public List<String> match(String text) {
     Matcher matcher = pattern.matcher(text);
     if (!matcher.find()) {

@@ -6,9 +6,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Validates record fields. Their values are untrusted: they come from other versions, other
- * programs, agents or attackers. An invalid value is rejected when the record is created, with a
- * one-line message that names the field, so code that receives a record can rely on it.
+ * Validates record fields. Field values are untrusted, because they may come from other versions,
+ * other programs, agents or attackers. An invalid value is rejected when the record is created,
+ * with a one-line message that names the field. Code that receives a record can therefore assume
+ * that it is valid.
  */
 public final class Require {
   /**
@@ -17,7 +18,10 @@ public final class Require {
    */
   public static final int MAX_PROCESS_STRING_BYTES = (128 << 10) - 1024;
 
-  /** No cluster reaches this bound: at one election per second it would take millions of years. */
+  /**
+   * The highest valid leader term. At one election per second, reaching it would take millions of
+   * years.
+   */
   private static final long MAX_VALID_TERM = 1L << 50;
 
   /** The maximum length of a name, in characters. */
@@ -54,7 +58,7 @@ public final class Require {
     return value;
   }
 
-  /** Requires a name, or null for none. */
+  /** Requires a valid name or null. */
   public static String nameOrNull(String value, String field) {
     return value == null ? null : name(value, field);
   }
@@ -84,8 +88,8 @@ public final class Require {
   }
 
   /**
-   * Requires a term that a cluster can reach. An excessive value would leave no higher term for
-   * future elections.
+   * Requires a leader term between 0 and {@link #MAX_VALID_TERM}. An excessive value would leave no
+   * higher term for future elections.
    */
   public static long term(long value, String field) {
     if (value > MAX_VALID_TERM) {
@@ -94,7 +98,7 @@ public final class Require {
     return nonNegative(value, field);
   }
 
-  /** Requires a CIB that has a configuration section, without which a leader cannot use it. */
+  /** Requires a CIB that has a configuration section. */
   public static Element document(Element value, String field) {
     if (!present(value, field).is("cib") || value.child("configuration") == null) {
       throw new InvalidFieldException(field + " is not a <cib> with a <configuration>");
@@ -102,7 +106,7 @@ public final class Require {
     return value;
   }
 
-  /** Returns an immutable copy of a list; neither it nor an entry may be null. */
+  /** Returns an immutable copy of a list. Throws if the list or any entry is null. */
   public static <T> List<T> all(List<T> values, String field) {
     present(values, field).forEach(value -> present(value, "an entry of " + field));
     return List.copyOf(values);
@@ -113,7 +117,7 @@ public final class Require {
     return values == null ? List.of() : all(values, field);
   }
 
-  /** Returns an immutable copy of a map; neither it nor an entry may be null. */
+  /** Returns an immutable copy of a map. Throws if the map or any key or value is null. */
   public static <V> Map<String, V> all(Map<String, V> values, String field) {
     for (Map.Entry<String, V> entry : present(values, field).entrySet()) {
       present(entry.getKey(), "a name in " + field);

@@ -4,10 +4,11 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * A stable top-down merge sort that accepts any comparator. Some orders in the specification are
- * not consistent total orders (history entries without call IDs, clone instances). The java.util
- * sort may throw on these, and its result would depend on its merge strategy. Here the result is
- * well defined: ranges are split at floor(n/2), and the left of two equal elements comes first.
+ * A stable top-down merge sort that accepts any comparator. Some comparisons in the specification,
+ * such as those of clone instances and of history entries without call IDs, do not define a total
+ * order. With such a comparator, the JDK sort may throw or return an implementation-dependent
+ * result. Here the result is well defined: ranges are split at floor(n/2), and the left of two
+ * equal elements comes first.
  */
 public final class StableMergeSort {
   private StableMergeSort() {}

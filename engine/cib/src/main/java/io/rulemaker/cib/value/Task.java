@@ -4,7 +4,10 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The task of an action. Its string form is the name used in histories, graphs and executors. */
+/**
+ * The type of operation that an action performs. Its string form is the name used in operation
+ * histories, transition graphs and executor requests.
+ */
 public enum Task {
   START("start"),
   STOP("stop"),
@@ -38,7 +41,7 @@ public enum Task {
   NOTIFIED("notified"),
   MAINTENANCE_NODES("maintenance_nodes"),
 
-  /** An agent-specific operation, or a pseudo-action with its own name. */
+  /** Any other task: an agent-specific operation or a custom-named pseudo-action. */
   OTHER("other");
 
   private static final Map<String, Task> BY_TEXT =

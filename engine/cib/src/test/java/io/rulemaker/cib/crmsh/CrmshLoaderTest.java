@@ -287,7 +287,7 @@ monitor a:Promoted 7s:30s
   }
 
   @Test
-  void mergesOptionsButReplacesSetsWithRules() throws EditException {
+  void mergesOptionSetsButReplacesSetsThatHaveRules() throws EditException {
     load("property stonith-enabled=false a=1");
     update("property cib-bootstrap-options: a=2 b=3");
     assertEquals(
@@ -363,7 +363,7 @@ monitor a:Promoted 7s:30s
   }
 
   @Test
-  void omitsLineNumberInErrorForPreSplitStatement() {
+  void omitsLineNumberInErrorIfStatementIsNotFromFile() {
     EditException error =
         assertThrows(
             EditException.class,
@@ -411,7 +411,7 @@ monitor a:Promoted 7s:30s
     assertTrue(xml("rsc_defaults").contains("<nvpair id-ref=\"shared\"/>"), xml("rsc_defaults"));
   }
 
-  /** Published examples list their statements in arbitrary order. */
+  /** Statement order must not matter, because published examples use arbitrary order. */
   @Test
   void acceptsStatementsInAnyOrder() throws EditException {
     load(
@@ -439,9 +439,12 @@ monitor a:Promoted 7s:30s
         xml("resources"));
   }
 
-  /** Pacemaker ignores such a constraint, and verify reports it; the loader keeps its meaning. */
+  /**
+   * The loader must not redirect the constraint to the clone. Pacemaker ignores a constraint on a
+   * clone's child, and {@code verify} reports it.
+   */
   @Test
-  void keepsConstraintOnCloneChildDefinedInSameText() throws EditException {
+  void doesNotMoveConstraintToCloneDefinedInSameScript() throws EditException {
     load("location l a 1: n1\nprimitive a lsb:a\nclone C a");
     assertTrue(xml("constraints").contains("rsc=\"a\""), xml("constraints"));
   }

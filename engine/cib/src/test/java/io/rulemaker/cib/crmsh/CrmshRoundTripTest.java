@@ -120,9 +120,13 @@ class CrmshRoundTripTest extends CrmshTest {
     assertTrue(SemanticComparison.same(again.child("acls"), configuration.child("acls")));
   }
 
-  /** Every recorded configuration is unchanged after being printed and parsed again. */
+  /**
+   * Every configuration in the conformance corpus must be unchanged after it is printed and parsed
+   * again.
+   */
   @Test
-  void roundTripsRecordedConfigurations() throws IOException, CibException, EditException {
+  void roundTripsConfigurationsOfConformanceCorpus()
+      throws IOException, CibException, EditException {
     Path corpus =
         Path.of(System.getProperty("rulemaker.cts", "../../../shared/cts-scheduler"), "xml");
     Assumptions.assumeTrue(

@@ -48,6 +48,6 @@ class ChangeReverterTest {
         BEFORE.replace("id='c'", "id='c' type='z'").replace("1s", "9s"),
         after,
         after.replace("id='c'", "id='c' type='z'").replace("2s", "9s"));
-    assertRevertsTo(BEFORE, after, BEFORE); // The change has already been reverted.
+    assertRevertsTo(BEFORE, after, BEFORE); // Reverting an already reverted change has no effect.
   }
 }

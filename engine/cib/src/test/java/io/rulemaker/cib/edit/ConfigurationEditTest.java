@@ -32,7 +32,7 @@ class ConfigurationEditTest {
   }
 
   @Test
-  void moveReplacesEarlierMoveAndBanOnTarget() throws EditException {
+  void moveRemovesEarlierMoveAndBanFromTargetNode() throws EditException {
     ConfigurationEdit edit = edit().ban("web", "s1").move("web", "s1").move("web", "s2");
     assertTrue(
         text(edit)

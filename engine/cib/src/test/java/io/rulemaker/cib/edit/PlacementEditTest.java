@@ -92,7 +92,7 @@ class PlacementEditTest {
   }
 
   @Test
-  void clearKeepsBanOfResourceWithSamePrefix() throws EditException {
+  void clearKeepsBanOfAnotherResourceWithSameIdPrefix() throws EditException {
     edit.result()
         .getOrCreateChild("resources")
         .add(new Element("primitive").set("id", "web-on-n1"));

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.rulemaker.cib.Element;
 import org.junit.jupiter.api.Test;
 
-/** Tests requesting a resource state and deleting resources. */
+/** Tests setting the target role of resources, and deleting resources. */
 class RequestsAndDeletionTest {
   private final ConfigurationEdit edit = new ConfigurationEdit(Samples.cluster());
 
@@ -17,14 +17,14 @@ class RequestsAndDeletionTest {
   }
 
   @Test
-  void setsTargetRoleOfCloneChildOnClone() throws EditException {
+  void setsTargetRoleOnCloneWhenRequestedForItsChild() throws EditException {
     assertEquals("ping-clone", edit.request("ping", "target-role", "Stopped"));
     assertEquals("Stopped", meta("ping-clone", "target-role"));
     assertNull(meta("ping", "target-role"));
   }
 
   @Test
-  void setsTargetRoleOnCloneChildThatHasItsOwn() throws EditException {
+  void updatesExistingTargetRoleOfCloneChild() throws EditException {
     edit.meta("ping", "target-role", "Started");
     assertEquals("ping", edit.request("ping", "target-role", "Stopped"));
     assertEquals("Stopped", meta("ping", "target-role"));
@@ -68,7 +68,7 @@ class RequestsAndDeletionTest {
   }
 
   @Test
-  void deletingGroupKeepsMembersInItsPosition() throws EditException {
+  void deletingGroupKeepsMembersAsStandaloneResources() throws EditException {
     edit.delete("web");
     Element resources = edit.result().child("resources");
     assertEquals("vip", resources.children().get(0).id());

@@ -26,7 +26,10 @@ class XmlDiffTest {
       </configuration></cib>
       """;
 
-  /** Has a deletion, a creation, a move, changed attributes, and changed children without ids. */
+  /**
+   * Differs from {@link #BEFORE} by a deleted, a created and a moved element, by attribute values,
+   * and by children without IDs.
+   */
   private static final String AFTER =
       """
       <cib admin_epoch="0" epoch="4" num_updates="0"><configuration>

@@ -70,7 +70,8 @@ class PcsRemovalTest {
   }
 
   @Test
-  void locationPreferenceKeepsConstraintForNodeWithLongerName() throws CibException, EditException {
+  void locationPreferenceKeepsConstraintOfNodeWithSameNamePrefix()
+      throws CibException, EditException {
     String configuration = after("constraint location c prefers db=10");
     assertTrue(configuration.contains("c 10: db\n"), configuration);
     assertTrue(configuration.contains("c 50: db-2\n"), configuration);
@@ -84,7 +85,7 @@ class PcsRemovalTest {
   }
 
   @Test
-  void repeatedMemberDoesNotDissolveGroup() throws CibException, EditException {
+  void ungroupingSameMemberTwiceKeepsGroup() throws CibException, EditException {
     assertTrue(after("resource ungroup g a a").contains("group g b"));
   }
 }

@@ -34,7 +34,8 @@ class PcsConfigParserTest {
   }
 
   /**
-   * The expected text is the output of pcs 0.11.5 for this CIB. Names and quorum are not compared.
+   * The expected text is the output of pcs 0.11.5 for this CIB. The cluster name, node lists and
+   * quorum section are not compared.
    */
   @Test
   void printsSameTextAsPcs() throws IOException, CibException {

@@ -62,7 +62,7 @@ class PosixPatternTest {
   }
 
   @Test
-  void matchesManyOptionalPartsQuickly() {
+  void matchesPatternWithManyOptionalElementsQuickly() {
     PosixPattern many = pattern(".?".repeat(300) + "b");
     assertNotNull(many);
     assertTimeoutPreemptively(

@@ -32,7 +32,7 @@ class StableMergeSortTest {
 
   @Test
   void toleratesInconsistentComparator() {
-    // Rock, paper, scissors: there is no total order, but the result is still well defined.
+    // The rock-paper-scissors comparator is cyclic, but the result must be deterministic.
     List<String> list = new ArrayList<>(List.of("paper", "stone", "scissors"));
     StableMergeSort.sort(list, StableMergeSortTest::beats);
     assertEquals(List.of("paper", "stone", "scissors"), list);

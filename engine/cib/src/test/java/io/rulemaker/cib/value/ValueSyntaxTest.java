@@ -44,7 +44,7 @@ class ValueSyntaxTest {
   }
 
   @Test
-  void countIsZeroIfInvalidAndDefaultIfAbsent() {
+  void countReturnsZeroForInvalidTextAndDefaultForNull() {
     assertEquals(7, Integers.count(null, 7));
     assertEquals(0, Integers.count("x", 7));
     assertEquals(0, Integers.count("-1", 7));
@@ -92,7 +92,7 @@ class ValueSyntaxTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "-5s", "x", "10 parsecs", "P", "PT", "P1.5D", "P1", "10d"})
-  void invalidIntervalsAreZero(String text) {
+  void parsesInvalidIntervalAsZero(String text) {
     assertEquals(0, Durations.intervalMs(text));
   }
 

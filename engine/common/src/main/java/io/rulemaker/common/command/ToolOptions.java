@@ -11,7 +11,7 @@ import java.util.Map;
  * {@code -W -rweb} and {@code --locate --resource=web} are equivalent.
  */
 public final class ToolOptions {
-  /** The name given to options that are accepted but ignored. */
+  /** The long name that marks an option as accepted but ignored. */
   private static final String IGNORED = "-";
 
   private final Map<String, String> values = new LinkedHashMap<>();

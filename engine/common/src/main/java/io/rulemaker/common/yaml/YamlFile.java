@@ -39,11 +39,12 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * A YAML file that is bound to records. Locations are JSON pointers such as {@code /steps/0/wait}.
+ * A YAML file that is deserialized into Java records. Positions in the file are JSON pointers such
+ * as {@code /steps/0/wait}.
  *
- * <p>Keys are the component names in kebab case; unknown and duplicate keys are errors. A string
- * keeps its spelling ({@code on}, {@code 1.10}), a single value is accepted for a list, and absent
- * lists and maps are empty. Booleans and durations have the same syntax as in the CIB.
+ * <p>Keys are the component names in kebab case; unknown and duplicate keys are errors. Strings
+ * such as {@code on} and {@code 1.10} are not converted, a single value is accepted for a list, and
+ * absent lists and maps are empty. Booleans and durations have the same syntax as in the CIB.
  */
 public final class YamlFile {
   private static final ObjectMapper MAPPER =
@@ -140,17 +141,22 @@ public final class YamlFile {
     return has(pointer) ? lines.get(pointer) : line(pointer.substring(0, pointer.lastIndexOf('/')));
   }
 
-  /** Returns an error with the file and line of a location. */
+  /**
+   * Returns an error that is prefixed with the file name and the line of the given JSON pointer.
+   */
   public YamlException error(String pointer, String problem) {
     return errorAt(line(pointer), problem, null);
   }
 
-  /** Returns an error that names a key and continues with a predicate such as "is required". */
+  /** Returns an error of the form {@code 'KEY' PREDICATE}, such as {@code 'name' is required}. */
   public YamlException invalid(String pointer, String predicate) {
     return error(pointer, "'" + pointer.substring(pointer.lastIndexOf('/') + 1) + "' " + predicate);
   }
 
-  /** Describes an unknown word, with the closest valid word and all valid words. */
+  /**
+   * Returns an error message for an unknown word that suggests the closest valid word and lists all
+   * valid words.
+   */
   public static String unknown(String kind, String word, Collection<?> valid) {
     List<String> words = valid.stream().map(String::valueOf).sorted().toList();
     String hint = WordSuggester.of(word, words).map(w -> " (did you mean '" + w + "'?)").orElse("");
