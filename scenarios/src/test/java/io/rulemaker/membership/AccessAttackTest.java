@@ -145,7 +145,8 @@ class AccessAttackTest {
   }
 
   /**
-   * A request for a nonexistent node is rejected like one for a node that the user may not write.
+   * A request for a nonexistent node is rejected, as is a request for a node that the user may not
+   * modify.
    */
   @Test
   void rejectsAttributeChangesOnOtherNodes() {

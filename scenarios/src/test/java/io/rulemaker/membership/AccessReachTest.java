@@ -169,7 +169,7 @@ class AccessReachTest {
 
   @ParameterizedTest
   @MethodSource("switches")
-  void deniesDisablingAclsToUserWhoMayChangeOptions(String attribute, String value) {
+  void preventsUserWithOptionAccessFromDisablingAcls(String attribute, String value) {
     Element configuration = AccessTest.seen(cluster, "tuner").copy();
     find(configuration, "o2").set(attribute, value);
     assertEquals(Reply.Kind.DENIED, ((Reply.Refused) asks("tuner", configuration)).kind());
@@ -200,7 +200,8 @@ class AccessReachTest {
   }
 
   /**
-   * Each user can do what their role permits; otherwise the rejections above would prove nothing.
+   * Checks that each user can do what their role permits. Otherwise the rejection tests would prove
+   * nothing.
    */
   @Test
   void allowsChangesThatRolePermits() {

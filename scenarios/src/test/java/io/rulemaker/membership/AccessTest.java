@@ -51,7 +51,7 @@ class AccessTest {
     return cluster(LISTS);
   }
 
-  /** Returns a cluster with a password in its configuration and the given ACLs enabled. */
+  /** Returns a cluster that has the given ACLs enabled and a password in its configuration. */
   static ScriptedCluster cluster(String lists) {
     String cib =
         ScriptedCluster.cib(true)
@@ -171,7 +171,7 @@ class AccessTest {
   void authorizesEachCommandAccordingToAcls(String commandName) {
     List<String> allowed = new ArrayList<>();
     for (String user : USERS) {
-      // Ask the leader, and a follower that forwards the command.
+      // Send the command to the leader, and to a follower that forwards it.
       for (String asked : List.of("a", "b")) {
         ScriptedCluster cluster = cluster();
         Command command = commandsByName(cluster, user).get(commandName);
@@ -193,7 +193,7 @@ class AccessTest {
     assertEquals(expected, allowed);
   }
 
-  /** Another client changes the configuration between the version check and the update. */
+  /** The user guesses the version that another client's concurrent change will produce. */
   @Test
   void deniesUnauthorizedChangeWithGuessedVersion() {
     ScriptedCluster cluster = cluster();

@@ -11,8 +11,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests how a new leader handles executors that were up when the previous leader failed but that it
- * cannot reach.
+ * Tests how a new leader handles unreachable executors that were online when the previous leader
+ * failed.
  */
 class AwaitedExecutorsTest {
   private static final String PLACES =
@@ -136,9 +136,9 @@ class AwaitedExecutorsTest {
     assertEquals(1, cluster.nodesOf("db").size(), cluster.describe());
   }
 
-  /** Waiting for an executor does not delay decisions. */
+  /** The leader keeps making decisions while it waits for an executor. */
   @Test
-  void fencesMemberLostWhileWaitingForExecutorImmediately() {
+  void fencesLostMemberImmediatelyWhileWaitingForExecutor() {
     ScriptedCluster cluster = cluster(true, "a");
     cluster.partition(List.of("x"), List.of("a", "b", "c", "y"));
     restartAllMembers(cluster);
@@ -168,7 +168,7 @@ class AwaitedExecutorsTest {
     }
   }
 
-  /** No member has the executor in memory, but the persisted CIBs list it. */
+  /** After the restart, only the persisted CIBs record that the executor was online. */
   @Test
   void fencesIsolatedExecutorBeforeRecoveryAfterAllMembersRestart() {
     ScriptedCluster cluster = cluster(true);

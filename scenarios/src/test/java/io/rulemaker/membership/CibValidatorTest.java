@@ -8,7 +8,7 @@ import io.rulemaker.membership.configuration.CibValidator;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Tests that the leader validates a CIB for use before any member persists it. */
+/** Tests that the leader checks that a CIB is usable before any member persists it. */
 class CibValidatorTest {
 
   private static Element cib() {
@@ -57,7 +57,7 @@ class CibValidatorTest {
     assertRejected(why, cib);
   }
 
-  /** This leader and every later one would fail to build an action from such a name. */
+  /** No leader could build an action from these names. */
   @Test
   void rejectsNamesThatCannotBeUsedInActions() {
     assertRejected("resource id", "primitive", "id", " ");

@@ -54,11 +54,12 @@ class CutOffTest {
   }
 
   @Test
-  void appliesNoQuorumPolicyAfterDelayOnIsolatedTwoNodeMember() {
+  void delaysNoQuorumPolicyWhenBrokersAreUnreachable() {
     ScriptedCluster cluster = two("stop");
     String place = cluster.nodesOf("db").iterator().next();
     cluster.cutOff(true, "a", "b");
-    cluster.run(ScriptedCluster.LEASE_MS); // shorter than the documented delay
+    // One lease period is shorter than the delay before no-quorum-policy applies.
+    cluster.run(ScriptedCluster.LEASE_MS);
     assertEquals(Set.of(place), cluster.nodesOf("db"));
     cluster.until(() -> cluster.nodesOf("db").isEmpty());
     assertFalse(cluster.machine(place).state().quorate());
@@ -79,8 +80,8 @@ class CutOffTest {
   }
 
   /**
-   * Regression test from a real broker: the last member to reconnect was fenced although all were
-   * healthy.
+   * Regression test: the last member to reconnect to the brokers was fenced although all members
+   * were healthy.
    */
   @Test
   void doesNotFenceMemberThatReconnectsToBrokersLate() {

@@ -86,7 +86,7 @@ class DecisionFailureTest {
   }
 
   @Test
-  void retriesQuarantinedPoliciesAfterPause() {
+  void retriesQuarantinedPoliciesAfterBackoff() {
     ScriptedCluster cluster = three();
     cluster.install("slow", DecisionOutcome.FAILS);
     cluster.settle();

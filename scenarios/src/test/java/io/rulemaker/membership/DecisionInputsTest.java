@@ -18,7 +18,9 @@ import org.junit.jupiter.api.Test;
  */
 class DecisionInputsTest {
 
-  /** Returns a cluster without fencing that has converged after the given option was set. */
+  /**
+   * Starts a cluster without fencing, sets the given option, and waits for the cluster to converge.
+   */
   private static ScriptedCluster changed(String option, String value) {
     ScriptedCluster cluster = ScriptedCluster.three(false);
     ScriptedCluster.Machine a = cluster.machine("a");

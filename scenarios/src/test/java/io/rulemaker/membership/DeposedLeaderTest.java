@@ -11,8 +11,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests a leader that is isolated from all members, does not notice for up to one lease, and tells
- * an executor to start a resource without the next leader's knowledge.
+ * Tests that no resource becomes multiple active when an isolated leader starts it on an executor
+ * without the next leader's knowledge. The old leader may not notice its isolation for up to one
+ * lease period.
  */
 class DeposedLeaderTest {
   private static final String PLACES =

@@ -14,8 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Sends every message type from senders of every role to nodes of every role. No message from an
- * executor may cause a node to be fenced, leave or be elected, and no message may crash a node.
+ * Sends every message type between nodes of all roles. No message may crash a node, and no message
+ * from an executor may cause a node to be fenced, to leave or to be elected.
  */
 class EveryMessageTest {
 
@@ -43,13 +43,13 @@ class EveryMessageTest {
     assertEquals(1, cluster.nodesOf("db").size(), cluster.describe());
   }
 
-  /** Covers messages about a member sent by an executor and by an unknown node. */
+  /** An executor and an unknown node each send a message that refers to member c. */
   @ParameterizedTest
   @MethodSource("kinds")
   void ignoresMessagesFromNonVoters(Class<?> kind) {
     ScriptedCluster cluster = ExecutorNodeTest.cluster(true);
     long term = cluster.machine("b").state().term();
-    // Commands from executors are authorized by ACLs instead.
+    // Skip forwarded commands, which executors may send subject to the ACLs.
     if (kind != MemberMessage.ForwardRequest.class) {
       send(cluster, "y", sample(kind, cluster, "c"));
     }
@@ -62,12 +62,12 @@ class EveryMessageTest {
   }
 
   /**
-   * Members are trusted and may make others leave, but no node may crash and the cluster must keep
-   * working.
+   * Members are trusted, so their messages may make other nodes exit. No node may crash, and the
+   * cluster must converge.
    */
   @ParameterizedTest
   @MethodSource("kinds")
-  void handlesMemberMessagesInEveryRole(Class<?> kind) {
+  void convergesAfterAnyMessageFromMembers(Class<?> kind) {
     ScriptedCluster cluster = ExecutorNodeTest.cluster(true);
     for (String sender : List.of("a", "b", "c")) {
       send(cluster, sender, sample(kind, cluster, "c"));
@@ -75,7 +75,8 @@ class EveryMessageTest {
     assertConverges(cluster);
     Message message = sample(kind, cluster, "c");
     cluster.machine(cluster.machine("b").state().leader()).kill();
-    cluster.run(ScriptedCluster.LEASE_MS / 2); // no leader has been elected yet
+    // Send the message again before a new leader has been elected.
+    cluster.run(ScriptedCluster.LEASE_MS / 2);
     send(cluster, "c", message);
     assertConverges(cluster);
   }

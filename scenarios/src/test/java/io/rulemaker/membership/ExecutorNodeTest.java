@@ -44,8 +44,8 @@ class ExecutorNodeTest {
   }
 
   /**
-   * Regression test from {@code try inputs}. This also happens when all members are replaced but
-   * the executors are not.
+   * An executor can have a higher term than the leader if all members were replaced but the
+   * executor was not.
    */
   @Test
   void registersExecutorThatHasHigherTermThanLeader() {
@@ -143,8 +143,7 @@ class ExecutorNodeTest {
   }
 
   /**
-   * Regression test from {@code try faults}: the stop was reported to the next leader, but the
-   * start was not.
+   * Regression test: the executor reported the stop to the next leader, but not the pending start.
    */
   @Test
   void doesNotDuplicateStartIssuedByPreviousLeader() {
@@ -162,10 +161,7 @@ class ExecutorNodeTest {
     assertEquals(Set.of(host.name), cluster.nodesOf("db"));
   }
 
-  /**
-   * Regression test from {@code try faults}: deleted resources are not probed, so the resource ran
-   * indefinitely.
-   */
+  /** Regression test: deleted resources are not probed, so the resource ran indefinitely. */
   @Test
   void stopsResourceDeletedWhileExecutorWasDisconnected() {
     ScriptedCluster cluster = cluster(false);
@@ -232,7 +228,7 @@ class ExecutorNodeTest {
   void shutsDownGracefullyWithoutLeader() {
     ScriptedCluster cluster = cluster(true);
     Machine host = host(cluster);
-    host.kill(); // after the restart, a probe finds the running resource
+    host.kill(); // After the restart, a probe finds the running resource.
     host.start();
     cluster.settle();
     List.of("a", "b", "c").forEach(name -> cluster.machine(name).powerOff());
@@ -247,7 +243,10 @@ class ExecutorNodeTest {
     assertTrue(host.left.startsWith("clean: no quorate leader is connected"), host.left);
   }
 
-  /** Only the first of the resources started by the previous executor process has been probed. */
+  /**
+   * The executor restarts with two running resources, and the leader is lost after probing only one
+   * of them.
+   */
   @Test
   void reportsUncleanExitWithoutLeaderIfProbesAreIncomplete() {
     String web = "<primitive id=\"web\" class=\"ocf\" provider=\"heartbeat\" type=\"Dummy\"/>";
@@ -267,7 +266,7 @@ class ExecutorNodeTest {
     cluster
         .virtual
         .actualState()
-        .place("x", "web", Service.RUNNING); // simulate that it was started on x
+        .place("x", "web", Service.RUNNING); // Simulate that web was started on x.
     x.start();
     cluster.performed.clear();
     cluster.until(() -> performedOn(cluster, "x").size() == 1);
@@ -312,8 +311,8 @@ class ExecutorNodeTest {
   }
 
   /**
-   * The executor may stop resources, as required without quorum, but executes no other action from
-   * that leader.
+   * The executor may accept the stops that the minority leader must issue without quorum, but no
+   * other action.
    */
   @Test
   void stopsFollowingLeaderOfMinorityPartition() {
@@ -352,10 +351,9 @@ class ExecutorNodeTest {
   }
 
   /**
-   * Within seconds, an executor rejoins and starts a resource while b is isolated, the two members
-   * that know about it (including the leader) are killed and restart, and the executor becomes
-   * unreachable. Only b still has in-memory state, which does not include the executor, so the
-   * persisted CIB is the only record of it.
+   * An executor rejoins and starts a resource while b is isolated. Then the two members that know
+   * about the executor are killed and restarted, and the executor becomes unreachable. Only b keeps
+   * its in-memory state, so the persisted CIB is the only record of the executor.
    */
   @Test
   void fencesExecutorKnownOnlyFromCibBeforeRecoveringItsResources() {
@@ -382,7 +380,8 @@ class ExecutorNodeTest {
     x.start();
     cluster.until(() -> cluster.performed.stream().anyMatch(ExecutorNodeTest::probesXOnB));
     cluster.run(15);
-    List.of("a", "c", "x").forEach(name -> cluster.cut(name, "b")); // before any member has noticed
+    // Cut the links to b, so that b does not learn what runs on x.
+    List.of("a", "c", "x").forEach(name -> cluster.cut(name, "b"));
     cluster.until(() -> cluster.nodesOf("db").equals(Set.of("x")));
     assertEquals("a b c y", cluster.machine("b").disk().cib().get("nodes-up"));
     assertEquals("a b c x y", cluster.machine("c").disk().cib().get("nodes-up"));

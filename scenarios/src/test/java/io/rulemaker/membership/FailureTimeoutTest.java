@@ -21,7 +21,7 @@ class FailureTimeoutTest {
   private final ScriptedCluster cluster = WatchdogClusters.three("c");
 
   @Test
-  void usesLeaderTimeoutWhenNodeFilesDiffer() {
+  void usesLeaderTimeoutWhenLocalSettingsDiffer() {
     cluster.virtual.machine("a").setLocalFailureTimeout(5_000);
     start();
     cluster.run(60_000);
@@ -44,7 +44,7 @@ class FailureTimeoutTest {
   }
 
   @Test
-  void waitsOldTimeoutForSelfFencingOfNodeThatMissedReduction() throws EditException {
+  void usesOldTimeoutForWatchdogWaitIfNodeMissedTimeoutReduction() throws EditException {
     start();
     set("loss-detection", "10s");
     cluster.run(30_000);

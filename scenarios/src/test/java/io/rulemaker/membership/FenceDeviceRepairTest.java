@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Tests correcting a fence device whose host list omits node b, after b has failed while running
- * the database.
+ * db.
  */
 class FenceDeviceRepairTest {
   private ScriptedCluster cluster;

@@ -44,7 +44,7 @@ class FencedExecutorTest {
     assertEquals(List.of("off " + host.name), fencings());
   }
 
-  /** The connection fails while the fencing operation is still in progress. */
+  /** The executor's connection fails while the fencing is still in progress. */
   @Test
   void fencesOnceWhenLossDetectionPrecedesConfirmation() {
     begin();
@@ -74,7 +74,7 @@ class FencedExecutorTest {
     assertEquals(List.of("reboot " + host.name), fencings(), "no further fencing follows");
   }
 
-  /** Fencing one instance of an executor proves nothing about the next one. */
+  /** Fencing one instance of an executor proves nothing about its next instance. */
   @Test
   void fencesExecutorAgainAfterItRejoinsAndFails() {
     begin();
@@ -133,7 +133,8 @@ class FencedExecutorTest {
 
   /**
    * The cluster has requested fencing of the executor and awaits confirmation. That confirmation
-   * covers only the first instance, so the second must be fenced separately and without delay.
+   * covers only the first instance, so the second instance must be fenced separately and without
+   * delay.
    */
   @Test
   void fencesRestartedExecutorAgainWhileFirstFencingIsPending() {

@@ -56,7 +56,7 @@ class HealthyQuorumTest {
   @Test
   void doesNotFenceFollowerThatDetectsLeaderFailureLate() throws Exception {
     start(5, DEVICE + DB_ON_N2);
-    cluster.network().setViewFrozen("n2", true); // its lease expires before its view changes
+    cluster.network().setViewFrozen("n2", true); // The lease on n2 expires before its view changes.
     List.of("n2", "n3", "n4").forEach(follower -> cut("n1", follower));
     cluster.pass(700);
     cut("n1", "n5");
@@ -66,7 +66,7 @@ class HealthyQuorumTest {
   }
 
   @Test
-  void keepsLastFollowersResourcesWhenLeaderStopsReceiving() throws Exception {
+  void keepsResourcesRunningWhenLeaderLosesFollowersOneByOne() throws Exception {
     start(5, DEVICE + DB_ON_N2);
     List.of("n3", "n4", "n5").forEach(follower -> cluster.network().cut(follower, "n1"));
     cluster.pass(300);
@@ -98,7 +98,7 @@ class HealthyQuorumTest {
   void doesNotBlockNotificationsOnNodeLostDuringTransition() throws Exception {
     start(5, DEVICE + DB_ON_N2 + "primitive app Dummy\nclone apps app meta notify=true\n");
     cluster.machine("n5").powerOff("power loss");
-    cluster.pass(2_000); // n5 is being fenced; its stop notifications follow
+    cluster.pass(2_000); // n5 is now being fenced, and its stop notifications are still to be sent.
     cluster.machine("n2").powerOff("power loss");
     cluster.pass(20_000);
 
@@ -122,7 +122,7 @@ class HealthyQuorumTest {
   }
 
   @Test
-  void flappingMemberDoesNotTakeTheKafkaTransactionalIdFromTheLeader() throws Exception {
+  void flappingMemberDoesNotDeposeLeaderOnBrokerTransport() throws Exception {
     brokers = true;
     start(5, WATCHDOGS + DB_ON_N2);
     cluster.machine("n5").powerOff("power loss");
@@ -138,21 +138,21 @@ class HealthyQuorumTest {
   }
 
   @Test
-  void followersOfTwoMinoritiesFormAQuorum() throws Exception {
+  void formsQuorumFromMembersOfTwoMinorityPartitions() throws Exception {
     start(5, "property stonith-enabled=false\n" + DB_ON_N2);
     cluster.machine("n5").powerOff("power loss");
     List.of("n1", "n2").forEach(one -> List.of("n3", "n4").forEach(other -> cut(one, other)));
     cluster.pass(20_000);
     assertEquals(Set.of(), cluster.actualState().nodesOf("db"));
 
-    cluster.network().heal("n2"); // the leaders n1 and n3 still cannot reach each other
+    cluster.network().heal("n2"); // The leaders n1 and n3 still cannot reach each other.
     cluster.pass(20_000);
 
     assertEquals(Set.of("n2"), cluster.actualState().nodesOf("db"));
   }
 
   @Test
-  void restartedServiceDoesNotBlockTheClusterForTheWatchdogWait() throws Exception {
+  void endsWatchdogWaitWhenRestartedServiceRejoins() throws Exception {
     start(3, WATCHDOGS + DB_ON_N2);
     cluster.machine("n3").kill();
     cluster.pass(1_500);
@@ -164,7 +164,7 @@ class HealthyQuorumTest {
   }
 
   @Test
-  void watchdogFencingOnRequestSucceedsIfTheHostRebootsQuickly() throws Exception {
+  void completesManualWatchdogFencingIfHostRebootsQuickly() throws Exception {
     start(3, WATCHDOGS + DB_ON_N2);
     List<Reply> replies = new ArrayList<>();
     cluster.leader().service().ask(new Command.FenceNow("n3", "reboot"), replies::add);
@@ -179,7 +179,7 @@ class HealthyQuorumTest {
   }
 
   @Test
-  void responseToACrashedProcessDoesNotAcknowledgeTheCommandOfItsSuccessor() throws Exception {
+  void ignoresForwardResponseMeantForPreviousProcess() throws Exception {
     start(3, DEVICE + DB_ON_N2);
     cluster.fencer().setBroken("n3", true);
     SimulatedMachine follower = cluster.machine("n3");
@@ -200,7 +200,7 @@ class HealthyQuorumTest {
   }
 
   @Test
-  void duplicateOfAForwardedCommandIsNotExecuted() throws Exception {
+  void ignoresDuplicateOfForwardedCommand() throws Exception {
     start(3, DEVICE + DB_ON_N2);
     cluster.machine("n2").service().ask(new Command.FenceNow("n3", "reboot"), reply -> {});
     cluster.pass(100);
@@ -216,7 +216,7 @@ class HealthyQuorumTest {
   }
 
   @Test
-  void idleMemberThatLearnsOfItsFencingIsReset() throws Exception {
+  void watchdogResetsIdleMemberThatLearnsItWasFenced() throws Exception {
     start(3, WATCHDOGS + DB_ON_N2);
     SimulatedService idle = cluster.machine("n3").service();
     long term = cluster.leader().state().term();
@@ -244,7 +244,7 @@ class HealthyQuorumTest {
   }
 
   @Test
-  void lateConfirmationDoesNotCountForARebootedExecutor() throws Exception {
+  void doesNotApplyLateFencingConfirmationToRebootedExecutor() throws Exception {
     executors = List.of("x1");
     start(3, DEVICE + DB_ON_N2 + "primitive app Dummy\nlocation edge app 100: x1\n");
     cluster.fencer().setConfirmDelay(20_000);
@@ -262,7 +262,7 @@ class HealthyQuorumTest {
   }
 
   @Test
-  void leaderThatCannotCommitIsReplacedByAQuorumThatCan() throws Exception {
+  void replacesLeaderThatCannotCommitBecauseItsDiskIsFull() throws Exception {
     start(3, DEVICE + DB_ON_N2);
     cluster.machine("n1").disk().setFull(true);
     cut("n1", "n2");

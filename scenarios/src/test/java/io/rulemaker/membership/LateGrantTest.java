@@ -33,7 +33,7 @@ class LateGrantTest implements Watcher {
   }
 
   @Test
-  void ignoresDelayedVoteOnMinorityLeader() {
+  void minorityLeaderGainsNoLeaseFromDelayedVote() {
     ScriptedCluster.Machine leader = cluster.machine("a");
     cluster.machine("c").powerOff();
     cluster.machine("b").powerOff();

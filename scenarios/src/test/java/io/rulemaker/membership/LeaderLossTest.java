@@ -43,8 +43,8 @@ class LeaderLossTest {
   }
 
   /**
-   * The member still follows the failed leader, so it rejects the candidate at first. The candidate
-   * must not become leader without it and then stop resources for lack of quorum.
+   * Member c still follows the failed leader, so it rejects the candidate at first. The candidate
+   * must wait for c instead of leading without quorum and stopping resources.
    */
   @Test
   void retriesVoteRequestToMemberThatDetectsFailureLate() {
@@ -66,7 +66,10 @@ class LeaderLossTest {
     assertFalse(performed(cluster).contains("b db_stop_0"), performed(cluster).toString());
   }
 
-  /** No result would ever arrive, so the resource would appear to be stopping indefinitely. */
+  /**
+   * The result of an undelivered stop never arrives, so waiting for it would leave the resource
+   * stopping forever.
+   */
   @Test
   void doesNotWaitForActionThatWasNeverDelivered() {
     ScriptedCluster cluster =
@@ -76,7 +79,7 @@ class LeaderLossTest {
     cluster.settle();
     assertEquals(Set.of("c"), cluster.nodesOf("db"));
     cluster.performed.clear();
-    cluster.cut("a", "c"); // actions sent to c are lost, but updates reach b
+    cluster.cut("a", "c"); // Actions sent to c are lost, but status updates still reach b.
     ScriptedCluster.Machine a = cluster.machine("a");
     a.answer(new Command.Happen(attribute("c", "standby", "on")));
     cluster.until(() -> status(cluster.machine("b")).contains("op-status=\"-1\""));
@@ -90,10 +93,7 @@ class LeaderLossTest {
     assertFalse(status(cluster.machine("b")).contains("op-status=\"-1\""));
   }
 
-  /**
-   * Regression test from {@code try faults}: unconfigured resources are not probed, so the resource
-   * ran indefinitely.
-   */
+  /** Regression test: unconfigured resources are not probed, so the resource ran indefinitely. */
   @Test
   void stopsDeletedResourceAlthoughStopActionWasLost() {
     ScriptedCluster cluster =
@@ -125,7 +125,7 @@ class LeaderLossTest {
   void startsNothingBeforeLostLeaderIsFenced() {
     ScriptedCluster cluster = ScriptedCluster.three(true);
     String place = cluster.nodesOf("db").iterator().next();
-    cluster.machine(place).kill(); // its resources keep running
+    cluster.machine(place).kill(); // Killing the service leaves its resources running.
     cluster.run(70);
     assertEquals(Set.of(place), cluster.nodesOf("db"));
     cluster.settle();
@@ -156,7 +156,7 @@ class LeaderLossTest {
     cluster.startAll();
     cluster.until(() -> cluster.performed.stream().anyMatch(LeaderLossTest::isStart));
     assertEquals("a", cluster.machine("b").state().leader());
-    cluster.machine("a").powerOff(); // the start on b is in progress
+    cluster.machine("a").powerOff(); // The leader fails while the start on b is in progress.
     cluster.settle();
     assertEquals(Set.of("b"), cluster.nodesOf("db"));
     String status = ScriptedCluster.text(cluster.machine("c").state().cib().child("status"));
@@ -214,7 +214,7 @@ class LeaderLossTest {
   void replacesLeaderThatCanReceiveButNotSend() {
     ScriptedCluster cluster = ScriptedCluster.three(true);
     cluster.cut("a", "b");
-    cluster.cut("a", "c"); // a receives from b and c, but they do not receive from a
+    cluster.cut("a", "c"); // Node a still receives from b and c, but they do not receive from a.
     cluster.until(() -> "b".equals(cluster.machine("c").state().leader()));
     cluster.until(() -> !cluster.machine("a").up());
     cluster.settle();
@@ -262,7 +262,7 @@ class LeaderLossTest {
     ScriptedCluster cluster = ScriptedCluster.three(false);
     String place = cluster.nodesOf("db").iterator().next();
     cluster.performed.clear();
-    cluster.exitDetectionMs = 500; // longer than the downtime
+    cluster.exitDetectionMs = 500; // The service restarts before the other members detect its exit.
     cluster.machine(place).kill();
     cluster.machine(place).start();
     cluster.settle();
@@ -314,12 +314,11 @@ class LeaderLossTest {
   }
 
   /**
-   * Regression test from {@code try faults} with slow decisions: the node became leader before
-   * receiving messages from the others, and assumed that it was still running the resources of its
-   * previous instance.
+   * Regression test: a rebooted node received a status with its old history. It then became leader
+   * and assumed that it was still running the resources of its previous instance.
    */
   @Test
-  void doesNotSendStaleOwnHistoryToRejoiningNode() {
+  void doesNotSendRejoiningNodeItsStaleHistory() {
     ScriptedCluster cluster = ScriptedCluster.three(false);
     String place = cluster.nodesOf("db").iterator().next();
     String other = place.equals("b") ? "c" : "b";

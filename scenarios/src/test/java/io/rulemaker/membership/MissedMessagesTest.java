@@ -14,7 +14,7 @@ class MissedMessagesTest {
   private static final String ONLY_ON_B =
       "<rsc_location id=\"l-c\" rsc=\"db\" score=\"-INFINITY\" node=\"c\"/>";
 
-  /** Regression test from {@code try faults}: the stop appeared to be pending indefinitely. */
+  /** Regression test: a stop that was never delivered stayed pending forever. */
   @Test
   void doesNotWaitForUndeliveredActionAfterNodeRejoins() {
     String onlyOnB =
@@ -43,8 +43,8 @@ class MissedMessagesTest {
   }
 
   /**
-   * Regression test from {@code lab bench safety}: no later update reveals that the last one was
-   * missed.
+   * Regression test: a follower that missed the last status update never noticed, because no later
+   * update followed.
    */
   @Test
   void resynchronizesFollowerThatMissedLastStatusUpdate() {
@@ -79,7 +79,7 @@ class MissedMessagesTest {
                 term, cluster.nowMs(), rest, true, true, version, 0, List.of(), 1_000, false)));
   }
 
-  /** The leader would otherwise wait for the result until the operation times out. */
+  /** Without the rejection, the leader would wait for the result until the operation times out. */
   @Test
   void rejectsActionReceivedWhileNotFollowingLeader() {
     ScriptedCluster cluster = ScriptedCluster.three(false);

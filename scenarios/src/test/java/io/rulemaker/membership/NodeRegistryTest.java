@@ -32,9 +32,8 @@ class NodeRegistryTest {
   }
 
   /**
-   * Three failures occur within seconds: c joins while b is isolated; a, which knows about c, is
-   * powered off and restarts; and c is isolated. Neither a nor b has an in-memory record that c is
-   * up.
+   * Node c joins while b is isolated. Then a, the only member that knows about c, is powered off
+   * and restarted, and c is isolated. Neither a nor b has an in-memory record that c is up.
    */
   @Test
   void fencesNodeKnownOnlyFromCibBeforeRecoveringItsResources() {
@@ -46,7 +45,7 @@ class NodeRegistryTest {
     assertEquals("a", cluster.machine("b").state().leader());
     cluster.fenced.clear();
     cluster.fencingWorks(false);
-    cluster.cut("a", "b"); // a detects this only after one lease period
+    cluster.cut("a", "b"); // Node a detects the cut only after one lease period.
     cluster.cut("c", "b");
     c.start();
     cluster.until(() -> cluster.nodesOf("db").contains("c"));
@@ -169,12 +168,9 @@ class NodeRegistryTest {
     assertEquals(List.of(), cluster.fenced);
   }
 
-  /**
-   * Granting a node permission to leave does not prove that it left, because the message may be
-   * lost.
-   */
+  /** Permission to leave does not prove that a node has left, because the message may be lost. */
   @Test
-  void fencesNodeThatNeverConfirmsItsLeave() {
+  void fencesNodeThatNeverConfirmsShutdown() {
     ScriptedCluster cluster = new ScriptedCluster(true, true, ScriptedCluster.cib(true), "a", "b");
     cluster.startAll();
     cluster.settle();
@@ -201,7 +197,8 @@ class NodeRegistryTest {
     ScriptedCluster cluster = new ScriptedCluster(true, true, ScriptedCluster.cib(true), "a", "b");
     cluster.startAll();
     cluster.settle();
-    cluster.machine("a").diskWorks(false); // b cannot be removed from the registry
+    // With its disk full, the leader cannot remove b from the registry.
+    cluster.machine("a").diskWorks(false);
     ScriptedCluster.Machine b = cluster.machine("b");
     b.answer(new Command.Happen(new Event.ShutdownRequested("b")));
     cluster.until(() -> b.left != null);

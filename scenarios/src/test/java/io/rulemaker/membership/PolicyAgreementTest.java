@@ -70,7 +70,7 @@ class PolicyAgreementTest {
   }
 
   @Test
-  void rejectsPoliciesUnusableOnOneMemberWithNameAndReason() {
+  void namesMemberAndReasonWhenRejectingUnusablePolicies() {
     cluster.virtual.simulatedPolicies().markUnusableOn("c", UNKNOWN);
     assertEquals(
         "nothing was changed: c cannot use these policies: " + UNKNOWN, refusal("b", TEXT));
@@ -84,7 +84,7 @@ class PolicyAgreementTest {
     assertTrue(text.startsWith("nothing was changed: site.drl:4: "), text);
   }
 
-  /** Each member writes a file with the policy's name. */
+  /** The name must be safe because each member writes the policy to a file with that name. */
   @Test
   void rejectsUnsafePolicyFileName() {
     ScriptedCluster.Machine asked = cluster.machine("b");
@@ -138,7 +138,7 @@ class PolicyAgreementTest {
   }
 
   @Test
-  void reportsLateJoinerThatCannotUsePoliciesUntilItCan() {
+  void reportsPolicyProblemOfJoiningMemberUntilResolved() {
     cluster.machine("c").kill();
     cluster.settle();
     loads("b");

@@ -59,7 +59,7 @@ class RecoveryTest {
   void staysInRecoveryAfterRestart() {
     cluster.machine("a").powerOff();
     restore("b", cluster.machine("b").disk());
-    cluster.run(30_000); // b follows c and persists its vote and the CIB
+    cluster.run(30_000); // During this time, b follows c and persists its vote and the CIB.
     cluster.machine("b").kill();
     cluster.machine("b").start();
     cluster.run(30_000);

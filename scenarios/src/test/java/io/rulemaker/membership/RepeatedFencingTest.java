@@ -10,7 +10,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Tests a resource that fails to start and to stop on every node, again after each reboot. */
+/**
+ * Tests the fencing limit with a resource whose start and stop fail on every node, even after a
+ * reboot.
+ */
 class RepeatedFencingTest {
   private final ScriptedCluster cluster = ScriptedCluster.three(true);
 

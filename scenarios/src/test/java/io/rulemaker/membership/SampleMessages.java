@@ -92,7 +92,7 @@ final class SampleMessages {
       constructor.setAccessible(true);
       return Optional.of(constructor.newInstance(values));
     } catch (InvocationTargetException e) {
-      return Optional.empty(); // the record's constructor rejects this subtype
+      return Optional.empty(); // The record's constructor rejects this subtype.
     } catch (ReflectiveOperationException e) {
       throw new AssertionError(type.toString(), e);
     }

@@ -106,14 +106,14 @@ final class ScriptedCluster implements Watcher {
     }
   }
 
-  /** A machine, whose disk and resources outlive its service. */
+  /** A simulated machine. Its disk and its resources survive a restart of its service. */
   final class Machine {
     final String name;
 
-    /** The reason why its service exited, or null if it has not. */
+    /** The reason why the machine's service exited, or null if it has not exited. */
     String left;
 
-    /** The events for its alert agents. */
+    /** The events passed to the machine's alert agents. */
     final List<AlertEvent> alerts = new ArrayList<>();
 
     private final SimulatedMachine simulated;
@@ -166,12 +166,12 @@ final class ScriptedCluster implements Watcher {
       simulated.freeze(stopped, false);
     }
 
-    /** Pauses or resumes only the member; its network layer keeps responding. */
+    /** Pauses or resumes only the member's state machine. The network layer keeps responding. */
     void stall(boolean stopped) {
       simulated.service().stall(stopped);
     }
 
-    /** Suspends or resumes updates of its membership view. */
+    /** Suspends or resumes updates of this machine's membership view. */
     void freezeView(boolean frozen) {
       virtual.network().setViewFrozen(name, frozen);
     }

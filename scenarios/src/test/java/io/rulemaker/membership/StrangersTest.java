@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class StrangersTest {
 
   /**
-   * Regression test: {@code attrd_updater -N node3 -n pingd -U 100} caused a machine of that name
+   * Regression test: {@code attrd_updater -N node3 -n pingd -U 100} caused the unknown node node3
    * to be fenced.
    */
   @Test

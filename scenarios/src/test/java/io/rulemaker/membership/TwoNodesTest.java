@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Tests two-node clusters, in which one member has quorum once both have seen each other. A change
- * acknowledged by one member must survive anything that the other did on its own (L-9, L-33).
+ * acknowledged by one member must not be overwritten by anything that the other member did while
+ * partitioned (L-9, L-33).
  */
 class TwoNodesTest {
 
@@ -39,11 +40,11 @@ class TwoNodesTest {
   }
 
   /**
-   * Regression test: the sole leader could not record the executor, and did not do so after its
-   * peer returned.
+   * Regression test: the leader could not record an executor while its peer was unreachable, and
+   * did not retry after the peer returned.
    */
   @Test
-  void recordsExecutorThatJoinedSoleMemberOncePeerReturns() {
+  void recordsNewExecutorOnceLostPeerReturns() {
     ScriptedCluster cluster = two(true);
     ScriptedCluster.Machine a = cluster.machine("a");
     ScriptedCluster.Machine b = cluster.machine("b");
@@ -61,11 +62,11 @@ class TwoNodesTest {
   }
 
   /**
-   * Regression test from {@code try faults}: both members became leader and fenced, and the fenced
-   * member's CIB later won.
+   * Regression test: both members became leader and tried to fence each other, and the fenced
+   * member's CIB later took precedence.
    */
   @Test
-  void keepsAcknowledgedChangeOverWritesOfFencedPeer() {
+  void keepsAcknowledgedChangeWhenFencedPeerRejoins() {
     ScriptedCluster cluster = two(true);
     ScriptedCluster.Machine a = cluster.machine("a");
     ScriptedCluster.Machine b = cluster.machine("b");
@@ -92,8 +93,8 @@ class TwoNodesTest {
   }
 
   /**
-   * Regression test from Kafka: both members became candidates before hearing from each other, and
-   * then alternated as leader.
+   * Regression test: on the Kafka transport, both members became candidates before hearing from
+   * each other, and then alternated as leader.
    */
   @Test
   void convergesOnOneLeaderDespiteSlowMessagesAndDisks() {
@@ -106,7 +107,7 @@ class TwoNodesTest {
       cluster.partition(List.of("a"), List.of("b"));
       cluster.run(1_500 + random.nextInt(3_000));
       long before = term(cluster, "b");
-      cluster.machine("a").freezeView(true); // it sees the other member later
+      cluster.machine("a").freezeView(true); // Member a sees the other member later than b does.
       cluster.heal();
       cluster.run(random.nextInt(1_500));
       cluster.machine("a").freezeView(false);
@@ -119,8 +120,8 @@ class TwoNodesTest {
   }
 
   /**
-   * Regression test from Kafka: the resumed member requested a vote, was rejected, and became
-   * leader anyway.
+   * Regression test: on the Kafka transport, the resumed member requested a vote, was rejected, and
+   * became leader anyway.
    */
   @Test
   void followsCurrentLeaderAfterResumingFromPause() {
@@ -149,7 +150,7 @@ class TwoNodesTest {
   }
 
   @Test
-  void deniesSoleQuorumToJoinerUntilItHasConfiguration() {
+  void deniesTwoNodeQuorumToMemberWithOutdatedConfiguration() {
     ScriptedCluster cluster = two(true);
     ScriptedCluster.Machine a = cluster.machine("a");
     ScriptedCluster.Machine b = cluster.machine("b");
@@ -160,7 +161,7 @@ class TwoNodesTest {
     for (int i = 0; i < 5_000 && !"a".equals(b.state().leader()); i++) {
       cluster.run(1);
     }
-    b.diskWorks(false); // the configuration is in flight to b
+    b.diskWorks(false); // The configuration is still in flight to b.
     cluster.run(5);
     assertFalse(has(b.disk(), "mine"));
     cluster.partition(List.of("a"), List.of("b"));
@@ -173,11 +174,11 @@ class TwoNodesTest {
   }
 
   /**
-   * Regression test from {@code try faults}: the other member had also been leader but had written
-   * nothing except its own term.
+   * Regression test: a change was overwritten by the peer, which had also been leader but had only
+   * written its own term.
    */
   @Test
-  void keepsChangeOverUnchangedPeerLeaderWithoutFencing() {
+  void keepsChangeMadeDuringPartitionWhenFencingIsDisabled() {
     ScriptedCluster cluster = two(false);
     ScriptedCluster.Machine a = cluster.machine("a");
     cluster.partition(List.of("a"), List.of("b"));

@@ -50,7 +50,7 @@ class UnfencingTest {
   }
 
   @Test
-  void doesNotUnfenceStillRunningFencedNodeWhenLinkReturns() {
+  void doesNotUnfenceNodeThatReconnectsWithoutRebooting() {
     cluster.virtual.fencer().disablePowerSwitching();
     cluster.partition(List.of("c"), List.of("a", "b"));
     cluster.until(() -> history("c").contains("reboot done"));

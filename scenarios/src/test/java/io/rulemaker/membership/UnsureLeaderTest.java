@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class UnsureLeaderTest {
 
   /**
-   * Regression test from {@code try faults}: the leader decided as if the others were still
+   * Regression test: after resuming, the leader made a decision as if its followers were still
    * present.
    */
   @Test
@@ -38,10 +38,7 @@ class UnsureLeaderTest {
         cluster.performed.toString());
   }
 
-  /**
-   * Regression test from {@code try faults}: a second node was told to retry a failed fencing
-   * although quorum was lost.
-   */
+  /** Regression test: a second node was told to retry a failed fencing although quorum was lost. */
   @Test
   void doesNotRetryFailedFencingWithoutQuorum() {
     ScriptedCluster cluster =
@@ -58,8 +55,8 @@ class UnsureLeaderTest {
   }
 
   /**
-   * Regression test from {@code try faults}: executors had adopted the new term for which the
-   * leader was a candidate, and rejected its actions.
+   * Regression test: a leader dispatched actions during its re-election, and executors that had
+   * adopted the new term rejected them.
    */
   @Test
   void dispatchesNoActionsWhileLeaderIsCandidateForNewTerm() {
@@ -67,12 +64,12 @@ class UnsureLeaderTest {
     ScriptedCluster.Machine leader = cluster.machine("a");
     long term = leader.state().term();
     cluster.partition(List.of("c"), List.of("a", "b"));
-    cluster.run(3_000); // c becomes leader in a higher term
+    cluster.run(3_000); // During the partition, c becomes leader in a higher term.
     cluster.heal();
     for (int i = 0; i < 10_000 && leader.disk().promised() == term; i++) {
       cluster.run(1);
     }
-    cluster.machine("c").stall(true); // prolongs the election
+    cluster.machine("c").stall(true); // Stalling c prolongs the election.
     cluster.performed.clear();
     leader.step(
         new MemberInput.MessageReceived(
@@ -80,7 +77,8 @@ class UnsureLeaderTest {
             new MemberMessage.HeartbeatResponse(term, cluster.nowMs(), "b#2", 0, null, false)));
     leader.step(
         new MemberInput.LocalEvent(
-            new Event.AttributeChanged("a", "standby", "on"))); // would move db
+            // Putting a in standby would move db.
+            new Event.AttributeChanged("a", "standby", "on")));
     cluster.run(100);
     assertEquals(term, leader.state().term());
     assertEquals(List.of(), cluster.performed);

@@ -132,8 +132,8 @@ class VoterChangesTest {
   }
 
   /**
-   * Regression test from {@code try faults}: the change would have made one of two votes
-   * sufficient, and the leaving member kept waiting for it.
+   * Regression test: the leaving member waited forever for a voter change that the connected
+   * members could not commit.
    */
   @Test
   void doesNotBlockLeaveOnVoterChangeThatCannotCommit() {
@@ -149,8 +149,8 @@ class VoterChangesTest {
   }
 
   /**
-   * Regression test from {@code try faults}: b failed before persisting the change, which then
-   * could not reach quorum.
+   * Regression test: b failed before persisting the voter change, which could then never be
+   * committed.
    */
   @Test
   void abandonsVoterChangeThatCanNoLongerCommit() {

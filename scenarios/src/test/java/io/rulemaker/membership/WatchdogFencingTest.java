@@ -20,7 +20,7 @@ class WatchdogFencingTest {
   private final SimulatedMachine c = cluster.virtual.machine("c");
 
   @Test
-  void delaysFailoverByTimeoutConfirmedByDevice() {
+  void delaysFailoverByActualWatchdogDeviceTimeout() {
     c.watchdog().forceTimeout(60_000);
     start();
 

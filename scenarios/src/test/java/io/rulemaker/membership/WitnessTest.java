@@ -57,7 +57,7 @@ class WitnessTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 50, 350})
-  void keepsSurvivorQuorateWithWitnessWithoutStoppingResources(long witnessHopMs) {
+  void survivorKeepsQuorumAndResourcesWithWitnessVote(long witnessHopMs) {
     for (String lost : List.of("a", "b")) {
       ScriptedCluster cluster = two();
       cluster.virtual.witness().slowestMs(witnessHopMs);
@@ -142,13 +142,14 @@ class WitnessTest {
   }
 
   @Test
-  void waitsForTheVoteOfALeaderThatHasStoppedRenewingIt() {
+  void waitsForFailedLeadersWitnessLeaseToExpire() {
     ScriptedCluster cluster = two();
     cluster.fencingWorks(false);
     int before = cluster.performed.size();
     cluster.virtual.network().setViewFrozen("a", true);
     cluster.partition(List.of("a"), List.of("b"));
-    cluster.run(2_300); // a renews the vote for more than one lease after b has lost it
+    // Node a keeps renewing the vote for over a lease period after b has lost contact with it.
+    cluster.run(2_300);
     cluster.machine("a").powerOff();
     cluster.run(6_000);
 
@@ -186,7 +187,7 @@ class WitnessTest {
   }
 
   @Test
-  void keepsQuorumWithoutWitnessAndAllowsItsRemoval() {
+  void keepsQuorumWhileWitnessIsDownAndAllowsItsRemoval() {
     ScriptedCluster cluster = two();
     cluster.virtual.witness().stop();
     cluster.run(20_000);

@@ -71,7 +71,7 @@ class ScenarioReaderTest {
   }
 
   @Test
-  void keepsSpellingOfValuesAndOrderOfActions() throws ScenarioException, IOException {
+  void preservesLiteralValuesAndActionOrder() throws ScenarioException, IOException {
     String step = "  - {wait: 1, property: {a: on, b: 1.10, c: 007, d: }, expect: {fenced: }}\n";
     Scenario.Step read = read(HEAD + "steps:\n" + step).steps().get(0);
     Map<String, String> properties = Map.of("a", "on", "b", "1.10", "c", "007", "d", "");

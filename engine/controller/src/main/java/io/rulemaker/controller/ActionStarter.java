@@ -101,8 +101,8 @@ final class ActionStarter {
   }
 
   /**
-   * Clears the failures of a resource on a node. If there were any, a new decision is needed,
-   * because the current one still counted them.
+   * Clears the failures of a resource on a node. If there were any, requests a new decision,
+   * because the current decision was based on those failures.
    */
   private void clearFailures(GraphAction action) {
     String resource = action.primitive().id();

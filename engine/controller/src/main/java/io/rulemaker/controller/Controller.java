@@ -56,7 +56,9 @@ public final class Controller {
   private long transitions;
   private boolean decisionDue;
 
-  /** Whether the current transition exists only because the previous one skipped actions. */
+  /**
+   * Whether the current transition only retries actions that a dependency cycle left unexecuted.
+   */
   private boolean isRetryForUnexecutedActions;
 
   /**
@@ -108,8 +110,8 @@ public final class Controller {
   /**
    * Creates a controller that resumes from a recorded checkpoint.
    *
-   * @param before the previous decision, made for the same CIB; null if the next step makes a
-   *     decision
+   * @param before the previous decision, which was made for the same CIB; null if the next step
+   *     makes a new decision
    */
   public static Controller resume(
       Decider decider, PolicySet policies, Recording.SegmentBegun from, Decision before) {
@@ -182,13 +184,13 @@ public final class Controller {
     return transition != null && decisionDue;
   }
 
-  /** Processes an event at a time in ms since the Unix epoch. */
+  /** Processes one event and returns its effects. The time is in ms since the Unix epoch. */
   public Effects step(Event event, long nowMs) {
     return step(List.of(event), nowMs);
   }
 
   /**
-   * Processes a batch of events. No action is started and no decision is made until all of them are
+   * Processes a batch of events. No action is started and no decision is made until all events are
    * applied. A pending decision is discarded and replaced by one that covers both its causes and
    * these events.
    *
@@ -205,7 +207,7 @@ public final class Controller {
     return step.effects();
   }
 
-  /** Resumes the step that requested an asynchronous decision, with the time of that step. */
+  /** Applies an asynchronously computed decision, continuing the step that requested it. */
   public Effects decided(Decision result) {
     Step step = new Step(pendingDecision.atMs());
     executeDecision(result, step);
@@ -215,7 +217,7 @@ public final class Controller {
 
   /**
    * Handles a failed attempt to compute a decision. The results of the last transition are kept.
-   * The decision is retried after a delay, or on the next event that needs one.
+   * The decision is retried after a delay, or when the next event requires a decision.
    */
   public Effects undecided() {
     Step step = new Step(pendingDecision.atMs());
@@ -249,7 +251,7 @@ public final class Controller {
 
   private void handleTimer(ControllerTimer fired, Step step) {
     if (fired.term() != identity.term()) {
-      return; // set by an earlier leader
+      return; // The timer was set by an earlier leader.
     }
     switch (fired.kind()) {
       case ACTION -> results.handleTimeout(fired, step);
@@ -281,7 +283,10 @@ public final class Controller {
     }
   }
 
-  /** Starts actions, ends the transition and makes the next decision, as far as possible. */
+  /**
+   * Starts all ready actions. Once the transition is complete, ends it and makes the next decision
+   * if one is due.
+   */
   private void advance(Step step) {
     while (true) {
       if (transition != null) {
@@ -350,10 +355,10 @@ public final class Controller {
   }
 
   /**
-   * Handles actions that wait for each other, or for an action that the decision omitted. The
-   * executed actions changed the state, so a second decision may succeed. If that one also leaves
-   * actions over, they are reported in a note. Pseudo-actions are ignored, because no other action
-   * waits for them.
+   * Handles actions that never ran because they depend on each other or on an action that the
+   * decision omitted. Requests a second decision, which may succeed because the executed actions
+   * changed the state. If the second transition also leaves actions unexecuted, reports them in a
+   * note. Pseudo-actions are ignored, because no other action waits for them.
    */
   private void handleUnexecutedActions(List<GraphAction> actions, Step step) {
     if (actions.isEmpty()) {
@@ -371,12 +376,12 @@ public final class Controller {
     return new TransitionKey(action, transitions, targetRc, identity.id());
   }
 
-  /** Returns whether the result of an action that was deferred is still awaited. */
+  /** Returns whether the current transition is still waiting for the result of an operation. */
   public boolean isAwaitingResult(PerformOperation operation) {
     return actionInFlight(operation.key()) != null;
   }
 
-  /** Returns the action with a key if it is in flight in the current transition; otherwise null. */
+  /** Returns the in-flight action of the current transition that has the given key, or null. */
   GraphAction actionInFlight(TransitionKey key) {
     boolean current =
         transition != null
@@ -430,7 +435,7 @@ public final class Controller {
     return transition;
   }
 
-  /** Returns the records of the current transition, or null before the first decision. */
+  /** Returns the history writer of the current transition, or null before the first decision. */
   OperationHistoryWriter records() {
     return records;
   }

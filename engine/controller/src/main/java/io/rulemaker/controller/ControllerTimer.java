@@ -7,7 +7,8 @@ import io.rulemaker.cib.value.Require;
  * A timer of the controller.
  *
  * @param term the term of the leader that set it
- * @param number distinguishes it from earlier timers; a timer with an outdated number is ignored
+ * @param number distinguishes this timer from earlier timers; a timer with an outdated number is
+ *     ignored
  * @param action the action whose result is awaited; 0 for other kinds
  */
 public record ControllerTimer(

@@ -5,8 +5,8 @@ import io.rulemaker.controller.Effect.SetTimer;
 import io.rulemaker.scheduler.Decision;
 
 /**
- * Schedules the controller's decisions: after batching events (L-2, transition-delay), when the
- * passage of time may change the result, and after a failed attempt.
+ * Schedules the controller's decisions. Sets the timers that batch events (L-2, transition-delay),
+ * re-evaluate time-based rules and retry failed decisions.
  */
 final class DecisionTimer {
   /** The initial delay before a failed decision is retried, in ms. It doubles with each failure. */
@@ -36,7 +36,10 @@ final class DecisionTimer {
     return timers;
   }
 
-  /** Returns whether the batching delay has elapsed. If not, sets a timer for it. */
+  /**
+   * Returns whether a decision may be made now. If the batching delay has not elapsed yet, sets a
+   * timer for the delay and returns false.
+   */
   boolean mayDecide(Settings settings, Step step) {
     boolean allowed = settings.transitionDelayMs() == 0 || batchDelayElapsed;
     batchDelayElapsed = false;
@@ -76,7 +79,9 @@ final class DecisionTimer {
     failedDecisions++;
   }
 
-  /** Sets a timer to re-evaluate an idle cluster, whose decision may change with time alone. */
+  /**
+   * Sets a timer to re-evaluate an idle cluster, because time-based rules may change the result.
+   */
   void scheduleRecheck(Settings settings, Decision last, Step step) {
     scheduleRecheck(settings, last, Long.MAX_VALUE, step);
   }

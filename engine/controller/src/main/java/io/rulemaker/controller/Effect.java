@@ -18,8 +18,8 @@ public sealed interface Effect extends Message {
    *
    * @param term the term of the dispatching leader; an executor that has seen a higher term rejects
    *     the request
-   * @param node the node whose executor runs it; for a remote node, the node that holds its
-   *     connection
+   * @param node the node whose executor runs the operation; for a remote node, the node that holds
+   *     its connection
    */
   record PerformOperation(TransitionKey key, long term, String node, OperationRequest request)
       implements Effect {
@@ -78,7 +78,7 @@ public sealed interface Effect extends Message {
     }
   }
 
-  /** A message for the operator that no other effect conveys. */
+  /** A free-text message for the operator. */
   record Note(String text) implements Effect {}
 
   /** Reports that a transition has ended. */

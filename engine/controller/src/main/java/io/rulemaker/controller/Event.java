@@ -17,7 +17,7 @@ public sealed interface Event extends Message {
 
   /**
    * The membership or quorum changed. One event carries all changes, because a decision based on
-   * only some of them would be wrong (L-6, L-33).
+   * only some of the changes would be wrong (L-6, L-33).
    *
    * @param leader the node whose controller receives this event
    * @param joined nodes that are now members and whose executors respond
@@ -25,7 +25,7 @@ public sealed interface Event extends Message {
    * @param left nodes that stopped their resources and left
    * @param quorate whether the members now have quorum
    * @param histories the {@code node_state} of each joined node that retained its history, which
-   *     replaces the recorded one; the other joined nodes are probed
+   *     replaces the node's recorded state; the other joined nodes are probed
    */
   record MembershipChanged(
       String leader,
@@ -49,7 +49,7 @@ public sealed interface Event extends Message {
       this(leader, joined, lost, left, quorate, List.of());
     }
 
-    /** Returns the state that a joined node retained, or null if it has none. */
+    /** Returns the {@code node_state} that a joined node retained, or null if it retained none. */
     Element historyOf(String node) {
       return histories.stream()
           .filter(state -> node.equals(state.get("uname")))
@@ -82,7 +82,9 @@ public sealed interface Event extends Message {
     }
   }
 
-  /** A fencing operation finished; the key is null unless an action requested it. */
+  /**
+   * A fencing operation finished. The key is null if no transition action requested the fencing.
+   */
   record FencingFinished(TransitionKey key, FencingRequest request, FencingResult result)
       implements Event {
     public FencingFinished {
@@ -113,8 +115,8 @@ public sealed interface Event extends Message {
    * A transient attribute of a node was set or removed.
    *
    * @param value the new value; null if it was removed
-   * @param forAgents whether it is private to agents: it is replicated to all members, but is
-   *     invisible to rules and triggers no decision
+   * @param forAgents whether the attribute is private to agents. A private attribute is replicated
+   *     to all members, but is invisible to rules and triggers no decision.
    */
   record AttributeChanged(String node, String name, String value, boolean forAgents)
       implements Event {
@@ -130,7 +132,7 @@ public sealed interface Event extends Message {
     }
   }
 
-  /** A ticket was changed; a null value means that the property is unchanged. */
+  /** A ticket was granted, revoked, put in standby or activated. A null field is unchanged. */
   record TicketChanged(String ticket, Boolean granted, Boolean standby) implements Event {
     public TicketChanged {
       Require.name(ticket, "ticket");
@@ -153,7 +155,7 @@ public sealed interface Event extends Message {
   }
 
   /**
-   * An operator cleared resource history, so that it is discarded or rediscovered by probes (L-39).
+   * An operator cleared resource history (L-39). Configured resources are then probed again.
    *
    * @param resource null for all resources
    * @param node null for all nodes
@@ -173,8 +175,8 @@ public sealed interface Event extends Message {
   }
 
   /**
-   * An executor started or reconnected. It is probed, and the failures of its connection resource,
-   * which has the same name, are cleared.
+   * An executor started or reconnected. The controller probes the executor and clears the failures
+   * of its connection resource, which has the same name as the node.
    */
   record RemoteJoined(String node) implements Event {
     public RemoteJoined {
@@ -186,8 +188,8 @@ public sealed interface Event extends Message {
    * An executor is unreachable: its connection cannot be started anywhere, and its actions get no
    * response. The connection's monitor will soon report the failure, which triggers a decision.
    *
-   * @param unknown whether it has not been probed since it joined, and so may be running unknown
-   *     resources
+   * @param unknown true if the executor has not been probed since it joined, and so may be running
+   *     unknown resources
    */
   record RemoteLost(String node, boolean unknown) implements Event {
     public RemoteLost {
@@ -195,14 +197,20 @@ public sealed interface Event extends Message {
     }
   }
 
-  /** An executor is no longer expected, because its connection was stopped or it is absent. */
+  /**
+   * An executor is no longer expected to be online, because its connection was stopped or the
+   * executor is absent.
+   */
   record RemoteLeft(String node) implements Event {
     public RemoteLeft {
       Require.name(node, "node");
     }
   }
 
-  /** Another set of user policies is now active, named by its content; empty for none. */
+  /**
+   * The active user policies changed. The new set is identified by a name derived from its content.
+   * The name is empty if there are no user policies.
+   */
   record PoliciesChanged(String policies) implements Event {
     public PoliciesChanged {
       Require.present(policies, "policies");

@@ -6,7 +6,7 @@ import java.time.Instant;
 
 /** Applies an event to the working CIB and requests a new decision if needed. */
 final class EventHandler {
-  /** The feature set of this controller, which members compare (L-3). */
+  /** The feature set version of this controller, which members compare for compatibility (L-3). */
   private static final String FEATURE_SET = "3.19.0";
 
   private static final String BECAME_LEADER = " became the leader";
@@ -83,7 +83,7 @@ final class EventHandler {
     }
   }
 
-  /** Records a shutdown request, except for a lost node, which would then escape fencing. */
+  /** Records a shutdown request. Ignores requests from lost nodes, which must still be fenced. */
   private void shutDown(String node, Step step) {
     if (!cib.isMember(node)) {
       step.add(new Note(node + " cannot leave because it is not a member"));

@@ -66,7 +66,7 @@ public final class FailCountAttributes {
     return !names(nodeState, resource, COUNT).isEmpty();
   }
 
-  /** Removes a resource's fail count and last-failure attributes; returns whether any existed. */
+  /** Removes a resource's fail count and last-failure attributes. Returns true if any existed. */
   static boolean clear(Element nodeState, String resource) {
     List<String> names = names(nodeState, resource, COUNT);
     names.addAll(names(nodeState, resource, TIME));
@@ -77,7 +77,7 @@ public final class FailCountAttributes {
   /**
    * Clears the failures of a resource on a node, together with the last result of the failed
    * operation. Executors report only changes, so an operation that keeps failing would not be
-   * reported again. Without a recorded result, the next decision reschedules it.
+   * reported again. Without a recorded result, the next decision reschedules the operation.
    *
    * @return whether a failure was recorded
    */

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Clears resource history so that the nodes are probed again, while ensuring that no running
- * resource goes undetected as a result.
+ * Clears resource history so that the nodes are probed again, without losing track of any running
+ * resource.
  */
 final class HistoryCleaner {
   private final Element cib;
@@ -26,7 +26,7 @@ final class HistoryCleaner {
 
   private List<String> bundles;
 
-  /** Creates a cleaner for the status of a CIB; it is valid until the configuration changes. */
+  /** Creates a cleaner for the status of a CIB. Do not reuse it after a configuration change. */
   HistoryCleaner(Element cib, StatusDocument status) {
     this.cib = cib;
     this.status = status;
@@ -34,8 +34,8 @@ final class HistoryCleaner {
 
   /**
    * Clears history (L-39). The history of a resource that is no longer configured is kept unless
-   * the resource is named explicitly, because it is never probed and would otherwise run forever.
-   * Its failed stop is retried.
+   * the resource is named explicitly, because such a resource is never probed and would otherwise
+   * run forever. If its stop had failed, the stop is retried.
    *
    * @param resource a primitive or collective resource; null for all
    * @param node null for all nodes
@@ -68,7 +68,7 @@ final class HistoryCleaner {
     FailCountAttributes.clear(state, stripInstanceNumber(id));
   }
 
-  /** Returns whether a resource is configured: directly, in a bundle, or as a connection. */
+  /** Returns whether a resource is configured, is part of a bundle, or is a node's connection. */
   boolean isConfigured(String instance) {
     if (configured == null) {
       configured = new HashSet<>();
@@ -138,7 +138,7 @@ final class HistoryCleaner {
   }
 
   private boolean failed(Element state, String resource) {
-    // A failed stop counts too, because its failure record may have expired before recovery.
+    // Check for a failed stop too, because its failure record may have expired before recovery.
     return FailCountAttributes.any(state, resource)
         || FailCountAttributes.any(state, stripInstanceNumber(resource))
         || status.operations(state, resource).stream()
@@ -156,7 +156,7 @@ final class HistoryCleaner {
               }
             });
     if (ids.isEmpty()) {
-      ids.add(stripInstanceNumber(resource)); // the resource exists only in the history
+      ids.add(stripInstanceNumber(resource)); // The resource exists only in the history.
     }
     return ids;
   }

@@ -15,19 +15,22 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The member list. After its first change, it is stored as an attribute of the CIB root, so that it
- * is replicated and the newest copy takes precedence. Until then, each node reads the members from
- * its own configuration file.
+ * The member list. Once the list has been changed, it is stored as an attribute of the CIB root, so
+ * that it is replicated and the newest copy takes precedence. Until then, each node reads the
+ * members from its own configuration file.
  *
  * <p>A member may send messages and follow a leader. The set of members whose votes are expected
- * ({@link Voters}) is separate, and changes in its own steps.
+ * ({@link Voters}) is stored and changed separately.
  *
  * @param all the members by name
  * @param next the number to assign to the next new member
  * @param twoNode whether one of two votes suffices while there are two members
  */
 public record Members(Map<String, MemberEntry> all, int next, boolean twoNode) {
-  /** The exclusive upper bound of ranks, which tell apart the terms of one election round. */
+  /**
+   * The exclusive upper bound of member ranks. A rank makes a member's terms unique within an
+   * election round.
+   */
   public static final int RANK_LIMIT = 64;
 
   private static final String ATTRIBUTE = "members";
@@ -57,9 +60,10 @@ public record Members(Map<String, MemberEntry> all, int next, boolean twoNode) {
   /**
    * An entry of the member list.
    *
-   * @param number distinguishes its terms from those of all other members, including former ones
-   * @param addresses its listen addresses, one {@code host:port} per link; empty if the bus needs
-   *     none
+   * @param number the member's unique number, which distinguishes its terms from those of all other
+   *     current and former members
+   * @param addresses the member's listen addresses, one {@code host:port} per link; empty if the
+   *     bus needs none
    */
   public record MemberEntry(int number, List<String> addresses, State state) {
     public MemberEntry {
@@ -135,7 +139,7 @@ public record Members(Map<String, MemberEntry> all, int next, boolean twoNode) {
     cib.set(ATTRIBUTE, text());
   }
 
-  /** Copies the list from the root of one CIB to that of another. */
+  /** Copies the member list from one CIB to another. */
   public static void copy(Element from, Element to) {
     to.set(ATTRIBUTE, from.get(ATTRIBUTE));
   }
@@ -161,7 +165,7 @@ public record Members(Map<String, MemberEntry> all, int next, boolean twoNode) {
    *
    * @param addresses the addresses of each new or changed member, by name
    * @throws Require.InvalidFieldException if a member is being removed, an address is used twice,
-   *     or the members' numbers of addresses differ
+   *     or the members do not all have the same number of addresses
    */
   public Members with(Map<String, List<String>> addresses) {
     Members changed = this;
@@ -215,7 +219,7 @@ public record Members(Map<String, MemberEntry> all, int next, boolean twoNode) {
     return all.values().stream().anyMatch(member -> member.number() % RANK_LIMIT == rank);
   }
 
-  /** Returns the rank that distinguishes a member's terms from those of the others. */
+  /** Returns a member's rank, which keeps its term numbers distinct from those of other members. */
   public int rank(String name) {
     return all.get(name).number() % RANK_LIMIT;
   }
@@ -228,7 +232,7 @@ public record Members(Map<String, MemberEntry> all, int next, boolean twoNode) {
     return withEntry(name, null, next);
   }
 
-  /** Returns a copy in which new members become full members once their vote is committed. */
+  /** Returns a copy in which each new member whose vote is committed has become a full member. */
   public Members withVotersPromoted(Voters voters) {
     Map<String, MemberEntry> others = new TreeMap<>(all);
     for (String name : names(State.NEW)) {
@@ -240,8 +244,8 @@ public record Members(Map<String, MemberEntry> all, int next, boolean twoNode) {
   }
 
   /**
-   * Returns whether one of two votes currently suffices. This stops once a third member has become
-   * a voter, and holds again once that member is deleted from the list.
+   * Returns whether two-node quorum applies, so that one of two votes suffices. It does not apply
+   * from the time a third member becomes a voter until that member is deleted from the list.
    */
   public boolean isTwoNodeQuorum() {
     return twoNode && all.size() - names(State.NEW).size() <= 2;

@@ -27,9 +27,9 @@ final class OperationHistoryWriter {
       Set.of(Task.CANCEL, Task.DELETE, Task.META_DATA, Task.NOTIFY);
 
   /**
-   * Operations that run with the parameters with which the resource was started. If those differ
-   * from the configured ones, a restart is due, and a decision made before that restart must still
-   * see the difference.
+   * The tasks that run with the parameters that the resource was started with. If the configured
+   * parameters differ, the resource needs a restart, so the history must keep showing the old
+   * parameters until then.
    */
   private static final Set<Task> ROLE_CHANGING_TASKS = Set.of(Task.PROMOTE, Task.DEMOTE);
 
@@ -45,7 +45,7 @@ final class OperationHistoryWriter {
   private final WorkingCib cib;
   private final HistoryEffects history;
 
-  /** Creates the writer for one transition; {@code problems} receives what cannot be recorded. */
+  /** Creates the writer for one transition. Recording errors are reported to {@code problems}. */
   OperationHistoryWriter(WorkingCib cib, ActionNames names, Consumer<String> problems) {
     this.cib = cib;
     this.history = new HistoryEffects(cib.status(), names, problems);
@@ -64,7 +64,7 @@ final class OperationHistoryWriter {
     }
   }
 
-  /** Records the result of an action, with the request as it was actually executed. */
+  /** Records the result of an action, using the request that the executor actually ran. */
   void recordResult(GraphAction action, OperationFinished event, long nowSeconds) {
     cib.takeSavedHistory(event.key());
     Element state = history.nodeState(action);
@@ -138,8 +138,9 @@ final class OperationHistoryWriter {
   }
 
   /**
-   * Restores only the entry that the pending record replaced, so that failures cleared in the
-   * meantime do not reappear. Results recorded in the meantime are renumbered to follow it.
+   * Restores the history entry that a pending entry replaced. Other entries are not restored, so
+   * that failures cleared in the meantime do not reappear. Results recorded in the meantime get
+   * call IDs after that of the restored entry.
    */
   private static void restoreReplacedEntry(Element record, Element pending, Element before) {
     int index = record.children().indexOf(pending);
@@ -164,7 +165,7 @@ final class OperationHistoryWriter {
     record.insert(index, restored.copy());
   }
 
-  /** Records the result of an operation that does not belong to the transition. */
+  /** Records the result of an operation that does not belong to the current transition. */
   static void recordForeign(WorkingCib cib, OperationFinished event, long nowSeconds) {
     cib.takeSavedHistory(event.key());
     int expected = event.key().targetRc();
@@ -174,13 +175,15 @@ final class OperationHistoryWriter {
     if (stop == null) {
       recordForeign(cib, event, expected, nowSeconds);
     } else {
-      cib.takeSavedHistory(stop); // outdated: if the stop is never delivered, a probe follows
+      // The saved history is outdated. If the stop is never delivered, the resource is probed.
+      cib.takeSavedHistory(stop);
     }
   }
 
   /**
-   * Returns the key of a stop that is queued behind a finished operation, or null. The result must
-   * not replace its pending entry, or the next leader would monitor a resource that is stopping.
+   * Returns the key of a stop that is queued behind a finished operation, or null. The operation's
+   * result must not replace the stop's pending entry, or the next leader would monitor a resource
+   * that is stopping.
    */
   private static TransitionKey laterPendingStop(WorkingCib cib, OperationFinished event) {
     OperationRequest request = event.request();
@@ -199,7 +202,8 @@ final class OperationHistoryWriter {
     Element state = cib.nodeState(request.node());
     AgentId agent = request.agent();
     if (request.probes()) {
-      // If the resource was started with another agent than the configured one, it is replaced.
+      // Record the agent that was probed. If it is not the configured agent, the scheduler replaces
+      // the resource.
       for (Element history : cib.status().histories(state, request.resource())) {
         history
             .set("class", agent.standard())
@@ -227,7 +231,8 @@ final class OperationHistoryWriter {
 
   /**
    * Returns the digest of an operation's parameters. A recurring operation keeps the digest
-   * recorded when it began, since its request may come from an earlier leader or from a recording.
+   * recorded when it began, because its request may come from an earlier leader or from a
+   * recording.
    */
   private static ParameterDigest digest(WorkingCib cib, Element state, OperationFinished event) {
     OperationRequest request = event.request();

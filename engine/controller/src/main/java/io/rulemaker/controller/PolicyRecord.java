@@ -8,15 +8,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Records which sets of user policies worked or failed on leaders. Each set is named by its
- * content. The record is stored as attributes of the CIB root, so that it is replicated and
+ * Records which sets of user policies worked or failed on leaders. Each set has a name derived from
+ * its content. The record is stored as attributes of the CIB root, so that it is replicated and
  * available to every later leader.
  *
  * @param good the set last used for a successful decision; null for none
  * @param tried the unproven set that a leader is currently trying; null for none
  * @param triedBy the instance ID of that leader
  * @param setAside the sets that failed, newest last
- * @param undecided why a required decision could not be made; null if none is outstanding
+ * @param undecided why a required decision could not be made; null if no decision is outstanding
  * @param unusableBy the members that cannot use the configured policies because they run a
  *     different version, each with the reason; as leader, such a member uses the last policies that
  *     it could use
@@ -105,28 +105,33 @@ public record PolicyRecord(
     }
   }
 
-  /** Returns the recorded failure of a set, or null if there is none. */
+  /** Returns the recorded failure of a policy set, or null if there is none. */
   public SetAside setAside(String policies) {
     return setAside.stream().filter(e -> e.policies().equals(policies)).findFirst().orElse(null);
   }
 
-  /** Records that a leader is trying a set, which might crash its service. */
+  /** Records that a leader is about to try a policy set, in case the set crashes the leader. */
   public PolicyRecord trying(String policies, String instance) {
     return new PolicyRecord(good, policies, instance, setAside, undecided, unusableBy);
   }
 
-  /** Records a successful decision with a set; null means the built-in policies only. */
+  /**
+   * Records a successful decision with a policy set, or with only the built-in policies if null.
+   */
   public PolicyRecord decided(String policies) {
     return new PolicyRecord(
         policies == null ? good : policies, null, null, without(policies), null, unusableBy);
   }
 
-  /** Clears all failures after a successful decision with the newest set; null means no set. */
+  /**
+   * Clears all failures after a successful decision with the newest policy set, which is null if
+   * there are no user policies.
+   */
   public PolicyRecord withFailuresCleared(String newest) {
     return new PolicyRecord(newest, null, null, List.of(), undecided, unusableBy);
   }
 
-  /** Records that a decision with a set failed. */
+  /** Records that a decision with a policy set failed. */
   public PolicyRecord failed(SetAside failure) {
     List<SetAside> all = without(failure.policies());
     all.add(failure);
@@ -138,7 +143,7 @@ public record PolicyRecord(
     return new PolicyRecord(good, null, null, setAside, why, unusableBy);
   }
 
-  /** Records why a member cannot use the configured policies; null means that it can. */
+  /** Records why a member cannot use the configured policies. A null problem clears the entry. */
   public PolicyRecord usableBy(String node, String problem) {
     if (problem == null && !unusableBy.containsKey(node)) {
       return this;

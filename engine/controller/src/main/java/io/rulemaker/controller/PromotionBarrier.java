@@ -17,8 +17,8 @@ import java.util.Set;
 
 /**
  * Makes each promotion wait for the probes of the same resource. The scheduler orders only starts
- * after probes. Once the history of a promoted instance has been cleared, it would promote a
- * running instance while the probe that finds the first one is still in progress.
+ * after probes. Without this barrier, clearing the history of a promoted instance could cause a
+ * second instance to be promoted before the probe rediscovers the first.
  */
 final class PromotionBarrier {
   private final Map<Integer, Synapse> synapses = new HashMap<>();
@@ -26,7 +26,7 @@ final class PromotionBarrier {
 
   private PromotionBarrier() {}
 
-  /** Returns the graph with the additional dependencies. */
+  /** Returns a graph in which each promotion also depends on the probes of its resource. */
   static TransitionGraph addTo(TransitionGraph graph) {
     if (graph.synapses().stream().noneMatch(PromotionBarrier::isPromotion)) {
       return graph;

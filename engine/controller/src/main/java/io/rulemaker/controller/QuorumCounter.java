@@ -47,7 +47,9 @@ public final class QuorumCounter {
       votes = Map.copyOf(votes);
     }
 
-    /** Creates settings with one vote for each member, all of them always expected. */
+    /**
+     * Creates settings in which each member has one vote and the expected votes are never lowered.
+     */
     public Settings(
         Set<String> members,
         boolean twoNode,
@@ -68,7 +70,9 @@ public final class QuorumCounter {
       return votes.keySet();
     }
 
-    /** Returns the total votes of nodes; a witness or a member that was added later has one. */
+    /**
+     * Returns the total votes of the given nodes. A witness or a member added later has one vote.
+     */
     private int votesOf(Collection<String> nodeNames) {
       return nodeNames.stream().mapToInt(name -> votes.getOrDefault(name, 1)).sum();
     }
@@ -93,7 +97,9 @@ public final class QuorumCounter {
     return members;
   }
 
-  /** Returns the members that have a vote, or had one and are not being removed. */
+  /**
+   * Returns the names of all full members and of all current or previous voters, except witnesses.
+   */
   public Set<String> established() {
     Set<String> names = new TreeSet<>(members.names(Members.State.MEMBER));
     names.addAll(voters.memberNames());
@@ -118,7 +124,10 @@ public final class QuorumCounter {
     }
   }
 
-  /** Like {@link #enough}, but also records if all established members are present. */
+  /**
+   * Returns whether the given members have quorum, and records whether they include all established
+   * members.
+   */
   public boolean quorate(Collection<String> present) {
     sawAll |= present.containsAll(established());
     return enough(present);
@@ -151,7 +160,10 @@ public final class QuorumCounter {
     return enough(present, voters);
   }
 
-  /** Returns whether the given members would have quorum with the given voters. */
+  /**
+   * Returns whether the {@code present} members would have quorum among the {@code expected}
+   * voters.
+   */
   public boolean enough(Collection<String> present, Voters expected) {
     return enough(present, expected.members())
         && (expected.before() == null || enough(present, expected.before()));
@@ -188,7 +200,7 @@ public final class QuorumCounter {
    * Witnesses are not included.
    *
    * @param present the members in this partition
-   * @param leaving those of them that were asked to leave
+   * @param leaving the present members that were asked to leave
    * @param stableMs how long the membership has been unchanged, in ms
    */
   public Set<String> wanted(Collection<String> present, Collection<String> leaving, long stableMs) {

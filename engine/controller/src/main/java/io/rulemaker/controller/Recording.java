@@ -20,8 +20,8 @@ public sealed interface Recording extends Message {
    * @param atMs the time, in ms since the Unix epoch
    * @param controller the controller whose steps follow
    * @param cib its configuration and status at this point
-   * @param transitions the number of transitions that it has computed
-   * @param timers the number of timers that it has set
+   * @param transitions the number of transitions that the controller has computed
+   * @param timers the number of timers that the controller has set
    * @param failedFencings the number of consecutive failed fencing attempts, by node
    * @param causes the causes of a decision that is due in the next step regardless of its events;
    *     empty if none is due

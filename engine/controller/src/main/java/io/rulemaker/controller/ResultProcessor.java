@@ -50,8 +50,8 @@ final class ResultProcessor {
     OperationRequest request = event.request();
     OperationResult result = event.result();
     if (wasRejected(result)) {
-      // Either there is a newer leader or the node is leaving; the next event will report which.
-      // Retrying now would only be rejected again, in an endless loop.
+      // Either there is a newer leader or the node is leaving, and an event will report that. Do
+      // not retry now, because the action would be rejected again in an endless loop.
       OperationHistoryWriter.recordRejected(cib, event, step.nowSeconds());
       controller.transition().fail(action.id());
       return;
@@ -67,7 +67,7 @@ final class ResultProcessor {
     controller.requestDecision(DecisionCauses.of(request, result));
   }
 
-  /** Returns whether an operation was never attempted, so that its result reveals nothing. */
+  /** Returns whether an operation was rejected without being run. */
   private static boolean wasRejected(OperationResult result) {
     return result.status() == ExecutionStatus.INVALID;
   }
@@ -82,7 +82,8 @@ final class ResultProcessor {
     OperationRequest request = event.request();
     boolean bookkeeping = request.is(Task.CANCEL) || request.is(Task.DELETE);
     boolean cancelled = event.result().status() == ExecutionStatus.CANCELLED;
-    // An action on a remote node stays pending even if the holder of its connection is lost.
+    // Accept the rejection of an action on a remote node even if the member that held the
+    // connection was lost. Otherwise the action would stay pending.
     boolean rejectedRemote = wasRejected(event.result()) && !request.node().equals(event.node());
     if (!(cib.isMember(event.node()) || rejectedRemote) || bookkeeping || cancelled) {
       return;
@@ -106,7 +107,7 @@ final class ResultProcessor {
     }
     GraphAction action = transition.underWay(timer.action());
     if (action == null) {
-      return; // the result has already arrived
+      return; // The result has already arrived.
     }
     if (action.isFencing()) {
       FencingResult timedOut =
@@ -122,7 +123,7 @@ final class ResultProcessor {
     handleResult(action, new OperationFinished(key, action.executor(), request, timedOut), step);
   }
 
-  /** Fails all in-flight actions that await a result from a node, because none will arrive. */
+  /** Fails all in-flight actions on a node, because their results will never arrive. */
   void abandon(String node) {
     TransitionRun transition = controller.transition();
     if (transition == null) {
@@ -178,7 +179,7 @@ final class ResultProcessor {
   /** Marks a remote node as fenced, to distinguish it from one that was never seen. */
   private void markRemoteFenced(String name, Step step) {
     if (controller.decision() == null) {
-      return; // before the first decision, it is unknown which nodes are remote
+      return; // Remote nodes are not known until the first decision.
     }
     var node = controller.decision().cluster().nodes.named(name);
     if (node != null && node.isRemoteNode()) {

@@ -54,7 +54,7 @@ public record TicketRecord(Map<String, Map<String, String>> tickets, Map<String,
     }
   }
 
-  /** Returns the record after a change at a time, in seconds since the Unix epoch. */
+  /** Returns a copy with a ticket change applied. The time is in seconds since the Unix epoch. */
   public TicketRecord with(Event.TicketChanged change, long nowSeconds) {
     Map<String, String> state = new TreeMap<>(tickets.getOrDefault(change.ticket(), Map.of()));
     state.putAll(change.attributes(nowSeconds));
@@ -64,7 +64,8 @@ public record TicketRecord(Map<String, Map<String, String>> tickets, Map<String,
   }
 
   /**
-   * Returns the record with more holders, and without those on nodes that are known to be down.
+   * Returns a copy that adds the given holders and drops the holders on nodes that are known to be
+   * down.
    *
    * @param instances the new holders, by node name
    * @param mayBeUp the nodes that have neither been fenced nor shut down
@@ -76,7 +77,7 @@ public record TicketRecord(Map<String, Map<String, String>> tickets, Map<String,
     return new TicketRecord(tickets, all);
   }
 
-  /** Returns this record if one of the instances is a holder, otherwise one without grants. */
+  /** Returns this record if any given instance is a holder, or a copy with all grants revoked. */
   public TicketRecord expiredUnlessHeldBy(Collection<String> instances) {
     if (!Collections.disjoint(holders.values(), instances)) {
       return this;
@@ -95,7 +96,7 @@ public record TicketRecord(Map<String, Map<String, String>> tickets, Map<String,
     return "true".equals(state.get(GRANTED));
   }
 
-  /** Encodes a map like the query of a URL, because names may contain any character. */
+  /** Encodes a map as a URL-style query string, because names may contain any character. */
   private static String encode(Map<String, String> values) {
     return new TreeMap<>(values)
         .entrySet().stream()

@@ -14,8 +14,8 @@ import java.util.TreeSet;
  * the members that have seen the change and those that have not could both have quorum at the same
  * time.
  *
- * @param before the previous voters, until a quorum has the change; null if no change is in
- *     progress
+ * @param before the previous voters, kept until a quorum has stored the change; null if no change
+ *     is in progress
  */
 public record Voters(Set<String> members, Set<String> before) {
   private static final String NOW = "expected-voters";
@@ -76,7 +76,7 @@ public record Voters(Set<String> members, Set<String> before) {
     return new Voters(Set.copyOf(others), members);
   }
 
-  /** Completes a change by dropping the previous voters, once a quorum has the change. */
+  /** Completes a voter change by dropping the previous voters. Call once a quorum has stored it. */
   public Voters settled() {
     return new Voters(members, null);
   }

@@ -13,8 +13,9 @@ import java.util.stream.Collectors;
  * assumed to be reset if it has reported an armed watchdog.
  *
  * @param deviceMs the timeout that the member's watchdog device confirmed
- * @param leaseMs the longest failure timeout that the member may still be using; it exceeds the
- *     configured one until the member has acknowledged a reduction
+ * @param leaseMs the longest failure timeout that the member may still be using; after the
+ *     configured timeout is reduced, this keeps the old value until the member acknowledges the
+ *     change
  */
 public record WatchdogPromise(long deviceMs, long leaseMs) {
   /** The private node attribute that holds the promise, as {@code deviceMs/leaseMs}. */
@@ -60,12 +61,14 @@ public record WatchdogPromise(long deviceMs, long leaseMs) {
     return Optional.of(new WatchdogPromise(Long.parseLong(parts[0]), Long.parseLong(parts[1])));
   }
 
-  /** Returns the promise of a member that may also be using another failure timeout, in ms. */
+  /** Returns a copy whose failure timeout is at least the given value, in ms. */
   public WatchdogPromise extendedToLease(long otherLeaseMs) {
     return new WatchdogPromise(deviceMs, Math.max(leaseMs, otherLeaseMs));
   }
 
-  /** Returns how long after the start of a fencing the member has been reset, in ms. */
+  /**
+   * Returns the time from the start of fencing until the member is certain to have reset, in ms.
+   */
   public long waitMs() {
     return new FailureTimeout(leaseMs).watchdogWaitMs(deviceMs);
   }

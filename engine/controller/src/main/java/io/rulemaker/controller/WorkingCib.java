@@ -19,7 +19,9 @@ import java.util.Set;
  * node states (L-6), attributes, tickets and history. Every update increments the version (L-8).
  */
 final class WorkingCib {
-  /** Bounds the histories saved for actions that may be rejected; not reached in practice. */
+  /**
+   * The maximum number of histories saved for undoing rejected actions. Not reached in practice.
+   */
   private static final int MAX_SAVED_HISTORIES = 20_000;
 
   private final Map<TransitionKey, Element> savedHistories =
@@ -86,7 +88,8 @@ final class WorkingCib {
           status.nodeStates().stream()
               .noneMatch(s -> node.equals(s.get("uname")) && "member".equals(s.get("join")));
       if (isDown) {
-        status.drop(node); // otherwise it would be displayed, and fenced, forever
+        // A leftover state would keep the node in the status output and cause repeated fencing.
+        status.drop(node);
       }
     }
   }
@@ -113,7 +116,8 @@ final class WorkingCib {
     for (Element state : status.nodeStates()) {
       String name = state.get("uname");
       if (status.configuredId(name) == null && taken.contains(state.id())) {
-        status.drop(name); // otherwise it would be mistaken for the node that now has this ID
+        // Drop the state so that it is not mistaken for that of the node that now has this ID.
+        status.drop(name);
       }
     }
   }
@@ -139,7 +143,7 @@ final class WorkingCib {
     return changed;
   }
 
-  /** Sets whether there is quorum; returns whether that changed. */
+  /** Sets the quorum flag. Returns true if the flag changed. */
   boolean setQuorate(boolean quorate) {
     boolean changed = quorate != Set.of("1", "true").contains(cib.get("have-quorum", "0"));
     cib.set("have-quorum", quorate ? "1" : "0");
@@ -183,11 +187,14 @@ final class WorkingCib {
     return !wasMember;
   }
 
-  /** Records that an executor has joined with unknown history; its connection may be retried. */
+  /**
+   * Records that an executor has joined. Discards its history and clears the failures of its
+   * connection resource.
+   */
   void remoteJoined(String node) {
     Element state = status.nodeState(node, node);
     status.forget(state);
-    state.set("expected", null); // it may have been fenced, but is no longer down
+    state.set("expected", null); // The node may have been fenced earlier, but it is no longer down.
     if (state.has("node_fenced")) {
       state.set("node_fenced", "0");
     }
@@ -199,7 +206,8 @@ final class WorkingCib {
    * Records that an executor is unreachable, as if every member had failed to connect to it, so
    * that recovery of its resources need not wait for those attempts.
    *
-   * @param unknown whether its resources are unknown; if so, it counts as never seen and is fenced
+   * @param unknown whether the executor's resources are unknown; if so, the node counts as never
+   *     seen and is fenced
    */
   void remoteLost(String node, boolean unknown, long nowSeconds) {
     if (unknown) {
@@ -214,8 +222,8 @@ final class WorkingCib {
   }
 
   /**
-   * Records that a node was lost. It is marked as an expected member so that it is fenced, even if
-   * it had requested shutdown, because it may still be running the resources that it was to stop.
+   * Records that a node was lost. The node is marked as an expected member so that it is fenced.
+   * This applies even if it had requested shutdown, because its resources may not have stopped yet.
    */
   void markNodeLost(String node) {
     StatusDocument.setTransientAttribute(member(node), "shutdown", null);
@@ -269,12 +277,15 @@ final class WorkingCib {
     statusChanged();
   }
 
-  /** See {@link HistoryCleaner#isConfigured}. */
+  /** Returns whether a resource is configured; see {@link HistoryCleaner#isConfigured}. */
   boolean isConfigured(String instance) {
     return new HistoryCleaner(cib, status).isConfigured(instance);
   }
 
-  /** See {@link HistoryCleaner#stopUnprobed}. */
+  /**
+   * Marks unconfigured resources in an unknown state as running, so that they are stopped; see
+   * {@link HistoryCleaner#stopUnprobed}.
+   */
   void stopUnprobed(long nowSeconds) {
     new HistoryCleaner(cib, status).stopUnprobed(nowSeconds);
   }

@@ -1,2 +1,5 @@
-/** The controller: events in, effects out; no clock, no threads, no I/O. */
+/**
+ * The leader's controller, a pure state machine that turns events into effects without using a
+ * clock, threads or I/O.
+ */
 package io.rulemaker.controller;

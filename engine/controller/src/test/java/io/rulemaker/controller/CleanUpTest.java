@@ -68,7 +68,7 @@ class CleanUpTest extends ControllerSteps {
   }
 
   @Test
-  void undeliveredMonitorDoesNotOverrideLaterResult() {
+  void keepsResultOrderWhenUndeliveredMonitorIsRolledBack() {
     cluster(false);
     answer(open.get(0), expected(open.get(0)));
     answer(open.get(0), expected(open.get(0)));
@@ -119,8 +119,7 @@ class CleanUpTest extends ControllerSteps {
   }
 
   /**
-   * Regression test from {@code try faults}: the deleted resource would never have been probed
-   * again.
+   * Regression test: a deleted resource is never probed, so clearing its history left it running.
    */
   @Test
   void stopsDeletedResourceDespiteConcurrentRefresh() {
@@ -141,8 +140,8 @@ class CleanUpTest extends ControllerSteps {
   }
 
   /**
-   * Regression test from {@code try faults}: no decision could be made between the refresh and the
-   * deletion.
+   * Regression test: the resource was deleted right after a refresh, before any decision could
+   * probe it.
    */
   @Test
   void stopsResourceDeletedBeforeItWasProbed() {
@@ -165,10 +164,7 @@ class CleanUpTest extends ControllerSteps {
             .toList());
   }
 
-  /**
-   * Regression test from {@code try faults}: only a cleanup that named the resource retried the
-   * stop.
-   */
+  /** Regression test: the failed stop was retried only by a cleanup that named the resource. */
   @Test
   void fullCleanupRetriesStopOfDeletedResource() {
     cluster(false);
@@ -183,9 +179,7 @@ class CleanUpTest extends ControllerSteps {
     assertFalse(status().contains("lrm_resource id=\"db\""), status());
   }
 
-  /**
-   * Regression test from {@code try faults}: a rejected stop was permanently recorded as failed.
-   */
+  /** Regression test: a rejected stop was permanently recorded as failed. */
   @Test
   void doesNotRecordRejectedActionAsFailure() {
     cluster(true);
@@ -210,10 +204,7 @@ class CleanUpTest extends ControllerSteps {
         "the resource is probed: " + foreign.of(PerformOperation.class));
   }
 
-  /**
-   * Regression test from {@code try faults}: a deleted resource is never probed, so it kept running
-   * forever.
-   */
+  /** Regression test: a deleted resource is never probed, so it kept running forever. */
   @Test
   void stopsDeletedResourceAfterFirstStopIsRejected() {
     cluster(true);
@@ -226,10 +217,7 @@ class CleanUpTest extends ControllerSteps {
     assertEquals(stop.request().parameters(), open("stop", "db").request().parameters());
   }
 
-  /**
-   * Regression test from {@code try faults}: the failure reappeared and was cleared again in an
-   * endless loop.
-   */
+  /** Regression test: a cleared failure reappeared and was cleared again in an endless loop. */
   @Test
   void undeliveredStopDoesNotRestoreClearedFailure() {
     cluster(false);

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 class ControllerTest extends ControllerSteps {
 
   @Test
-  void probesStartsMonitorsAndBecomesIdle() {
+  void becomesIdleAfterProbingStartingAndMonitoringResource() {
     cluster(false);
     assertEquals(2, open.size());
     assertTrue(open.stream().allMatch(action -> action.request().task().equals("monitor")));
@@ -45,11 +45,11 @@ class ControllerTest extends ControllerSteps {
   }
 
   /**
-   * The transition graph stores such a parameter separately, because an XML attribute name cannot
-   * start with a digit.
+   * The transition graph stores a parameter whose name starts with a digit separately, because it
+   * is not a valid XML attribute name.
    */
   @Test
-  void passesParameterStartingWithDigitWithoutRestart() {
+  void passesParameterWithLeadingDigitWithoutRepeatedRestarts() {
     cluster(false);
     run();
     Element configuration = controller.cib().child("configuration").copy();
@@ -134,8 +134,8 @@ class ControllerTest extends ControllerSteps {
   }
 
   /**
-   * Regression test from {@code try faults}: executors report only changed results, so an expired
-   * failure was never reported again.
+   * Regression test: executors report only changed results, so an expired failure was never
+   * reported again.
    */
   @Test
   void reschedulesMonitorIfFailureExpiresBeforeRecovery() {
@@ -147,7 +147,8 @@ class ControllerTest extends ControllerSteps {
     PerformOperation probe = open("monitor", "db");
     PerformOperation series =
         new PerformOperation(new TransitionKey(1, 1, 0, "another"), 7, node, monitorRequest(node));
-    answer(series, OperationResult.done(7)); // the probe is still pending
+    // The monitor fails while the probe on the other node is still pending.
+    answer(series, OperationResult.done(7));
     nowMs += 61_000;
     answer(probe, expected(probe));
     PerformOperation reissued = open("monitor", "db");
@@ -298,7 +299,7 @@ class ControllerTest extends ControllerSteps {
     assertTrue(CibWriter.write(controller.cib()).contains("name=\"lsn\" value=\"7\""));
   }
 
-  /** About one in forty random clusters produces a transition with such a cycle. */
+  /** About one in forty random clusters produces a transition with a dependency cycle. */
   @Test
   void replansOnceAfterTransitionWithCycle() {
     assertEquals(2, decisions(1));
@@ -354,8 +355,8 @@ class ControllerTest extends ControllerSteps {
   }
 
   /**
-   * Completes all actions as an agent with one non-reloadable and one private parameter, and
-   * returns their tasks.
+   * Completes all actions as a reloadable agent would, and returns their tasks. The agent declares
+   * one parameter that requires a restart and one private parameter.
    */
   private List<String> runReloadable() {
     AgentParameterTraits traits = new AgentParameterTraits(List.of("state"), List.of("passwd"));
@@ -384,7 +385,9 @@ class ControllerTest extends ControllerSteps {
     assertTrue(controller.idle());
   }
 
-  /** Regression test from {@code try faults}: each instance deleted the history on every node. */
+  /**
+   * Regression test: after an agent change, each clone instance deleted the history on every node.
+   */
   @Test
   void keepsHistoryOfInstanceStartedWithNewAgent() {
     cluster(false);

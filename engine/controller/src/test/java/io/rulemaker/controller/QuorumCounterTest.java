@@ -27,7 +27,7 @@ class QuorumCounterTest {
   }
 
   @Test
-  void oneOfTwoSufficesOnceBothWereSeen() {
+  void grantsTwoNodeQuorumToOneMemberOnceBothWereSeen() {
     QuorumCounter votes = counter(new Settings(Set.of("a", "b"), true, false, false, null));
     assertFalse(votes.quorate(List.of("a")), "one member has no quorum after a cold start");
     assertTrue(votes.quorate(List.of("a", "b")));
@@ -47,7 +47,7 @@ class QuorumCounterTest {
   }
 
   @Test
-  void halfSufficesWithTieBreaker() {
+  void grantsQuorumToHalfThatIncludesTieBreaker() {
     QuorumCounter votes = counter(new Settings(FOUR, false, false, true, null));
     assertTrue(votes.quorate(List.of("a", "d")));
     assertFalse(votes.quorate(List.of("c", "d")));

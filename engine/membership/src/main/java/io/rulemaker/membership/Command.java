@@ -52,8 +52,8 @@ public sealed interface Command extends Message {
    *     ConfirmChange} arrives first; 0 for a permanent change; {@link #REVERTS_UNCONFIRMED} to
    *     revert the unconfirmed change
    * @param written when the expected version was written, as recorded in its root element; null if
-   *     unknown. Needed because an isolated member may have written a different version with the
-   *     same number.
+   *     unknown. Needed because an isolated member may have written a different configuration with
+   *     the same version number.
    */
   record ChangeConfiguration(
       String expected,
@@ -94,7 +94,7 @@ public sealed interface Command extends Message {
           expected, configuration, what, origin, undoAfterMs, cib.get(CibVersion.WRITTEN));
     }
 
-    /** Adds the authenticated user, such as {@code ann over https}, to the origin if missing. */
+    /** Returns a copy whose origin names the authenticated user, such as {@code ann over https}. */
     public ChangeConfiguration withOriginUser(String who) {
       if (origin.endsWith(" by " + who)) {
         return this;
@@ -132,8 +132,9 @@ public sealed interface Command extends Message {
   }
 
   /**
-   * Changes a transient attribute after a delay during which no other change to it was requested on
-   * any node (L-26). The response is sent once the change has taken effect.
+   * Changes a transient attribute once no further change to that attribute has been requested on
+   * any node for the duration of the delay (L-26). The response is sent once the change has taken
+   * effect.
    *
    * @param delayMs the dampening delay, in ms
    */
@@ -211,7 +212,10 @@ public sealed interface Command extends Message {
    */
   record Recover() implements Command {}
 
-  /** Confirms that a node is down, on the operator's responsibility (L-32). */
+  /**
+   * Confirms manually that a node is down (L-32). The cluster trusts the operator and does not
+   * verify this.
+   */
   record ConfirmDown(String node) implements Command {
     public ConfirmDown {
       Require.name(node, "node");
@@ -235,7 +239,8 @@ public sealed interface Command extends Message {
    * Requests the human-readable history of the cluster. The receiving service responds with {@link
    * Reply.Incidents}.
    *
-   * @param incident the incident to return, with its timeline; null for the last day
+   * @param incident the incident to return, with its timeline; null for the incidents of the last
+   *     day
    */
   record GetIncidents(String incident) implements Command {
     public GetIncidents {

@@ -12,7 +12,7 @@ import java.util.Comparator;
  * @param adminEpoch changed only by administrators; compared first
  * @param writtenIn the term of the leader that wrote it
  * @param epoch the number of configuration changes
- * @param numUpdates the number of status changes before it was written
+ * @param numUpdates the number of status changes at the time the CIB was written
  */
 public record ConfigurationVersion(long adminEpoch, long writtenIn, long epoch, long numUpdates)
     implements Comparable<ConfigurationVersion> {

@@ -27,7 +27,7 @@ public sealed interface MemberInput {
   /** The CIB of a {@link MemberOutput.Store} could not be persisted. */
   record StoreFailed(long writeId, String reason) implements MemberInput {}
 
-  /** The decision requested by {@link MemberOutput.Decide}. */
+  /** Delivers the decision requested by {@link MemberOutput.Decide}. */
   record Decided(long requestId, Decision decision) implements MemberInput {}
 
   /**
@@ -43,8 +43,8 @@ public sealed interface MemberInput {
    * @param sets the content-derived names of the policy sets, newest first; older sets are
    *     fallbacks if a newer one fails. An empty name means no policies.
    * @param rules the number of rules in the newest set
-   * @param problem why this node cannot use the configured policies, which are then not the newest
-   *     set; null if it can
+   * @param problem why this node cannot use the configured policies, or null if it can. Unusable
+   *     policies are not included in {@code sets}.
    */
   record PoliciesLoaded(List<String> sets, int rules, String problem) implements MemberInput {
     public PoliciesLoaded {
@@ -75,10 +75,15 @@ public sealed interface MemberInput {
   /** A client command, answered by a {@link MemberOutput.ClientResponse} with the same number. */
   record ClientRequest(long request, Command command) implements MemberInput {}
 
-  /** The wall clock was stepped, and now differs from monotonic time by this offset. */
+  /**
+   * The wall clock was stepped. The offset is the new difference between wall-clock and monotonic
+   * time.
+   */
   record ClockStepped(long offsetMs) implements MemberInput {}
 
-  /** The watchdog device confirmed this timeout; 0 withdraws the promise to self-fence. */
+  /**
+   * The watchdog device confirmed its timeout. A timeout of 0 withdraws the promise to self-fence.
+   */
   record WatchdogArmed(long timeoutMs) implements MemberInput {}
 
   record TimerFired(String timer) implements MemberInput {}

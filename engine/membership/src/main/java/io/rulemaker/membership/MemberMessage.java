@@ -23,13 +23,13 @@ public sealed interface MemberMessage extends Message {
   }
 
   /**
-   * Announces the instance running on the sender. Broadcast when the view changes or the leader is
-   * silent.
+   * Announces the service instance that runs on the sender. Broadcast when the view changes or the
+   * leader is silent.
    *
    * @param instance distinguishes this run of the service from earlier ones
    * @param votedTerm the highest term that the sender has promised
-   * @param version the version of the newest configuration it has seen; null if sent by an older
-   *     release
+   * @param version the version of the newest configuration that the sender has seen; null if sent
+   *     by an older release
    * @param members the member list of that configuration, as written by {@link
    *     io.rulemaker.controller.Members}; null if it has none
    */
@@ -44,8 +44,8 @@ public sealed interface MemberMessage extends Message {
   /**
    * A vote request from a candidate for a term.
    *
-   * @param version the version of the candidate's configuration; a member with a newer one returns
-   *     it
+   * @param version the version of the candidate's configuration; a voter that has a newer
+   *     configuration includes it in the response
    * @param statusTerm the term of the candidate's copy of the status
    * @param statusNumber the number of the last update in that copy
    */
@@ -60,8 +60,8 @@ public sealed interface MemberMessage extends Message {
   /**
    * Grants a vote. The sender has already persisted its promise for the term.
    *
-   * @param allMembersSeen whether it, or a leader it followed, has seen all members connected at
-   *     once
+   * @param allMembersSeen whether the sender, or a leader it followed, has seen all members
+   *     connected at once
    * @param leaving whether it was asked to shut down
    * @param version the version of its configuration
    * @param newerCib its CIB if that is newer than the candidate's; null otherwise
@@ -99,7 +99,7 @@ public sealed interface MemberMessage extends Message {
     }
   }
 
-  /** Asks a candidate to wait: the sender grants its vote as soon as it has persisted it. */
+  /** Tells a candidate that the sender will grant its vote as soon as the vote is persisted. */
   record VotePending(long term) implements MemberMessage {
     public VotePending {
       Require.term(term, "term");
@@ -124,7 +124,7 @@ public sealed interface MemberMessage extends Message {
    *
    * @param sentMs the send time on the leader's clock; echoed in {@link HeartbeatResponse}
    * @param followers the names of all followers, including the leader
-   * @param quorate whether they have quorum
+   * @param quorate whether the followers have quorum
    * @param allMembersSeen whether all members have been seen connected at once
    * @param version the version of the active configuration
    * @param statusNumber the number of the last {@link StatusUpdate} in this term; 0 if none has
@@ -161,7 +161,8 @@ public sealed interface MemberMessage extends Message {
    *
    * @param watchdogMs the timeout of its armed watchdog, in ms; 0 if it does not promise to
    *     self-fence
-   * @param policyProblem why it cannot use the policies in its configuration; null if it can
+   * @param policyProblem why the follower cannot use the policies in its configuration; null if it
+   *     can
    * @param recovering whether it is a non-voting follower because it has not caught up yet
    */
   record HeartbeatResponse(
@@ -212,7 +213,7 @@ public sealed interface MemberMessage extends Message {
    * Asks a follower to persist a configuration.
    *
    * @param number increases with each configuration that the leader sends in this term
-   * @param cibTerm the term in which it was written
+   * @param cibTerm the term in which the configuration was written
    * @param cib the CIB without its status
    */
   record Replicate(long term, long number, long cibTerm, Element cib) implements MemberMessage {
@@ -235,7 +236,9 @@ public sealed interface MemberMessage extends Message {
     }
   }
 
-  /** The response to {@link CheckPolicies}; the problem is null if the sender can use them. */
+  /**
+   * The response to {@link CheckPolicies}. The problem is null if the sender can use the policies.
+   */
   record CheckPoliciesResponse(long term, long number, String problem) implements MemberMessage {}
 
   /** A full status snapshot, for a follower whose copy is missing or stale. */
@@ -274,7 +277,8 @@ public sealed interface MemberMessage extends Message {
     public StatusUpdate {
       Require.present(root, "root");
       nodes = Require.all(nodes, "nodes");
-      removedNodes = Require.copyOrEmpty(removedNodes, "removedNodes"); // not sent by older leaders
+      // Older leaders do not send this field.
+      removedNodes = Require.copyOrEmpty(removedNodes, "removedNodes");
       acknowledgements = Require.all(acknowledgements, "acknowledgements");
       notes = Require.all(notes, "notes");
       fencings = fencings == null ? null : Require.all(fencings, "fencings");
@@ -323,8 +327,8 @@ public sealed interface MemberMessage extends Message {
   }
 
   /**
-   * Announces that an instance was fenced. If it is still running, it must exit, because its
-   * resources are being started elsewhere.
+   * Announces that a service instance was fenced. If that instance is still running, it must exit,
+   * because its resources are being started elsewhere.
    */
   record FencedInstance(long term, String node, String instance) implements MemberMessage {
     public FencedInstance {
@@ -357,8 +361,9 @@ public sealed interface MemberMessage extends Message {
    * @param instance distinguishes this run of its service from earlier ones
    * @param acknowledged the number of its last report known to be acknowledged by a leader; it
    *     retains only later reports
-   * @param lastReport the number of its last report; it will send those after {@code acknowledged}
-   * @param busyResources the resources that have pending actions on it
+   * @param lastReport the number of its last report; the executor will resend all reports after
+   *     {@code acknowledged}
+   * @param busyResources the resources that have pending actions on the executor
    */
   record RegisterExecutor(
       long term, String instance, long acknowledged, long lastReport, List<String> busyResources)
@@ -375,8 +380,8 @@ public sealed interface MemberMessage extends Message {
    *
    * @param acknowledged the number of the last report that the leader has processed
    * @param noQuorumPolicy the policy that the executor applies after a timeout without a leader
-   * @param reportsLost whether its earlier reports were lost, so that it must probe the resources
-   *     that it started
+   * @param reportsLost whether the executor's earlier reports were lost, so that it must probe the
+   *     resources that it started
    * @param storageFencing whether the cluster unfences nodes; null if the leader does not know yet
    */
   record RegisterExecutorResponse(
@@ -393,8 +398,8 @@ public sealed interface MemberMessage extends Message {
   }
 
   /**
-   * Notifies an executor that, since its instance started, it has been probed for every resource
-   * that may run there. From then on, it can derive what is running from the actions it has
+   * Notifies an executor that its current instance has been probed for every resource that may run
+   * on it. From then on, the executor can determine what is running from the actions that it has
    * executed.
    */
   record ExecutorProbed(long term, String instance) implements MemberMessage {
@@ -418,7 +423,7 @@ public sealed interface MemberMessage extends Message {
    * @param attributes the {@code transient_attributes} element; null if there is none
    * @param histories all {@code lrm_resource} elements
    * @param confirmedTerm the last term in which the node was known for certain to be up or down
-   * @param confirmedNumber the number of that update
+   * @param confirmedNumber the number of the status update that confirmed the node's state
    */
   record NodeSnapshot(
       Element head,

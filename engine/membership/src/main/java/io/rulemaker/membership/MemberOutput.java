@@ -16,7 +16,10 @@ import io.rulemaker.scheduler.config.FailureTimeout;
 /** The outputs of a member, which must be executed in order. */
 public sealed interface MemberOutput {
 
-  /** Returns the input that reports a failure to start this output; null if none is expected. */
+  /**
+   * Returns the input to deliver if this output cannot be executed, or null if the output expects
+   * no response.
+   */
   default MemberInput failureInput(String reason) {
     return null;
   }
@@ -24,7 +27,7 @@ public sealed interface MemberOutput {
   /** Sends a message to one member, possibly this one. */
   record Send(String to, Message message) implements MemberOutput {}
 
-  /** Sends a message to all nodes of the view, this one included. */
+  /** Sends a message to all nodes in the view, including this node. */
   record Broadcast(Message message) implements MemberOutput {}
 
   /** Sends a vote request to the witness; {@link MemberInput.WitnessResponded} may follow. */
@@ -67,7 +70,7 @@ public sealed interface MemberOutput {
     }
   }
 
-  /** Makes the local executor reject actions from terms before this newly promised one. */
+  /** Makes the local executor reject actions from any term lower than the newly promised term. */
   record AdvanceTerm(long term) implements MemberOutput {}
 
   /** Dispatches an action to the local executor, which also checks the term. */
@@ -94,7 +97,10 @@ public sealed interface MemberOutput {
     }
   }
 
-  /** Stops waiting for the watchdog of a node that has rejoined, so that its fencing fails now. */
+  /**
+   * Stops waiting for the watchdog of a node that has rejoined, so that the pending fencing fails
+   * immediately.
+   */
   record EndWatchdogWait(String node) implements MemberOutput {}
 
   record ClientResponse(long request, Reply reply) implements MemberOutput {}
@@ -152,7 +158,7 @@ public sealed interface MemberOutput {
    */
   record ProbeStarted(String instance) implements MemberOutput {}
 
-  /** Publishes a change of the members or their addresses, so that messages can reach them. */
+  /** Notifies the message bus that the members or their addresses have changed. */
   record UpdateMembers(Members members) implements MemberOutput {}
 
   /** Applies a new cluster-wide failure timeout to the failure detector of the bus. */

@@ -14,7 +14,7 @@ import java.util.Map;
  * @param quorum how votes are counted, and the initial members until a configuration defines them
  * @param addresses the addresses of these members, by name; empty if the bus needs none
  * @param leaseMs the failure timeout from this node's own file, in ms; see {@link FailureTimeout}.
- *     It applies only while the configuration sets none.
+ *     It applies only while the cluster configuration sets no failure timeout.
  * @param minLeaseMs the shortest failure timeout that the bus supports, in ms
  * @param instance distinguishes this run of the service from earlier ones; a UUID in a live cluster
  */

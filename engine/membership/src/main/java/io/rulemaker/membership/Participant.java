@@ -15,7 +15,10 @@ public interface Participant {
    */
   List<MemberOutput> step(MemberInput input, long nowMs);
 
-  /** Returns what the cluster expects of this machine's watchdog at a monotonic time. */
+  /**
+   * Returns the self-fencing state that the cluster expects of this node at the given monotonic
+   * time.
+   */
   default SelfFencing selfFencing(long nowMs) {
     return SelfFencing.NEVER;
   }
@@ -29,8 +32,9 @@ public interface Participant {
   boolean leads();
 
   /**
-   * Returns whether this node leads and has had a quorum in its term. Only such a leader may make
-   * the message bus reject other leaders; a minority leader would depose the real one.
+   * Returns whether this node leads and has had a quorum in its term. Only such a leader may tell
+   * the message bus to reject other leaders. Otherwise the leader of a minority could depose the
+   * leader of the majority.
    */
   default boolean supersedesOtherLeaders() {
     return leads();

@@ -30,7 +30,8 @@ public sealed interface Reply extends Message {
    */
   record Done(String text, List<String> warnings) implements Reply {
     public Done {
-      warnings = Require.copyOrEmpty(warnings, "warnings"); // not sent by older services
+      // Older services do not send this field.
+      warnings = Require.copyOrEmpty(warnings, "warnings");
     }
 
     public Done(String text) {
@@ -70,7 +71,7 @@ public sealed interface Reply extends Message {
    * @param links the links from this member to the others, if members have several addresses each
    * @param policies the user policies that are active on this member
    * @param findings the results of background analysis
-   * @param voting the votes that this member cannot count on
+   * @param voting the recovering members and the witness's expected vote
    */
   record State(
       String node,
@@ -91,7 +92,7 @@ public sealed interface Reply extends Message {
       members = Require.all(members, "members");
       notes = Require.all(notes, "notes");
       fencings = Require.all(fencings, "fencings");
-      links = Require.copyOrEmpty(links, "links"); // not sent by older services
+      links = Require.copyOrEmpty(links, "links"); // Older services do not send these fields.
       policies = Require.copyOrEmpty(policies, "policies");
       findings = findings == null ? Findings.NONE : findings;
       voting = voting == null ? Voting.NONE : voting;
@@ -131,7 +132,7 @@ public sealed interface Reply extends Message {
       return facts.with(Fencing.averageMs(fencings));
     }
 
-    /** Returns a copy attributed to another node. */
+    /** Returns a copy in which the reporting member is the given node. */
     public State on(String other) {
       return new State(
           other, leader, term, quorate, members, settled, cib, notes, fencings, links, policies,
@@ -172,7 +173,7 @@ public sealed interface Reply extends Message {
   }
 
   /**
-   * The results of background analysis, which the leader runs in spare processor time.
+   * The results of the analyses that the leader runs in the background.
    *
    * @param shadow what policies in shadow mode would have done; null if unknown
    * @param survival the predicted impact of each failure; null if unknown
@@ -186,7 +187,7 @@ public sealed interface Reply extends Message {
    *
    * @param term the leader's term; 0 if recording cannot start yet because actions are in progress
    * @param last the number of the last line
-   * @param lines the lines in order; the first of a term is {@code SegmentBegun}
+   * @param lines the lines in order; the first line of each term is {@code SegmentBegun}
    * @param settled whether no lines remain and the leader has no actions in progress
    */
   record Recorded(
@@ -220,14 +221,14 @@ public sealed interface Reply extends Message {
     }
   }
 
-  /** A part of an archive; {@code last} marks the final part. */
+  /** One chunk of an archive; {@code last} is true for the final chunk. */
   record Chunk(String base64, boolean last) implements Reply {
     public Chunk {
       Require.present(base64, "base64");
     }
   }
 
-  /** Versions of the configuration, the newest first. */
+  /** The stored versions of the configuration, newest first. */
   record Versions(List<StoredVersion> versions) implements Reply {
     public Versions {
       versions = Require.all(versions, "versions");
@@ -315,9 +316,8 @@ public sealed interface Reply extends Message {
    * @param policies the content-derived name of the policy set
    * @param sinceMs the time of its first decision, in ms since the Unix epoch
    * @param decisions the number of decisions it made alongside the active policies
-   * @param different the number of those that differed
-   * @param missed the number of decisions skipped because they came too quickly or there was no
-   *     time
+   * @param different the number of decisions that differed from those of the active policies
+   * @param missed the number of decisions skipped because the shadow evaluation could not keep up
    * @param last the most recent differences, oldest first
    */
   record Shadow(
@@ -334,7 +334,7 @@ public sealed interface Reply extends Message {
       last = Require.all(last, "last");
     }
 
-    /** Returns statistics with one more decision, given the previous ones or null. */
+    /** Returns the statistics updated with one shadow decision. {@code before} may be null. */
     public static Shadow after(Shadow before, MemberInput.ShadowDecided update, long nowMs) {
       Shadow known =
           before != null && before.policies.equals(update.policies())
@@ -361,9 +361,8 @@ public sealed interface Reply extends Message {
    *
    * @param atMs when the difference was found, in ms since the Unix epoch
    * @param decision the decision number
-   * @param lines the effects of only the active policies, prefixed with {@code "- "}, and of only
-   *     the shadow policies, prefixed with {@code "+ "}; or why the shadow policies would have been
-   *     disabled
+   * @param lines a diff of the effects, with {@code "- "} for the active policies and {@code "+ "}
+   *     for the shadow policies, or the reason why the shadow policies would have been disabled
    */
   record ShadowDifference(long atMs, long decision, List<String> lines) {
     public ShadowDifference {

@@ -19,11 +19,11 @@ public record SelfFencing(Mode mode, Standing standing, FailureTimeout timeout) 
     /** The configuration requires self-fencing. */
     REQUIRED,
     /**
-     * Self-fencing has been disabled, but a quorum may not have the change yet, so the earlier
-     * promise still applies.
+     * Self-fencing has been disabled, but a quorum may not have stored the change yet, so the
+     * earlier promise still applies.
      */
     ENDING,
-    /** No other node relies on a reset. */
+    /** No other node relies on a watchdog reset of this node. */
     OFF
   }
 

@@ -4,8 +4,8 @@ import io.rulemaker.controller.port.Message;
 
 /**
  * Sends a leader's heartbeats during a long-running step. A decision for a large cluster may take
- * longer than a lease, and a new leader would be no faster. After the step, the responses show
- * whether the members still follow this leader. Heartbeats stop if the step hangs.
+ * longer than the lease period, and electing a new leader would not help. After the step, the
+ * responses show whether the members still follow this leader. Heartbeats stop if the step hangs.
  *
  * <p>The caller that runs a {@code Member} passes all outputs to this class, polls it for
  * heartbeats during a step, and broadcasts them. Thread-safe, because steps run on another thread.
@@ -30,7 +30,8 @@ public final class StepHeartbeats {
       last = heartbeat;
     } else if (output instanceof MemberOutput.Send send
         && send.message() instanceof MemberMessage.Heartbeat heartbeat) {
-      last = heartbeat; // the first heartbeat to a new follower, which lists that follower
+      // The first heartbeat to a new follower is sent directly and already lists that follower.
+      last = heartbeat;
     } else if (output instanceof MemberOutput.CancelTimer timer
         && timer.timer().equals(Timers.HEARTBEAT)) {
       last = null;
@@ -43,7 +44,7 @@ public final class StepHeartbeats {
   }
 
   /**
-   * Returns the heartbeat to broadcast now; call a few times per lease.
+   * Returns the heartbeat to broadcast now; call several times per lease period.
    *
    * @return null if no step is running, the step hangs, or the member is not the leader
    */

@@ -4,7 +4,7 @@ import io.rulemaker.cib.value.Require;
 import java.util.List;
 
 /**
- * The votes that a member cannot count on.
+ * The voting status as seen by one member.
  *
  * @param recovering the connected members that have no vote until they have caught up
  * @param witness how the witness would respond to this member; null if there is no witness

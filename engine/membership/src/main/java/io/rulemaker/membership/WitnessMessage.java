@@ -73,7 +73,7 @@ public sealed interface WitnessMessage extends Message {
     OUTDATED,
     /** The vote was already granted in a higher term. */
     STALE_TERM,
-    /** The request contains a term that no cluster can have reached. */
+    /** The request contains an implausibly high term. */
     IMPLAUSIBLE
   }
 }

@@ -37,7 +37,7 @@ class ExecutorAloneTest {
   }
 
   @Test
-  void leavesDespiteDuplicateOfFinishedAction() {
+  void shutsDownDespiteDuplicateOfFinishedAction() {
     LoneExecutor x = new LoneExecutor("stop");
     PerformOperation stop = x.dispatch("stop", "db");
     x.complete(stop, ExitCode.OK);
@@ -124,7 +124,7 @@ class ExecutorAloneTest {
   }
 
   @Test
-  void leavesUncleanlyIfNotFullyProbed() {
+  void reportsUncleanShutdownIfNotFullyProbed() {
     LoneExecutor x = new LoneExecutor("ignore").runs("db").isolate();
     x.requestShutdown();
     x.complete(x.next(), ExitCode.OK);
@@ -152,7 +152,7 @@ class ExecutorAloneTest {
   }
 
   @Test
-  void leavesUncleanlyIfStopFailsAfterInconclusiveProbe() {
+  void reportsUncleanShutdownIfStopFailsAfterInconclusiveProbe() {
     LoneExecutor x = new LoneExecutor("ignore").probed();
     x.complete(x.dispatch("monitor", "db"), TIMED_OUT);
     x.isolate();
@@ -162,7 +162,7 @@ class ExecutorAloneTest {
   }
 
   @Test
-  void leavesUncleanlyAfterFailedStop() {
+  void reportsUncleanShutdownAfterFailedStop() {
     LoneExecutor x = new LoneExecutor("ignore").runs("db").runs("ip").probed().isolate();
     x.requestShutdown();
     x.complete(x.next(), ExitCode.OK);
@@ -215,11 +215,10 @@ class ExecutorAloneTest {
   }
 
   /**
-   * Regression test for a bug found by {@code try faults}: a resource deleted while the executor
-   * was disconnected kept running forever.
+   * Regression test: a resource deleted while the executor was disconnected kept running forever.
    */
   @Test
-  void probesStartedResourcesWhenMembersLostItsReports() {
+  void probesStartedResourcesWhenLeaderHasLostExecutorReports() {
     LoneExecutor x = new LoneExecutor("ignore").runs("db").probed();
     x.acceptLeader(LoneExecutor.TERM + 64);
     assertFalse(x.startedProbeRequested);

@@ -8,9 +8,12 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 class ForwardIdsTest {
-  /** The service would intercept the response to a higher id, and the client would time out. */
+  /**
+   * The node service would intercept the response to an id above the limit, and the client would
+   * time out.
+   */
   @Test
-  void staysBelowLimitForAnyInstance() {
+  void keepsForwardIdsBelowLimitForAnyInstance() {
     for (byte i = 0; i < 100; i++) {
       ForwardIds ids = new ForwardIds(UUID.nameUUIDFromBytes(new byte[] {i}).toString());
       long id = ids.idOf(1_000_000);

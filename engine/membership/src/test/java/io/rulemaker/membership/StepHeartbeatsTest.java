@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Verifies that a leader keeps sending heartbeats while a decision takes longer than a lease. */
+/** Tests that a leader keeps sending heartbeats while a step takes longer than the lease period. */
 class StepHeartbeatsTest {
   private final StepHeartbeats stepHeartbeats = new StepHeartbeats();
 
@@ -66,7 +66,8 @@ class StepHeartbeatsTest {
     stepHeartbeats.recordStepStart(1_000);
     assertNull(stepHeartbeats.due(1_500));
     stepHeartbeats.saw(new MemberOutput.Broadcast(heartbeatIn(64)));
-    stepHeartbeats.saw(new MemberOutput.CancelTimer(Timers.HEARTBEAT)); // the member steps down
+    // Cancelling the heartbeat timer means that the member has stepped down.
+    stepHeartbeats.saw(new MemberOutput.CancelTimer(Timers.HEARTBEAT));
     assertNull(stepHeartbeats.due(1_500));
   }
 

@@ -175,7 +175,8 @@ class ForecastAccuracyTest {
       actions.addAll(actions(failure));
       Matcher broken = FAILURE.matcher(failure);
       if (broken.matches() && broken.group("broken") != null) {
-        mayNotRun.add(broken.group(8)); // expected to stop, so excluded from the comparison
+        // The broken resource is expected to stop, so exclude it from the comparison.
+        mayNotRun.add(broken.group(8));
         mayNotRun.add(broken.group(8) + " (promoted)");
       }
     }
@@ -194,7 +195,7 @@ class ForecastAccuracyTest {
     }
     stopped.removeAll(mayNotRun);
     expect(forecast, "stops", new TreeSet<>(forecast.stopped()), stopped);
-    // With a permanent failure, downtime depends on how far each transition got, so skip it.
+    // Skip the downtime check for permanent failures, where it depends on transition timing.
     if (mayNotRun.isEmpty()) {
       expect(forecast, "is down", forecast.downtimeSeconds().keySet(), downtimeMs.keySet());
     }
@@ -259,7 +260,7 @@ class ForecastAccuracyTest {
     return actions;
   }
 
-  /** Returns an action that breaks one instance of a service, preferring a promoted one. */
+  /** Returns an action that breaks one instance of a service, preferring a promoted instance. */
   private BreakService breakService(String service) {
     Set<String> on = places.getOrDefault(service + " (promoted)", places.get(service));
     return new BreakService(service, on.iterator().next(), 7);

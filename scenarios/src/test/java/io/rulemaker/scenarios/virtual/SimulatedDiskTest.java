@@ -66,7 +66,7 @@ class SimulatedDiskTest {
   private void pass() {
     long untilMs = time.nowMs() + 10_000;
     while (time.next(untilMs)) {
-      // process events until the deadline
+      // Process events until the deadline.
     }
   }
 }

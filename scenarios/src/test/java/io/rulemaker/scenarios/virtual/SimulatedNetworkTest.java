@@ -95,7 +95,7 @@ class SimulatedNetworkTest {
   }
 
   @Test
-  void nodeThatCannotSendLeavesOtherViewsButKeepsItsOwn() {
+  void removesNodeThatCannotSendOnlyFromViewsOfOtherNodes() {
     network.cut("a", "b");
     network.cut("a", "c");
     pass(10_000);
@@ -116,7 +116,7 @@ class SimulatedNetworkTest {
   }
 
   @Test
-  void replacesOldIncarnationWithoutDeliveringItsMessages() {
+  void deliversMessagesOnlyToNewestEndpointOfRestartedNode() {
     network.slowestMs(0);
     b.end.send("a", new Text(1));
     b.end.detach(false);
@@ -133,7 +133,7 @@ class SimulatedNetworkTest {
   private void pass(long ms) {
     long untilMs = time.nowMs() + ms;
     while (time.next(untilMs)) {
-      // process events until the deadline
+      // Process events until the deadline.
     }
   }
 }

@@ -17,10 +17,10 @@ import java.util.Set;
 import java.util.function.BinaryOperator;
 
 /**
- * Determines what one user may read and change (L-37). The permission on the nearest selected
- * element applies, searching from the element itself upwards. If an element has several
- * permissions, deny takes precedence over write, and write over read. An element without any
- * permission is hidden. Not thread-safe.
+ * Determines what one user may read and change (L-37). An element without a permission of its own
+ * inherits the permission of its nearest ancestor. If an element has several permissions, deny
+ * takes precedence over write, and write over read. An element to which no permission applies is
+ * hidden. Not thread-safe.
  */
 public final class AccessControl {
   /** The users to whom ACLs do not apply. */
@@ -134,9 +134,9 @@ public final class AccessControl {
    *
    * @param before the complete CIB
    * @param after the changed CIB, to which the hidden parts are added
-   * @return the path of the first hidden element that the user wrote; empty if there is none. It is
-   *     reported even if its content is unchanged, because the response would otherwise confirm a
-   *     guess.
+   * @return the path of the first hidden element that the user wrote; empty if there is none. The
+   *     element is reported even if its content is unchanged, so that users cannot discover hidden
+   *     values by guessing.
    */
   public Optional<String> restore(Element before, Element after) {
     return Optional.ofNullable(
@@ -179,7 +179,7 @@ public final class AccessControl {
     return null;
   }
 
-  /** Returns the index of an element, searching from the expected index first. */
+  /** Returns the index of an element in a list, starting the search at index {@code first}. */
   private static int indexOf(Element element, List<Element> among, int first) {
     int at = Math.min(first, among.size() - 1);
     while (among.get(at) != element) {
@@ -196,7 +196,10 @@ public final class AccessControl {
     return before.id() == null && after.attributeCount() == 0 && after.children().isEmpty();
   }
 
-  /** Restores the order of sections, because hidden ones may be anywhere in the changed CIB. */
+  /**
+   * Restores the original order of sections, because hidden sections may have been reinserted at
+   * any position.
+   */
   private static void restoreSectionOrder(Element before, Element after) {
     List<Element> known = new ElementMatcher().matchChildren(before, after);
     known.forEach(Element::detach);
@@ -227,7 +230,10 @@ public final class AccessControl {
     return configuration == null ? null : configuration.child("acls");
   }
 
-  /** Returns whether setting a node attribute has the effect of a restricted command. */
+  /**
+   * Returns whether setting a node attribute is equivalent to a restricted command, such as
+   * shutdown.
+   */
   public static boolean isCommandAttribute(String attribute) {
     return AclEscalationCheck.COMMANDS.contains(attribute);
   }

@@ -16,7 +16,10 @@ import org.w3c.dom.Document;
 import org.w3c.dom.Node;
 import org.w3c.dom.NodeList;
 
-/** A CIB in which permissions select elements. It is converted to a DOM for XPath at most once. */
+/**
+ * A CIB that ACL permissions are evaluated against. It is converted to a DOM for XPath at most
+ * once.
+ */
 final class AclDocument {
   private static final String ORIGIN = "origin";
 
@@ -41,7 +44,7 @@ final class AclDocument {
     return all(element -> id.equals(element.id()));
   }
 
-  /** Returns the elements with a tag and, unless it is null, an attribute. */
+  /** Returns the elements that have the given tag and attribute. A null attribute matches all. */
   Collection<Element> ofType(String tag, String attribute) {
     return all(element -> element.is(tag) && (attribute == null || element.has(attribute)));
   }
@@ -77,7 +80,8 @@ final class AclDocument {
     } catch (XPathExpressionException e) {
       return fallback;
     } catch (XPathFactoryConfigurationException | ParserConfigurationException e) {
-      throw new IllegalStateException(e); // every JDK supports both
+      // Every JDK supports secure XPath processing and the default DOM parser.
+      throw new IllegalStateException(e);
     }
   }
 

@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Finds changes to writable elements whose effect exceeds the user's permissions: changing,
- * enabling or disabling the ACLs, requesting fencing, and referring to hidden elements, whose
- * content the effects would reveal.
+ * Finds changes that a user may write, but whose effect exceeds the user's permissions. These are
+ * changes that modify, enable or disable the ACLs, request fencing, or refer to hidden elements and
+ * could thereby reveal their content.
  */
 final class AclEscalationCheck {
   /** Options and attributes that are equivalent to commands that restricted users may not run. */
@@ -22,7 +22,7 @@ final class AclEscalationCheck {
   private final Map<Element, Kind> granted;
   private final ElementMatcher siblings = new ElementMatcher();
 
-  /** Whether the user can read all elements with a given reference target or setting name. */
+  /** For each reference target or setting name, whether the user can read all matching elements. */
   private Map<String, Boolean> visibility;
 
   /** Creates a check; {@code granted} holds the permissions in the changed CIB. */
@@ -103,8 +103,8 @@ final class AclEscalationCheck {
   }
 
   /**
-   * Returns whether the element existed unchanged before. For a comparison, its ancestors must be
-   * unchanged too.
+   * Returns whether the element was already present and identical before the change. If the element
+   * compares against a setting, its ancestors must be unchanged too.
    */
   private boolean existedUnchanged(Element element) {
     Element is = element;
@@ -121,7 +121,7 @@ final class AclEscalationCheck {
 
   /**
    * Returns whether the user can read everything that an element refers to. Missing elements count
-   * as hidden, so that the response does not reveal which case applies.
+   * as hidden, so that the response does not reveal whether an element exists.
    */
   private boolean canReadReferences(Element element) {
     if (visibility == null) {
@@ -143,7 +143,9 @@ final class AclEscalationCheck {
     return element.name() + " " + id;
   }
 
-  /** Indexes the visibility of a subtree; returns whether all of it is visible. */
+  /**
+   * Records which elements of a subtree are visible. Returns true if the whole subtree is visible.
+   */
   private boolean indexVisibility(Element element, Kind inherited) {
     Kind kind = granted.getOrDefault(element, inherited);
     boolean all = kind.mayRead();

@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
  * Grants or denies access to a set of CIB elements (L-37).
  *
  * @param selection finds the elements, by {@code xpath}, {@code reference} or {@code object-type}
- * @param byId whether the element is selected by ID alone, which any user with write access could
- *     assign to another element
+ * @param byId whether the element is selected by ID alone; any user with write access could give
+ *     that ID to another element
  */
 record AclPermission(Kind kind, Selection selection, boolean byId) {
   /** Matches an XPath that selects any element type by ID, such as {@code //*[@id='web']}. */
@@ -46,7 +46,9 @@ record AclPermission(Kind kind, Selection selection, boolean byId) {
     Collection<Element> in(AclDocument document);
   }
 
-  /** Reads an {@code acl_permission} element. One with an invalid kind denies everything. */
+  /**
+   * Reads an {@code acl_permission} element. A permission with an invalid kind denies all access.
+   */
   static AclPermission read(Element permission) {
     Optional<Kind> kind = Kind.of(permission.get("kind"));
     if (kind.isEmpty()) {
@@ -55,7 +57,8 @@ record AclPermission(Kind kind, Selection selection, boolean byId) {
     String type = permission.get("object-type");
     String attribute = permission.get("attribute");
     if (permission.has("xpath")) {
-      boolean denies = kind.get() == Kind.DENY; // an invalid expression must not widen access
+      // An invalid XPath expression must not widen access.
+      boolean denies = kind.get() == Kind.DENY;
       String xpath = permission.get("xpath");
       Selection selection =
           document -> document.at(xpath, denies ? List.of(document.root()) : List.of());

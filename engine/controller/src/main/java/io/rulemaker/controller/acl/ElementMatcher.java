@@ -18,12 +18,15 @@ final class ElementMatcher {
   /** The positions that identify elements without an id among their siblings. */
   private final Map<Element, String> positions = new IdentityHashMap<>();
 
-  /** Returns the counterpart of an element among the children of another one; null if none. */
+  /** Returns the child of {@code among} that corresponds to {@code child}, or null. */
   Element match(Element child, Element among) {
     return of(among).get(key(child));
   }
 
-  /** Returns the counterparts of an element's children among those of another, in order. */
+  /**
+   * Returns the children of {@code among} that correspond to those of {@code parent}, in the order
+   * of {@code parent}.
+   */
   List<Element> matchChildren(Element parent, Element among) {
     return parent.children().stream()
         .map(child -> match(child, among))

@@ -79,7 +79,7 @@ public final class AlertReader {
             merged(recipient, alert, "instance_attributes")));
   }
 
-  /** Merges the settings of a recipient and its alert; the recipient's take precedence. */
+  /** Merges the settings of a recipient and its alert. The recipient's settings take precedence. */
   private Map<String, String> merged(Element recipient, Element alert, String tag) {
     Map<String, String> values = new LinkedHashMap<>();
     NvSets.merge(cluster, recipient, tag, RuleInput.none(), values, null);
@@ -95,7 +95,7 @@ public final class AlertReader {
         case "select_fencing" -> kinds.add(Kind.FENCING);
         case "select_resources" -> kinds.add(Kind.RESOURCE);
         case "select_attributes" -> kinds.add(Kind.ATTRIBUTE);
-        default -> {} // the schema allows no other elements
+        default -> {} // The schema allows no other elements.
       }
     }
     return kinds;

@@ -1,6 +1,6 @@
 package io.rulemaker.controller.port;
 
-/** A real or virtual clock. Use a monotonic one for durations, and a wall clock for dates. */
+/** A real or virtual clock. Use a monotonic clock for durations and a wall clock for dates. */
 @FunctionalInterface
 public interface Clock {
 

@@ -42,7 +42,7 @@ public interface ClusterLink extends AutoCloseable {
   void broadcast(Message message);
 
   /**
-   * Sets the members to connect to and accept messages from. Does not block.
+   * Sets the members that this node connects to and accepts messages from. Does not block.
    *
    * @param members the addresses by member name, one {@code host:port} per link
    */
@@ -56,8 +56,8 @@ public interface ClusterLink extends AutoCloseable {
 
   /**
    * Runs one of this leader's actions on the local node once the bus confirms that this member is
-   * still the leader; otherwise the action never runs. A bus that cannot confirm leadership runs it
-   * immediately.
+   * still the leader; without that confirmation, the action never runs. A bus that cannot confirm
+   * leadership runs it immediately.
    *
    * @param act may be called on any thread, in submission order; must not block
    */

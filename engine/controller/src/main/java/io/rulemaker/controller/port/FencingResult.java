@@ -35,7 +35,10 @@ public record FencingResult(Outcome outcome, String reason, String device, List<
     FAILED,
     /** No device can fence the target. Its state is unknown, and retrying will not help. */
     NO_DEVICE,
-    /** Fencing was skipped as futile. The target's state is unknown; the operator must act. */
+    /**
+     * Fencing was skipped because repeating it would not help. The target's state is unknown, and
+     * an operator must intervene.
+     */
     HELD
   }
 

@@ -9,8 +9,8 @@ import io.rulemaker.cib.Element;
  *     after a restart
  * @param writtenIn the term of the leader that wrote the configuration; 0 before the first leader
  * @param cib the configuration with its version triple, without status; null if there is none yet
- * @param recovering whether the member may have lost persisted promises or changes; if so, its vote
- *     does not count until it has caught up
+ * @param recovering whether the member may have lost persisted promises or changes; if true, its
+ *     vote does not count until it has caught up
  */
 public record MemberDocument(long promised, long writtenIn, Element cib, boolean recovering) {
   /** Creates the state of a member that is not recovering. */

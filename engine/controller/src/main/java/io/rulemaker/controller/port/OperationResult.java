@@ -51,7 +51,7 @@ public record OperationResult(
     return status == ExecutionStatus.INVALID && exitCode == ExitCode.UNKNOWN;
   }
 
-  /** Returns a copy with the given execution time. */
+  /** Returns a copy with the given execution time, in ms. */
   public OperationResult after(long ms) {
     return new OperationResult(exitCode, status, exitReason, output, ms, traits);
   }

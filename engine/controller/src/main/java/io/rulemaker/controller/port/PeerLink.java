@@ -1,8 +1,8 @@
 package io.rulemaker.controller.port;
 
 /**
- * The state of one link to another member that is either disconnected or connected over one of
- * several links.
+ * The state of one network link to another member. Links are reported for members that are
+ * disconnected or have several links.
  *
  * @param node the other member
  * @param number the zero-based index of the address, in configured order

@@ -83,8 +83,8 @@ public record FailureForecast(
   }
 
   /**
-   * Returns only the impact that this forecast has in addition to another. A service that may be
-   * multiple active here but stops in the other does not count as additional impact.
+   * Returns the impact that this forecast has and the other forecast does not. A service that stops
+   * in the other forecast is not reported as multiple active.
    */
   public FailureForecast beyond(FailureForecast other) {
     return withImpact(
@@ -128,7 +128,10 @@ public record FailureForecast(
     return SEVERITY.reversed().thenComparing(FailureForecast::failure).compare(this, other);
   }
 
-  /** Returns whether fewer services stop, restart or may be multiple active than in another. */
+  /**
+   * Returns whether this forecast has fewer stopped, restarted or multiple-active services than the
+   * other forecast.
+   */
   public boolean isBetterThan(FailureForecast other) {
     return affectedCount() < other.affectedCount();
   }

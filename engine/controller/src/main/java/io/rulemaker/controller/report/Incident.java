@@ -46,7 +46,7 @@ public record Incident(
     failures = Require.all(failures, "failures");
     outages = Require.all(outages, "outages");
     decisions = Require.all(decisions, "decisions");
-    blocker = blocker == null ? "" : blocker; // absent in incidents saved by older builds
+    blocker = blocker == null ? "" : blocker; // Incidents saved by older versions have no blocker.
   }
 
   /**

@@ -9,7 +9,8 @@ import java.util.List;
  * @param version the version of the analyzed configuration, as {@code A.E}
  * @param runtimeFacts the runtime facts about the cluster
  * @param simulatedFailures the number of simulated single failures
- * @param unsurvivedFailures how many of them stop a service or may leave it multiple active
+ * @param unsurvivedFailures the number of those failures that stop a service or may leave it
+ *     multiple active
  * @param idle the services that were not running and were excluded
  * @param forecasts the consequences of the most severe failures, worst first
  */
@@ -23,7 +24,7 @@ public record ResilienceSummary(
 
   public ResilienceSummary {
     Require.present(version, "version");
-    // null if sent by a leader running an older version
+    // A leader that runs an older version does not send runtime facts.
     runtimeFacts = runtimeFacts == null ? RuntimeFacts.UNKNOWN : runtimeFacts;
     idle = Require.all(idle, "idle");
     forecasts = Require.all(forecasts, "forecasts");

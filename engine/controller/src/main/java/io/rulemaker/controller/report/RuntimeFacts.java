@@ -3,7 +3,7 @@ package io.rulemaker.controller.report;
 import io.rulemaker.cib.value.Require;
 
 /**
- * Facts that are available only from a running cluster and are not in the CIB.
+ * Properties of a running cluster that are not stored in the CIB.
  *
  * @param links the number of networks between members; 0 if unknown
  * @param detectionMs the time to detect a node failure, in ms

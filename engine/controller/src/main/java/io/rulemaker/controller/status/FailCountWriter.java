@@ -52,7 +52,7 @@ public final class FailCountWriter {
     try {
       return Score.text(Score.add(Integer.parseInt(old.trim()), 1));
     } catch (NumberFormatException e) {
-      return "1"; // an invalid count is treated as 0
+      return "1"; // An invalid count is treated as 0.
     }
   }
 

@@ -16,7 +16,7 @@ public final class HistoryEffects {
   private final ActionNames names;
   private final Consumer<String> errors;
 
-  /** Creates an instance; {@code errors} receives a message for each unrecordable action. */
+  /** Creates an instance that reports each action that cannot be recorded to {@code errors}. */
   public HistoryEffects(StatusDocument document, ActionNames names, Consumer<String> errors) {
     this.document = document;
     this.histories = new HistoryWriter(document);
@@ -52,7 +52,10 @@ public final class HistoryEffects {
     return record(action, action.expectedExitCode(), ending);
   }
 
-  /** Records an operation, as failed unless it has the expected exit code; false if impossible. */
+  /**
+   * Records an operation, marking it as failed unless it returned the expected exit code. Returns
+   * false if the resource has no valid agent.
+   */
   public boolean record(GraphAction action, int expectedExitCode, OperationRecord.Ending ending) {
     OperationRecord operation = recordOf(action, expectedExitCode, ending);
     if (histories.record(nodeState(action), names.resource(action), operation)) {

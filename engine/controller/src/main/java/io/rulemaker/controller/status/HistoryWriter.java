@@ -38,7 +38,10 @@ public final class HistoryWriter {
     return true;
   }
 
-  /** Returns the only history with the display name or, failing that, with the id; or null. */
+  /**
+   * Returns the unique history that matches the display name, falling back to the resource id.
+   * Returns null if neither has exactly one match.
+   */
   private Element existing(Element nodeState, String shownName, String id) {
     List<Element> found = document.histories(nodeState, shownName);
     if (found.size() != 1) {
@@ -84,7 +87,7 @@ public final class HistoryWriter {
     try {
       return Long.parseLong(entry.get("call-id", "0").trim());
     } catch (NumberFormatException e) {
-      return 0; // the status reader also treats an invalid call id as missing
+      return 0; // The status reader also treats an invalid call id as missing.
     }
   }
 

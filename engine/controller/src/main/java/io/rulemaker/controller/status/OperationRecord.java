@@ -55,7 +55,7 @@ public record OperationRecord(
       return new Ending(exitCode, exitReason, 0, 0, null, atSeconds, null);
     }
 
-    /** Creates the result that is recorded before an operation starts, in case none arrives. */
+    /** Creates the placeholder result that is recorded while an operation is pending. */
     public static Ending pending(String transitionKey, long atSeconds) {
       return new Ending(193, "", PENDING, 0, transitionKey, atSeconds, null);
     }

@@ -46,12 +46,12 @@ public final class StatusDocument {
     }
   }
 
-  /** Returns the node states of a CIB that has a status. */
+  /** Returns the node states of a CIB, which must have a status section. */
   public static List<Element> statesOf(Element cib) {
     return cib.child("status").children("node_state");
   }
 
-  /** Returns a node's state in a CIB that has a status. */
+  /** Returns a node's state from a CIB, which must have a status section. */
   public static Optional<Element> stateOf(Element cib, String node) {
     return statesOf(cib).stream().filter(state -> node.equals(state.get("uname"))).findFirst();
   }
@@ -181,7 +181,10 @@ public final class StatusDocument {
     histories.get(nodeState).remove(resource);
   }
 
-  /** Removes a resource's operations on a node but keeps its history, so that it is probed. */
+  /**
+   * Removes a resource's operations on a node so that it is probed again. Keeps the empty {@code
+   * lrm_resource} element.
+   */
   public void clearOperationHistory(Element nodeState, String resource) {
     for (Element history : histories(nodeState, resource)) {
       List.copyOf(history.children()).forEach(Element::detach);
@@ -239,7 +242,10 @@ public final class StatusDocument {
     setTransientAttribute(nodeState, attributeBlockName(false), name, value);
   }
 
-  /** Returns the tag of the attribute block; the scheduler does not read the one for agents. */
+  /**
+   * Returns the tag of the block that holds private or regular transient attributes. The scheduler
+   * does not read private attributes.
+   */
   public static String attributeBlockName(boolean forAgents) {
     return forAgents ? "private_attributes" : "instance_attributes";
   }

@@ -88,7 +88,7 @@ class AccessControlTest {
   }
 
   @Test
-  void appliesNearestPermission() {
+  void appliesPermissionOfNearestAncestor() {
     Element seen = of("ann").readable(read(CIB)).orElseThrow();
     assertTrue(ids(seen).contains("db-i"));
     assertFalse(ids(seen).contains("db-p"), "a nearer deny rule overrides the read permission");
@@ -182,7 +182,7 @@ class AccessControlTest {
     assertTrue(expected.contentEquals(partial));
   }
 
-  /** Checking a change blocks the leader. */
+  /** The check must be fast, because it blocks the leader. */
   @Test
   void checksLargeConfigurationWithinTimeLimit() {
     StringBuilder many = new StringBuilder();

@@ -57,7 +57,7 @@ class HistoryWriterTest {
   }
 
   @Test
-  void writesToFirstDuplicateHistoryWithResetCallId() {
+  void writesToFirstHistoryAndResetsCallIdIfHistoriesAreDuplicated() {
     Element resources = state.getOrCreateChild("lrm").getOrCreateChild("lrm_resources");
     for (int i = 0; i < 2; i++) {
       resources

@@ -12,8 +12,8 @@ import io.rulemaker.scheduler.ClusterSnapshot;
 import java.util.Optional;
 
 /**
- * Enforces the ACLs for a user (L-37). The leader reads them in the step that executes the command,
- * from the CIB being changed, because they may have changed since the command was sent.
+ * Enforces the ACLs for a user (L-37). The leader reads the ACLs from the current CIB when it
+ * executes the command, because they may have changed since the command was sent.
  */
 public final class Access {
   private static final String ACL_HINT = "; see the acls section of the configuration";
@@ -34,7 +34,7 @@ public final class Access {
       throws CommandDeniedException {
     this.user = command.user();
     this.cib = active.copy();
-    // Operation histories make up most of a large CIB, and none of these commands depends on them.
+    // Drop the operation histories, which are large and not needed for the permission check.
     for (Element state : cib.getOrCreateChild("status").children("node_state")) {
       state.removeChildren(child -> child.is("lrm"));
     }

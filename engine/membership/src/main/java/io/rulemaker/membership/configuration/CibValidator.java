@@ -30,7 +30,10 @@ public final class CibValidator {
 
   private CibValidator() {}
 
-  /** Returns why a leader could not use a CIB, in one line; empty if it can. Does not modify it. */
+  /**
+   * Returns a one-line reason why a leader could not use a CIB, or empty if the CIB is usable. Does
+   * not modify the CIB.
+   */
   public static Optional<String> problem(Element cib) {
     if (!cib.is("cib") || cib.child("configuration") == null) {
       return Optional.of("the CIB has no configuration section");
@@ -71,7 +74,7 @@ public final class CibValidator {
 
   /**
    * Checks that each section appears at most once and in the right place. Readers find sections at
-   * any depth, so one nested in a resource would change the options of the whole cluster.
+   * any depth, so a section nested in a resource would change the options of the whole cluster.
    */
   private static void checkSections(Element configuration) {
     Set<String> seen = new HashSet<>();
@@ -89,7 +92,10 @@ public final class CibValidator {
         });
   }
 
-  /** Checks that node names and ids are unique; a duplicate would never join and be fenced. */
+  /**
+   * Checks that node names and ids are unique. A duplicate node could never join and would be
+   * fenced.
+   */
   private static void checkNodes(Element configuration) {
     Set<String> seen = new HashSet<>();
     for (Element node : configuration.getOrCreateChild("nodes").children("node")) {
@@ -106,10 +112,13 @@ public final class CibValidator {
     }
   }
 
-  /** Checks that values fit into an agent's environment; otherwise even a stop would fail. */
+  /**
+   * Checks that attribute values fit into an agent's environment. Oversized values would make every
+   * operation fail, including stop.
+   */
   private static void checkSize(Element element) {
     if (element.is("policy")) {
-      return; // policies are not passed to agents, and their compiler has its own limit
+      return; // Policies are not passed to agents, and the policy compiler has its own size limit.
     }
     element.forEachAttribute(
         (name, value) -> {

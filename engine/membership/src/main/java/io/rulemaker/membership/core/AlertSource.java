@@ -19,8 +19,8 @@ import java.util.Set;
 
 /**
  * Detects the events that trigger alert agents (L-36). Each member reports node, fencing and
- * attribute events, and the operations on its own node; the leader also reports operations on
- * executors.
+ * attribute events, as well as the operations on its own node. The leader also reports operations
+ * on executors.
  */
 public final class AlertSource {
   private final LocalNode self;
@@ -57,7 +57,7 @@ public final class AlertSource {
     return !expected && end.result().status() != ExecutionStatus.CANCELLED;
   }
 
-  /** Detects changes in the view and the status at the end of a step. */
+  /** Raises alerts for the changes in the view and the status. Called at the end of each step. */
   public void detectChanges() {
     if (!view.isIsolated()) {
       nodes();
@@ -67,7 +67,7 @@ public final class AlertSource {
       number = replica.number();
       fencings();
       attributes();
-      knowsStatus = true; // the initial status received on joining raises no alerts
+      knowsStatus = true; // The initial status received on joining raises no alerts.
     }
   }
 

@@ -26,7 +26,7 @@ public final class ClientRequests {
     this.ids = new ForwardIds(instance);
   }
 
-  /** Registers a command that this node executes as leader; returns the receiver of the reply. */
+  /** Registers a command that this node executes as leader. Returns the callback for the reply. */
   public Consumer<Reply> register(long request, Command command) {
     pending.put(request, command);
     return reply -> complete(request, reply);
@@ -37,7 +37,10 @@ public final class ClientRequests {
     out.send(leader, new MemberMessage.ForwardRequest(ids.idOf(request), command));
   }
 
-  /** Relays the reply to a forwarded command; returns that command, or null if none is pending. */
+  /**
+   * Relays the leader's reply to the client. Returns the forwarded command, or null if it is not
+   * pending.
+   */
   public Command relay(long id, Reply reply) {
     return complete(ids.requestOf(id), reply);
   }
@@ -56,7 +59,7 @@ public final class ClientRequests {
     out.add(new MemberOutput.ClientResponse(request, reply));
   }
 
-  /** Fails all pending requests. */
+  /** Fails all pending requests because the leader was lost. */
   public void handleLeaderLoss() {
     List.copyOf(pending.keySet()).forEach(request -> reply(request, LEADER_LOST));
   }

@@ -20,11 +20,11 @@ public final class Disk {
   private List<Callback> writing = new ArrayList<>();
   private long writeCount;
 
-  /** Whether the highest promise is a vote, which is withdrawn if it cannot be written. */
+  /** Whether the highest promised term is a vote, which is withdrawn if it cannot be persisted. */
   private boolean voting;
 
   public interface Callback {
-    /** Receives why the write failed, or null on success. */
+    /** Called when a write completes, with the failure reason or null on success. */
     void done(String problem);
   }
 
@@ -70,8 +70,9 @@ public final class Disk {
   }
 
   /**
-   * Persists a vote in a term. Unlike a {@link #promise}, it is withdrawn if the write fails: no
-   * other node relies on it yet, and it would make this member reject the current leader.
+   * Persists a vote in a term. Unlike a {@link #promise}, a vote is withdrawn if the write fails.
+   * No other node relies on it yet, and keeping it would make this member reject the current
+   * leader.
    */
   public void vote(long term, Callback callback) {
     MemberDocument promised = withPromise(term);
@@ -109,7 +110,10 @@ public final class Disk {
     out.add(new MemberOutput.Store(++writeCount, inProgress));
   }
 
-  /** Records the result of a write; returns its callbacks, which the caller must run in order. */
+  /**
+   * Records the result of a write. Returns the write's callbacks, which the caller must run in
+   * order.
+   */
   public List<Callback> complete(long writeId, String problem) {
     if (writeId != writeCount || inProgress == null) {
       return List.of();

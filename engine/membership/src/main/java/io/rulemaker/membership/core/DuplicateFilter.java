@@ -7,7 +7,10 @@ import java.util.Set;
 
 /** Detects requests that the message bus delivers more than once. Not thread-safe. */
 public final class DuplicateFilter {
-  /** More requests than a node receives while a message is in transit. */
+  /**
+   * The number of requests to remember. Exceeds what a node can receive while a duplicate is in
+   * transit.
+   */
   private static final int CAPACITY = 10_000;
 
   private final Set<String> keys = new LinkedHashSet<>();
@@ -17,7 +20,10 @@ public final class DuplicateFilter {
     return add(action.term() + " " + action.key() + " " + action.request().key());
   }
 
-  /** Records a command, and returns whether it is new or one that a node repeats on purpose. */
+  /**
+   * Records a command and returns whether to execute it: true if it is new, or if it has a negative
+   * id, which marks a deliberate repetition.
+   */
   public boolean isNew(String sender, MemberMessage.ForwardRequest command) {
     return command.id() < 0 || add(sender + " " + command.id());
   }

@@ -6,9 +6,9 @@ import io.rulemaker.membership.MemberMessage;
 
 /**
  * The members whose messages are accepted, according to the newest CIB that this node has or has
- * learned of from another member. Without this, a member that was down during a membership change
- * would ignore a newly added leader. Votes, in contrast, are counted only according to the
- * persisted CIB.
+ * learned of from another member. Without learning from others, a member that was down during a
+ * membership change would ignore a newly added leader. Votes, in contrast, are counted only
+ * according to the persisted CIB.
  */
 public final class KnownMembers {
   private Members members;
@@ -31,7 +31,10 @@ public final class KnownMembers {
     return members.all().containsKey(name);
   }
 
-  /** Adopts the member list of a CIB unless a newer one is known; returns whether it differs. */
+  /**
+   * Adopts the member list of a CIB unless a newer list is known. Returns true if the members or
+   * their addresses changed.
+   */
   public boolean learn(Members others, ConfigurationVersion listedIn) {
     if (listedIn.compareTo(version) < 0) {
       return false;
@@ -43,8 +46,9 @@ public final class KnownMembers {
   }
 
   /**
-   * Adopts the member list from a {@code Hello} with a newer CIB. For the same CIB the lists may
-   * differ, if it has none and each member uses its own file.
+   * Adopts the member list from a {@code Hello} only if the sender's CIB is strictly newer. Members
+   * with the same CIB may have different lists if the CIB has no list and each member uses its own
+   * file.
    */
   public boolean learn(MemberMessage.Hello hello) {
     return hello.version() != null

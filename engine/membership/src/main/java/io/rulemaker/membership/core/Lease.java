@@ -5,7 +5,8 @@ import io.rulemaker.scheduler.config.FailureTimeout;
 
 /**
  * The failure timeout that this node uses. A leader takes it from the committed configuration, and
- * every other node from its leader's heartbeats, so that a partition always uses a single value.
+ * every other node takes it from its leader's heartbeats, so that a partition always uses a single
+ * value.
  */
 public final class Lease {
   private final Outbox out;
@@ -13,7 +14,7 @@ public final class Lease {
   private FailureTimeout previous;
   private long changedMs = Long.MIN_VALUE / 2;
 
-  /** Starts with the timeout that applies until this node has a leader. */
+  /** Creates a lease with the failure timeout that applies until this node has a leader. */
   public Lease(Outbox out, FailureTimeout initial) {
     this.out = out;
     this.current = initial;
@@ -24,7 +25,7 @@ public final class Lease {
     return current;
   }
 
-  /** Switches to a timeout and, if it has changed, makes the service reconfigure the bus. */
+  /** Sets the failure timeout. If it changed, tells the node service to reconfigure the bus. */
   public void use(FailureTimeout timeout, long nowMs) {
     if (!timeout.equals(current)) {
       previous = current;
@@ -40,8 +41,9 @@ public final class Lease {
   }
 
   /**
-   * Returns the interval between heartbeats, in ms. After an increase the old interval is kept for
-   * a while, so that a follower that misses one heartbeat does not lose its leader.
+   * Returns the interval between heartbeats, in ms. After the failure timeout is raised, the old
+   * interval is kept for twice the old timeout, so that a follower that misses one heartbeat does
+   * not lose its leader.
    */
   public long heartbeatMs(long nowMs) {
     boolean justRaised = previous.ms() < current.ms() && nowMs - changedMs < 2 * previous.ms();

@@ -21,7 +21,10 @@ public final class LocalActions {
   private final Set<String> pendingKeys = new HashSet<>();
   private final List<StartedFencing> fencings = new ArrayList<>();
 
-  /** A fencing, with the instance that ran on the target when it began; null if unknown. */
+  /**
+   * A fencing in progress, with the service instance that ran on the target when it began (null if
+   * unknown).
+   */
   private record StartedFencing(FenceNode action, String instance) {}
 
   public LocalActions(Outbox out, MemberView view, StatusReplica replica) {
@@ -38,17 +41,21 @@ public final class LocalActions {
     }
   }
 
-  /** Passes an action to the fencer, with the devices of a proposed CIB or, if null, the stored. */
+  /**
+   * Passes an action to the fencer, which uses the devices of the proposed CIB, or of the stored
+   * CIB if {@code proposed} is null.
+   */
   public void fence(FenceNode action, Element proposed) {
     fencings.add(new StartedFencing(action, view.instanceOf(action.request().target())));
     out.add(new MemberOutput.Fence(action, proposed));
   }
 
   /**
-   * Records a result. The executor responds to every action, even a recurring one that is cancelled
-   * before it first runs.
+   * Records the result of an action. The executor responds to every action, even a recurring one
+   * that is cancelled before it first runs.
    *
-   * @return for a fencing, the instance that was targeted; otherwise, or if unknown, null
+   * @return the service instance that a fencing targeted; null if it is unknown or the action is
+   *     not a fencing
    */
   public String finish(Event event) {
     if (event instanceof Event.OperationFinished result) {
@@ -69,7 +76,10 @@ public final class LocalActions {
     return List.copyOf(pendingKeys);
   }
 
-  /** Returns whether no leader can have started anything on this node, as after startup. */
+  /**
+   * Returns whether this node has received no status and has no pending actions, so that no leader
+   * can have started a resource on it.
+   */
   public boolean runsNothing() {
     return replica.term() == 0 && pendingKeys.isEmpty();
   }

@@ -5,7 +5,7 @@ import io.rulemaker.membership.MemberSettings;
 import io.rulemaker.scheduler.config.ClusterProperties;
 import io.rulemaker.scheduler.config.FailureTimeout;
 
-/** This node's identity and its time: the clock of the current step and the failure timeout. */
+/** This node's identity, the time of the current step, and the failure timeout. */
 public final class LocalNode {
   private static final long DEFAULT_DEADTIME_MS = 20_000;
 
@@ -18,7 +18,7 @@ public final class LocalNode {
   /** The monotonic time of the first step, in ms; negative before that step. */
   private long startedMs = -1;
 
-  /** Starts with the failure timeout of the stored CIB. */
+  /** Creates the local node, taking the initial failure timeout from the stored CIB. */
   public LocalNode(MemberSettings settings, Outbox out, Element cib) {
     this.settings = settings;
     this.lease = new Lease(out, failureTimeout(cib));
@@ -70,13 +70,18 @@ public final class LocalNode {
     return ClusterProperties.of(cib, Math.floorDiv(wallMs(), 1000L));
   }
 
-  /** Returns the failure timeout of a CIB, or this node's own if the CIB sets none. */
+  /**
+   * Returns the failure timeout set in a CIB, or this node's local setting if the CIB sets none.
+   */
   public FailureTimeout failureTimeout(Element cib) {
     return FailureTimeout.configured(options(cib)::value)
         .orElse(new FailureTimeout(settings.leaseMs()));
   }
 
-  /** Returns the remainder of {@code dc-deadtime}, the time for other nodes to start (L-2). */
+  /**
+   * Returns how much of {@code dc-deadtime}, the time allowed for other nodes to start, remains, in
+   * ms (L-2).
+   */
   public long remainingDeadtimeMs(Element cib) {
     long deadtimeMs = options(cib).durationMs("dc-deadtime", DEFAULT_DEADTIME_MS);
     return Math.max(0, startedMs + deadtimeMs - nowMs);

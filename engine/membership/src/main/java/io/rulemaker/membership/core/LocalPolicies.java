@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** The user policies that this node has loaded, and its checks of new ones. */
+/**
+ * Holds the user policies that this node has loaded, and tracks its pending checks of new policies.
+ */
 public final class LocalPolicies {
   private final Outbox out;
   private final Map<Long, Consumer<String>> pendingChecks = new HashMap<>();

@@ -86,12 +86,15 @@ public final class MemberView {
     return highestTerm;
   }
 
-  /** Records a term, so that this member's later vote requests use a higher one. */
+  /** Records a term, so that this member's later vote requests use a higher term. */
   public void observeTerm(long term) {
     highestTerm = Math.max(highestTerm, term);
   }
 
-  /** Adopts the sender's member list if it is newer, and sends ours if it is older. */
+  /**
+   * Adopts the sender's member list if it is newer. If it is older, replies with this member's
+   * list.
+   */
   public void handleHello(String sender, MemberMessage.Hello hello) {
     recordInstance(sender, hello.instance());
     observeTerm(hello.votedTerm());
@@ -113,7 +116,7 @@ public final class MemberView {
   private void announceMembers() {
     update(connected);
     out.add(new MemberOutput.UpdateMembers(known.members()));
-    broadcastHello(); // also notifies members that were removed
+    broadcastHello(); // The broadcast also notifies members that were removed.
   }
 
   public void broadcastHello() {

@@ -49,7 +49,7 @@ public final class Outbox {
     add(new MemberOutput.CancelTimer(timer));
   }
 
-  /** Logs an internal error; returns the reply to send if the input was a client request. */
+  /** Logs an internal error. Returns the reply to send if the input was a client request. */
   public Reply failed(String instance, MemberInput input, Throwable cause) {
     String id = instance.substring(0, Math.min(8, instance.length())) + "-" + ++failures;
     add(new MemberOutput.Failed(id, input.getClass().getSimpleName(), cause));

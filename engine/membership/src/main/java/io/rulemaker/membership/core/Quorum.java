@@ -9,7 +9,10 @@ import io.rulemaker.membership.ConfigurationVersion;
 import io.rulemaker.rules.PolicySet;
 import java.util.Collection;
 
-/** The members and voters of the adopted CIB, and which sets of them form a quorum. */
+/**
+ * Holds the members and voters of the adopted CIB, and determines whether a set of them forms a
+ * quorum.
+ */
 public final class Quorum {
   private final LocalNode self;
   private final MemberView view;
@@ -43,7 +46,10 @@ public final class Quorum {
     return Voters.of(cib, membersOf(cib).names());
   }
 
-  /** Returns the counter, which knows the adopted voters but not whether this node is isolated. */
+  /**
+   * Returns the vote counter. Unlike this class, the counter does not check whether this node is
+   * isolated.
+   */
   public QuorumCounter counter() {
     return counter;
   }
@@ -71,7 +77,7 @@ public final class Quorum {
     return !view.isIsolated() && counter.enough(present);
   }
 
-  /** Like {@link #isQuorum}, but also records if all members are present together. */
+  /** Returns whether these voters form a quorum, and records whether all members are present. */
   public boolean count(Collection<String> present) {
     return !view.isIsolated() && counter.quorate(present);
   }
@@ -97,7 +103,7 @@ public final class Quorum {
         .isPresent();
   }
 
-  /** Allocates a term above all known ones, which no other member can use. */
+  /** Allocates a term that is higher than all known terms and unique to this member. */
   public long nextTerm() {
     long round = view.highestTerm() / Members.RANK_LIMIT + 1;
     long term = round * Members.RANK_LIMIT + members().rank(self.name());

@@ -23,7 +23,7 @@ public final class Reports {
     this.instance = instance;
   }
 
-  /** Adds a report of an event at a monotonic time; the caller sends it if there is a leader. */
+  /** Creates and stores the report of an event. The caller sends it if there is a leader. */
   public Report add(Event event, String targetInstance, long nowMs) {
     if (unacknowledged.isEmpty()) {
       sentMs = nowMs;

@@ -9,14 +9,19 @@ import java.util.Set;
 import java.util.stream.LongStream;
 
 /**
- * Rejects messages with implausibly high terms. Terms only grow, and promises are persistent, so
- * one such message could otherwise use up the range of terms and prevent every later election.
+ * Rejects messages with implausibly high terms. Terms only increase and promises are persistent, so
+ * a single such message could exhaust the range of terms and prevent all later elections.
  */
 public final class TermFilter {
-  /** How far a voter may be ahead: 17 billion elections, or a thousandth of the range. */
+  /**
+   * The maximum amount by which a voter's term may exceed the highest known term. This allows for
+   * 17 billion elections and is a thousandth of the term range.
+   */
   private static final long MAX_VOTER_LEAD = 1L << 40;
 
-  /** The highest term to which executors may advance the members: 67 million elections. */
+  /**
+   * The highest new term that is accepted from an executor. This allows for 67 million elections.
+   */
   private static final long MAX_EXECUTOR_TERM = 1L << 32;
 
   private final Outbox out;
@@ -53,7 +58,7 @@ public final class TermFilter {
 
   /**
    * Returns the highest term in a message that its receiver may adopt. Terms that are only compared
-   * with the receiver's own are harmless and count as 0.
+   * with the receiver's term are harmless and count as 0.
    */
   public static long highestTermIn(Message message) {
     if (message instanceof MemberMessage.Hello hello) {

@@ -8,9 +8,9 @@ import io.rulemaker.scheduler.config.WatchdogOptions;
 /**
  * Watchdog-based self-fencing (L-32). A member feeds its watchdog only while a leader with quorum
  * considers it active; otherwise the watchdog resets the machine. Each member promises a maximum
- * time until reset in its heartbeat responses, and only with that promise do the others consider it
- * fenced after that time. With {@code two_node} and no witness, no promises are made, because both
- * members would have quorum in a partition.
+ * time until reset in its heartbeat responses. Other members treat it as fenced after that time
+ * only if it has made this promise. With {@code two_node} and no witness, no promises are made,
+ * because both members would have quorum in a partition.
  */
 public final class Watchdogs {
   private final LocalNode self;
@@ -40,12 +40,12 @@ public final class Watchdogs {
   }
 
   /**
-   * Records whether the leader reports that it no longer relies on this node's watchdog. The CIB on
-   * this node's disk is not sufficient, because it may never be committed.
+   * Records whether the leader reports that it no longer relies on this node's watchdog. This node
+   * cannot infer that from the CIB on its disk, because that CIB may never be committed.
    */
   public void released(boolean byLeader) {
-    // A new leader cannot confirm a release before it has committed a CIB, but that does not revoke
-    // an earlier release.
+    // An earlier release stays valid under a new leader, which cannot confirm it until it has
+    // committed a CIB.
     released = byLeader || (released && !isReliedUpon());
   }
 

@@ -15,7 +15,8 @@ import java.util.Set;
 
 /**
  * Tracks this member's lease on the witness's vote. The lease is measured from the send time of the
- * last granted request, so it expires here before the witness can grant the vote to another member.
+ * last granted request, so it expires on this member before the witness can grant the vote to
+ * another member.
  */
 public final class WitnessVote {
   /** The cluster option that names the witness. */
@@ -45,13 +46,19 @@ public final class WitnessVote {
   /** The monotonic send time of the last granted request, in ms. */
   private long grantedAtMs;
 
-  /** The lease that the witness granted, in ms; the failure timeout may have changed since. */
+  /**
+   * The lease duration that the witness granted, in ms. The failure timeout may have changed since
+   * then.
+   */
   private long grantedLeaseMs;
 
   /** Responses to requests sent before this monotonic time, in ms, do not confirm the vote. */
   private long sinceMs;
 
-  /** When this member began waiting for another to release the vote; negative if it is not. */
+  /**
+   * When this member began waiting for another member to release the vote, in ms; negative if it is
+   * not waiting.
+   */
   private long waitingSinceMs = -1;
 
   private ConfigurationVersion minVersion;
@@ -65,9 +72,9 @@ public final class WitnessVote {
   }
 
   /**
-   * Returns the witness address from this member's configuration, or null if there is none. While
-   * another member is absent and the vote is needed, a configured change of address is deferred: a
-   * new witness can become a voter only when all members are connected.
+   * Returns the witness address from this member's configuration, or null if there is none. An
+   * address change is deferred while another member is absent and the witness's vote is needed,
+   * because a new witness can become a voter only when all members are connected.
    */
   public String address() {
     Element cib = disk.durable().cib();
@@ -78,7 +85,7 @@ public final class WitnessVote {
     }
     if (!Objects.equals(configuredAddress, address) && (address == null || !isNeeded())) {
       address = configuredAddress;
-      last = null; // that response came from the previous witness
+      last = null; // Discard the responses of the previous witness.
       observed = null;
       term = 0;
     }
@@ -109,7 +116,9 @@ public final class WitnessVote {
     }
   }
 
-  /** Queries the witness's state without requesting the vote, at most once per vote lease. */
+  /**
+   * Queries the witness's state without requesting its vote, at most once per witness lease period.
+   */
   public void poll() {
     if (self.nowMs() >= nextPollMs && address() != null) {
       nextPollMs = self.nowMs() + leaseMs();
@@ -117,7 +126,9 @@ public final class WitnessVote {
     }
   }
 
-  /** Returns how the witness would vote if the other member failed; null without a witness. */
+  /**
+   * Returns how the witness would vote if the other member failed, or null if there is no witness.
+   */
   public WitnessVerdict verdict() {
     if (address() == null) {
       return null;
@@ -154,8 +165,8 @@ public final class WitnessVote {
   }
 
   /**
-   * Releases a vote that an earlier process of this member still holds. A follower must do so, or
-   * its leader would lose quorum if the follower failed again.
+   * Releases a witness vote that an earlier process of this member still holds. Otherwise, if this
+   * follower failed again, its leader could not get the vote and would lose quorum.
    */
   public void releaseAbandonedVote(WitnessVoteResponse response) {
     if (self.name().equals(response.holder())
@@ -165,7 +176,7 @@ public final class WitnessVote {
     }
   }
 
-  /** Processes a response; returns true if it answers a vote request rather than a poll. */
+  /** Processes a witness response. Returns true if it answers a vote request rather than a poll. */
   public boolean handleResponse(WitnessVoteResponse response) {
     view.observeTerm(response.votedTerm());
     if (observed == null || response.sentMs() >= observed.sentMs()) {
@@ -189,8 +200,9 @@ public final class WitnessVote {
   }
 
   /**
-   * Orders responses by send time, then by term: a re-elected leader releases the old vote and
-   * requests the new one at the same instant.
+   * Returns whether a response is older than another, by send time and then by term. The term is
+   * needed because a re-elected leader releases its old vote and requests a new one at the same
+   * instant.
    */
   private static boolean isOlder(WitnessVoteResponse response, WitnessVoteResponse other) {
     return response.sentMs() == other.sentMs()
@@ -222,7 +234,10 @@ public final class WitnessVote {
     return all;
   }
 
-  /** Returns the given members, plus the witness if it is known, regardless of its vote. */
+  /**
+   * Returns the given members plus the witness, if it has ever responded, whether or not this
+   * member holds its vote.
+   */
   public Set<String> withKnownWitness(Collection<String> members) {
     Set<String> all = new HashSet<>(members);
     if (observed != null) {
@@ -283,8 +298,8 @@ public final class WitnessVote {
   }
 
   /**
-   * Returns the witness that should be a voter: the configured one if it has responded, otherwise
-   * the current one.
+   * Returns the witness that should be a voter: the configured witness if it has responded, and the
+   * current witness until then. Returns an empty set if no witness is configured.
    */
   public Set<String> voters(Set<String> before) {
     if (address() == null) {

@@ -10,14 +10,20 @@ import io.rulemaker.membership.lease.Term;
 import java.util.Collections;
 import java.util.List;
 
-/** The rules that permit, forbid or require an election. {@link ElectionTimer} decides when. */
+/**
+ * The rules that permit, forbid or require an election. {@link ElectionTimer} determines when it
+ * starts.
+ */
 public final class CampaignRules {
   private final LocalNode self;
   private final Disk disk;
   private final MemberView view;
   private final Quorum quorum;
 
-  /** Whether this member has regrouped since the view changed or a quorum existed. */
+  /**
+   * Whether {@link #tryRegroup} has triggered an election since the view last changed or this
+   * member last had quorum.
+   */
   private boolean regrouped;
 
   /** The nodes whose watchdog waits were restarted by the last re-election to admit a member. */
@@ -31,8 +37,9 @@ public final class CampaignRules {
   }
 
   /**
-   * Returns whether this member may be a candidate. It must have a vote. An isolated member that
-   * ignores quorum must not lead either, because it would start resources that others run.
+   * Returns whether this member may be a candidate, which requires that it has a vote. An isolated
+   * member with {@code no-quorum-policy=ignore} may not campaign, because it would start resources
+   * that are running on other nodes.
    */
   public boolean mayCampaign() {
     return view.members().contains(self.name())
@@ -42,9 +49,10 @@ public final class CampaignRules {
   }
 
   /**
-   * Returns whether the leader of a minority campaigns again instead of admitting a late voter. If
-   * further members are connected, admitting them one by one would stop the resources of the first,
-   * and fence the last. Returns true only once until {@link #allowRegrouping} is called.
+   * Returns whether the leader of a minority should start a new election instead of admitting a
+   * late voter. If several members are connected, admitting them one at a time would stop the
+   * resources of the first member and fence the last member. Returns true only once until {@link
+   * #allowRegrouping} is called.
    */
   public boolean tryRegroup(Term term, String voter, VoteResponse vote) {
     boolean moreConnected =
@@ -60,15 +68,18 @@ public final class CampaignRules {
     return regroup;
   }
 
-  /** Records that the view has changed, or that this member is part of a quorum. */
+  /**
+   * Allows {@link #tryRegroup} to trigger another election. Call when the view changes or this
+   * member has quorum.
+   */
   public void allowRegrouping() {
     regrouped = false;
   }
 
   /**
-   * Returns whether a leader campaigns again to admit a member that has voted in a higher term. A
-   * new term restarts every watchdog wait, so a wait is not interrupted twice: a flapping member
-   * would block it forever.
+   * Returns whether a leader may campaign again to admit a member that has voted in a higher term.
+   * A new term restarts every watchdog wait, so each wait is interrupted at most once. Otherwise a
+   * flapping member could delay watchdog fencing forever.
    *
    * @param waits the nodes whose watchdogs the leader is waiting for
    */

@@ -10,13 +10,16 @@ import io.rulemaker.membership.core.WitnessVote;
 import java.util.List;
 
 /**
- * Decides when an election is over, and whether the candidate leads or retries. Keeps what carries
- * over from one {@link Election} to the next.
+ * Decides when an election is over, and whether the candidate leads or retries. Holds the state
+ * that carries over from one {@link Election} to the next.
  */
 public final class Candidacy {
   private static final int MAX_RETRIES = 3;
 
-  /** How long a candidate waits for slow disks whose votes it needs for quorum. */
+  /**
+   * The maximum time that a candidate waits for members to persist votes that it needs for quorum,
+   * in ms.
+   */
   private static final long MAX_DISK_WAIT_MS = 30_000;
 
   private final MemberContext member;
@@ -33,7 +36,7 @@ public final class Candidacy {
   /** When a member last appeared in the view. */
   private long viewGrewMs = Long.MIN_VALUE;
 
-  /** How long this member took to persist its last vote for itself. */
+  /** How long this member took to persist its last vote for itself, in ms. */
   private long persistMs;
 
   /** What the candidate does next. */
@@ -71,7 +74,8 @@ public final class Candidacy {
    * Creates an election in a new term. The caller must persist its own vote before anything is
    * sent, so that a member whose disk fails cannot keep the others from electing a leader.
    *
-   * @param incumbents the quorum that this member leads; empty if it leads none
+   * @param incumbents the members of the quorum that this member currently leads; empty if it leads
+   *     none
    */
   public Election begin(List<String> incumbents) {
     out.cancel(Timers.ELECTION);
@@ -84,7 +88,10 @@ public final class Candidacy {
     persistMs = self.nowMs() - election.startedMs();
   }
 
-  /** Requests the votes once this member's own vote is written; the problem is null on success. */
+  /**
+   * Requests the other members' votes once this member's own vote is persisted. The problem is null
+   * if the write succeeded.
+   */
   public Outcome handleVotePersisted(Election election, String problem) {
     if (problem != null) {
       out.note("Cannot persist the vote, so this node cannot lead: " + problem);
@@ -92,7 +99,7 @@ public final class Candidacy {
     }
     startRound(election);
     if (election.defendsQuorum()) {
-      // The cluster is without a leader meanwhile, so other members only get a short first round.
+      // Keep the first round short, because the cluster has no active leader during a re-election.
       election.discountRound();
       out.timer(Timers.VOTE_REQUEST, self.lease().timeout().heartbeatMs());
     }
@@ -118,7 +125,10 @@ public final class Candidacy {
         : decide(election);
   }
 
-  /** Handles the timeout of a round. Members that have not responded do not become followers. */
+  /**
+   * Handles the timeout of a voting round by starting another round or concluding the election.
+   * Members that have not responded by the end do not become followers.
+   */
   public Outcome handleTimeout(Election election) {
     if (!election.retainsQuorum() && needsAnotherRound(election)) {
       startRound(election);
@@ -128,10 +138,12 @@ public final class Candidacy {
   }
 
   /**
-   * A round takes one lease. A witness gets two, and the second renews its vote. That time is
-   * doubled for a member that is slow or was asked late, which spares it fencing, and before this
-   * member leads a minority although a quorum is connected. Rounds continue beyond that while the
-   * followers of a failed leader defect one by one, and for slow disks that quorum depends on.
+   * Returns whether the election needs another voting round. A round lasts one lease period. An
+   * election normally has one round, or two with a witness so that the witness's vote is renewed.
+   *
+   * <p>The number of rounds doubles if a member is slow or was asked late, to avoid fencing it, or
+   * if a quorum is connected but has not voted yet. Further rounds follow while the followers of a
+   * failed leader are still switching over, or while votes needed for quorum are being persisted.
    */
   private boolean needsAnotherRound(Election election) {
     int usual = witness.address() == null ? 1 : 2;
@@ -146,8 +158,9 @@ public final class Candidacy {
   }
 
   /**
-   * A member that has just reconnected discovers the others one at a time. It must not lead the
-   * first few as a minority, and stop their resources, before the rest have had time to appear.
+   * Returns whether more members may be about to appear in the view. A member that has just
+   * reconnected discovers the others one at a time. If it led the first few as a minority, it would
+   * stop their resources unnecessarily.
    */
   private boolean mayMissMembers(Election election) {
     return viewGrewMs > self.nowMs() - self.leaseMs()
@@ -162,7 +175,7 @@ public final class Candidacy {
     if (waitMs > 0) {
       return new Outcome.Retry(waitMs);
     }
-    // A winner retries once for a rival with a higher term, which it would otherwise fence.
+    // Even after winning, retry once if a rival has a higher term, to avoid fencing that rival.
     boolean rival = election.hasHigherVote() && !election.defendsQuorum() && retries == 0;
     if (contested && (!won || rival) && retries < MAX_RETRIES) {
       retries++;
@@ -173,7 +186,7 @@ public final class Candidacy {
     return new Outcome.Lead();
   }
 
-  /** Forgets earlier attempts, because this or another member has become leader. */
+  /** Resets the retry state, because this member or another member has become leader. */
   public void reset() {
     retries = 0;
     witness.endWait();

@@ -39,13 +39,18 @@ public final class Election {
   /** The members that have reported in this round that they are persisting their vote. */
   private final Set<String> pending = new HashSet<>();
 
-  /** The quorum that this member led when it began to campaign; empty if it led none. */
+  /**
+   * The members of the quorum that this member led when it began to campaign; empty if it led none.
+   */
   private final List<String> incumbents;
 
-  /** The members that were asked in this round. */
+  /** The members that were sent a vote request in this round. */
   private final Set<String> asked = new HashSet<>();
 
-  /** The members that rejected the request because they follow a leader that this one has lost. */
+  /**
+   * The members that rejected the request because they still follow a leader that this member can
+   * no longer reach.
+   */
   private final Set<String> loyalMembers = new HashSet<>();
 
   /** Whether one of the {@link #loyalMembers} has voted in this round. */
@@ -58,7 +63,10 @@ public final class Election {
   /** Whether a member became connected during this round. */
   private boolean hasLateVoteRequest;
 
-  /** Chooses the term; nothing is sent before {@link #requestVotes}. */
+  /**
+   * Creates an election and chooses its term. Nothing is sent until {@link #requestVotes} is
+   * called.
+   */
   Election(MemberContext member, List<String> incumbents) {
     this.self = member.self();
     this.out = member.out();
@@ -95,7 +103,7 @@ public final class Election {
     return rounds;
   }
 
-  /** Excludes the current round from the number of rounds. */
+  /** Excludes the current round from the round count. */
   void discountRound() {
     rounds--;
   }
@@ -152,9 +160,9 @@ public final class Election {
   }
 
   /**
-   * Returns whether another connected leader may also have quorum. With {@code two_node}, each
-   * member has quorum alone (L-33), so a member that comes back and finds its peer leading must
-   * follow it.
+   * Returns whether a competing leader that is connected may also have quorum. With {@code
+   * two_node}, each member has quorum alone (L-33), so a member that rejoins while its peer is
+   * leading must follow that peer.
    */
   boolean canRivalHaveQuorum() {
     Set<String> others = new HashSet<>(view.members());
@@ -177,7 +185,10 @@ public final class Election {
     return hasLateVoteRequest;
   }
 
-  /** Returns whether some, but not all, followers of a lost leader have just switched over. */
+  /**
+   * Returns whether a follower of a lost leader voted for this candidate in this round, while other
+   * followers have not yet.
+   */
   boolean areFollowersDefecting() {
     return memberDefected && !loyalMembers.isEmpty();
   }
@@ -213,9 +224,9 @@ public final class Election {
   }
 
   /**
-   * Handles a rejection. It is ignored if the sender still follows a leader that this member has
-   * lost: the sender will soon detect the failure and send {@code Hello}, and the request is then
-   * repeated.
+   * Handles a rejection. The rejection is ignored if the sender still follows a leader that this
+   * member has lost: the sender will soon detect the failure and send {@code Hello}, and the
+   * request is then repeated.
    */
   public void handle(String sender, VoteRejection rejection) {
     if (rejection.term() == term && view.members().contains(sender)) {
@@ -236,8 +247,9 @@ public final class Election {
   }
 
   /**
-   * Resends the vote request to a member that sent {@code Hello} and has not voted. It may have
-   * ignored the request because it did not see this member yet, or may have lost its leader since.
+   * Resends the vote request to a member that sent {@code Hello} and has not voted. That member may
+   * have ignored the first request because this candidate was not in its view yet, or it may have
+   * lost its leader since then.
    */
   public void handleHello(String member) {
     if (requested && view.members().contains(member) && !votes.containsKey(member)) {
@@ -245,7 +257,9 @@ public final class Election {
     }
   }
 
-  /** Drops the responses of disconnected members, and asks newly connected ones. */
+  /**
+   * Drops the responses of disconnected members, and requests the votes of newly connected members.
+   */
   public void handleViewChange() {
     votes.keySet().retainAll(view.members());
     rejections.keySet().retainAll(view.members());
@@ -260,7 +274,10 @@ public final class Election {
     }
   }
 
-  /** Returns whether all connected members have responded, and the witness if its vote matters. */
+  /**
+   * Returns whether all connected members have responded. The witness must also have responded if
+   * its vote matters.
+   */
   boolean isComplete() {
     Set<String> awaited = new HashSet<>(view.others());
     awaited.removeAll(votes.keySet());
@@ -271,8 +288,9 @@ public final class Election {
   }
 
   /**
-   * A rejection in favor of another leader is provisional until that leader has also responded. The
-   * sender may not have detected the leader's failure yet, and would otherwise be fenced.
+   * Returns whether a member's rejection is final. A rejection in favor of another leader is
+   * provisional until that leader has also responded. The sender may not have detected the leader's
+   * failure yet, and would otherwise be fenced.
    */
   private boolean isRejectionFinal(String member) {
     VoteRejection rejection = rejections.get(member);

@@ -9,9 +9,9 @@ import io.rulemaker.membership.core.Quorum;
 
 /**
  * Determines when a member without a leader starts an election. The most senior member starts
- * immediately, and each of the others half a lease after the previous one. After startup, members
- * wait for each other for up to {@code dc-deadtime} (L-2), because a member that is missing at the
- * first decision may be fenced.
+ * immediately, and each other member starts half a lease period after the next more senior member.
+ * After startup, members wait for each other for up to {@code dc-deadtime} (L-2), because a member
+ * that is missing at the first decision may be fenced.
  */
 public final class ElectionTimer {
 
@@ -23,7 +23,10 @@ public final class ElectionTimer {
   private boolean hasSeenLeader;
   private String lostLeader;
 
-  /** When this member campaigns, in ms. View changes may advance this time but not postpone it. */
+  /**
+   * When this member will start an election, in ms. A view change can make this time earlier but
+   * never later.
+   */
   private long dueMs = Long.MAX_VALUE;
 
   public ElectionTimer(MemberContext member) {
@@ -40,12 +43,15 @@ public final class ElectionTimer {
     restart();
   }
 
-  /** Starts a new wait, because this member has campaigned or voted. */
+  /** Restarts the election delay, because this member has campaigned or voted. */
   public void restart() {
     dueMs = Long.MAX_VALUE;
   }
 
-  /** Records that the leader was lost, so that this member does not wait for it to campaign. */
+  /**
+   * Records that the leader was lost, so that this member does not wait for that node to start an
+   * election.
+   */
   public void recordLeaderLoss(String leader) {
     lostLeader = leader;
   }
@@ -62,7 +68,8 @@ public final class ElectionTimer {
       }
     }
     if (localPolicies.loaded().problem() != null) {
-      predecessors += view.members().size(); // a member that can use the policies should lead
+      // Wait longer, so that a member that can use the policies becomes leader.
+      predecessors += view.members().size();
     }
     long waitMs = predecessors * self.leaseMs() / 2;
     if (!hasSeenLeader && !view.members().containsAll(quorum.counter().established())) {

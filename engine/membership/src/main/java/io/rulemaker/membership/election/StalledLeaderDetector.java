@@ -9,15 +9,18 @@ import io.rulemaker.membership.core.Quorum;
 import java.util.List;
 
 /**
- * Detects that this member follows a leader that makes no progress, although this member can reach
- * a quorum that would. The leader either has no quorum, or cannot commit because its own disk
- * fails. It would otherwise keep its followers forever.
+ * Detects a leader that makes no progress although this member can reach a quorum that could. Such
+ * a leader either has no quorum or cannot commit because its disk is failing. Without this check,
+ * its followers would never elect another leader.
  */
 public final class StalledLeaderDetector {
-  /** How long the leader may be stalled, in leases. */
+  /** How long the leader may be stalled before this member campaigns, in lease periods. */
   private static final long WAIT_LEASES = 3;
 
-  /** The wait doubles with each attempt, because connected members may be unable to vote. */
+  /**
+   * The maximum number of times the wait doubles. It doubles with each attempt, because connected
+   * members may be unable to vote.
+   */
   private static final int MAX_DOUBLINGS = 5;
 
   private final LocalNode self;

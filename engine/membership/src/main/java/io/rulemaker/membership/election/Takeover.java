@@ -36,9 +36,9 @@ import java.util.function.Predicate;
  * The initial state of a new leader: the newest configuration among its voters, and the best copy
  * of each node's status (L-5).
  *
- * <p>For a follower, the best copy is the newest one made under the leader that it last followed;
- * no other member can have more recent information about it. For any other node, it is the most
- * recently confirmed copy. A follower without a status has just started and is probed.
+ * <p>For a follower, the best copy is the newest one made under the leader that the follower last
+ * followed, because no member can have more recent information. For any other node, the best copy
+ * is the most recently confirmed copy. A follower without a status has just started and is probed.
  */
 public final class Takeover {
   private final LocalNode self;
@@ -62,8 +62,8 @@ public final class Takeover {
   private final StatusSnapshot newest;
 
   /**
-   * The newest status produced by a leader with quorum. This is the best source for executors,
-   * which accept only such leaders; a later leader without quorum knows less about them.
+   * The newest status produced by a leader with quorum. This is the best source of executor state,
+   * because executors accept only leaders with quorum.
    */
   private final StatusSnapshot executorStatusCopy;
 
@@ -101,7 +101,7 @@ public final class Takeover {
     return votes;
   }
 
-  /** Returns the newest of the matching status copies; the first one if several are equally new. */
+  /** Returns the newest status copy that matches a condition. Ties go to the first copy. */
   private Optional<StatusSnapshot> newest(Predicate<StatusSnapshot> condition) {
     return sources.stream()
         .filter(condition)
@@ -115,9 +115,9 @@ public final class Takeover {
   }
 
   /**
-   * Returns whether a quorum may disregard what a minority knows about an absent member. The member
-   * has started nothing unless the newest configuration names it, so one that has rebooted into a
-   * minority need not be fenced again.
+   * Returns whether a leader with quorum may ignore a minority's status of an absent member. A
+   * member can only have started resources if the newest CIB lists it as possibly active. An
+   * unlisted member that has rebooted into a minority therefore need not be fenced again.
    */
   public static boolean isIrrelevant(
       Quorum quorum, Element cib, StatusSnapshot source, String member) {
@@ -162,7 +162,7 @@ public final class Takeover {
     findRegisteredNodes();
   }
 
-  /** Returns whether a source's entry for an absent node must be taken into account. */
+  /** Returns whether the entry for an absent node in a status copy must be taken into account. */
   private boolean isRelevant(StatusSnapshot source, NodeSnapshot copy) {
     boolean irrelevant = isIrrelevant(quorum, document.cib(), source, copy.name());
     if (view.isMember(copy.name())) {
@@ -175,8 +175,9 @@ public final class Takeover {
 
   /**
    * Finds the nodes that may be running resources because the CIB lists them, regardless of the
-   * status. If no member has a status, all were restarted and an unreachable node may not be up
-   * yet; startup-fencing then determines whether it counts as lost.
+   * status. If no member has a status, the whole cluster was restarted and an unreachable node may
+   * not have started yet. The startup-fencing option then determines whether that node counts as
+   * lost.
    */
   private void findRegisteredNodes() {
     boolean assumeLost = hasStatus() || startupFencing;
@@ -187,8 +188,8 @@ public final class Takeover {
       if (!view.isMember(name) && !view.executors().contains(name)) {
         lostExecutors.add(name);
         if (startupFencing) {
-          // The status may show that it left even though it rejoined later. Drop the entry: a node
-          // is fenced if it has not been seen since startup, but not if it left.
+          // The status may show that the executor left, even though it rejoined later. Drop its
+          // entry so that it counts as never seen and is fenced.
           forgotten.add(name);
         }
       }
@@ -216,12 +217,15 @@ public final class Takeover {
     return lostExecutors;
   }
 
-  /** Returns the executors that were up, whether or not they are connected. */
+  /**
+   * Returns the executors that were online under earlier leaders, whether or not they are connected
+   * now.
+   */
   public List<String> registeredExecutors() {
     return registeredExecutors;
   }
 
-  /** Returns whether to fence an executor that was up and is lost before it has been probed. */
+  /** Returns whether to fence a previously online executor that is lost before it is probed. */
   public boolean startupFencing() {
     return startupFencing;
   }
@@ -283,7 +287,8 @@ public final class Takeover {
     if (newest.tickets() != null) {
       status.add(newest.tickets().copy());
     }
-    tickets().applyTo(status); // the newest status may come from a leader without quorum
+    // Apply the committed tickets, because the newest status may come from a leader without quorum.
+    tickets().applyTo(status);
     return cib;
   }
 

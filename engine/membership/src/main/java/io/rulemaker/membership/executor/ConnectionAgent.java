@@ -18,12 +18,13 @@ import java.util.function.Consumer;
 /**
  * Implements {@code ocf:pacemaker:remote}, a member's connection to an executor (L-38). No real
  * connection is opened, because all nodes share one bus. A start succeeds as soon as the executor
- * is connected to the bus, and a monitor fails as soon as it is not. Thread-safe.
+ * is connected to the bus, and a monitor fails as soon as the executor is disconnected.
+ * Thread-safe.
  */
 public final class ConnectionAgent implements Executor {
   /**
    * How long a start waits for its executor, in ms. Failing immediately would cause a tight retry
-   * loop if failures do not prevent the connection from being restarted.
+   * loop if the cluster is configured to restart the connection after every failure.
    */
   static final long TIMEOUT_MS = 2_000;
 
@@ -32,7 +33,7 @@ public final class ConnectionAgent implements Executor {
   private final List<Attempt> attempts = new ArrayList<>();
   private Set<String> connected = Set.of();
 
-  /** A start that waits for its executor. */
+  /** A start operation that is waiting for its executor to connect. */
   private record Attempt(OperationRequest request, Consumer<OperationResult> callback) {}
 
   public ConnectionAgent(TaskTimer timers) {
@@ -54,7 +55,7 @@ public final class ConnectionAgent implements Executor {
     return request.is(Task.START) || request.is(Task.MIGRATE_FROM);
   }
 
-  /** Updates the set of connected nodes. */
+  /** Updates the set of connected nodes, and completes the starts that were waiting for them. */
   public void see(Collection<String> names) {
     List<Attempt> successful = new ArrayList<>();
     synchronized (this) {
@@ -76,7 +77,7 @@ public final class ConnectionAgent implements Executor {
     }
   }
 
-  /** Starts a connection; returns null if the start waits for the executor. */
+  /** Starts a connection. Returns the result, or null if the start must wait for the executor. */
   private synchronized OperationResult start(
       OperationRequest request, Consumer<OperationResult> callback) {
     if (connected.contains(request.resource())) {
@@ -111,7 +112,7 @@ public final class ConnectionAgent implements Executor {
           return notConnected(executor);
         }
       }
-      default -> {} // all other actions are no-ops
+      default -> {} // All other actions are no-ops.
     }
     return OperationResult.done(ExitCode.OK);
   }

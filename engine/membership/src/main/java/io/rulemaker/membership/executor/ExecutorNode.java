@@ -31,9 +31,9 @@ import java.util.List;
  * accepted, so that it rejects earlier leaders even after a restart.
  *
  * <p>Without a leader, its resources keep running. After a timeout it applies the {@code
- * no-quorum-policy} received from the last leader. If it is asked to shut down in that state, it
- * stops its resources and exits. It reports a clean shutdown only if it is certain that no resource
- * is running.
+ * no-quorum-policy} received from the last leader. If it is asked to shut down after that timeout,
+ * it stops its resources and exits. It reports a clean shutdown only if it is certain that no
+ * resource is running.
  */
 public final class ExecutorNode implements Participant {
   /** The attribute of the stored document that records whether the cluster unfences nodes. */
@@ -44,7 +44,7 @@ public final class ExecutorNode implements Participant {
   /** The request number for this node's own requests to the leader; never used by clients. */
   private static final long INTERNAL_REQUEST_ID = -1;
 
-  /** How long this node waits without a quorate leader before applying no-quorum-policy. */
+  /** How long this node waits without a quorate leader before applying no-quorum-policy, in ms. */
   private final long timeoutMs;
 
   private final MemberSettings settings;
@@ -68,7 +68,10 @@ public final class ExecutorNode implements Participant {
   private int runs;
   private boolean stopped;
 
-  /** When a leader with quorum was last heard from; initially, the time of the first step. */
+  /**
+   * When the last heartbeat from a leader with quorum arrived; initially the time of the first
+   * step.
+   */
   private Long lastHeartbeatMs;
 
   /** Whether this node has accepted a shutdown request. */
@@ -192,7 +195,7 @@ public final class ExecutorNode implements Participant {
       if (message instanceof MemberMessage.Heartbeat) {
         requestMemberList();
       }
-      return; // ignore messages from other executors
+      return; // Ignore messages from other executors.
     }
     if (message instanceof MemberMessage.Hello hello && members.learn(hello)) {
       out.add(new MemberOutput.UpdateMembers(members.members()));
@@ -204,7 +207,7 @@ public final class ExecutorNode implements Participant {
         leave(false, "this node was fenced or confirmed to be down, and must stop");
       }
     } else if (!sender.equals(leader)) {
-      return; // accept actions and responses only from the leader
+      return; // Accept actions and responses only from the leader.
     } else if (message instanceof MemberMessage.RegisterExecutorResponse response) {
       handleRegistrationResponse(response);
     } else if (message instanceof MemberMessage.ExecutorProbed response) {
@@ -222,7 +225,8 @@ public final class ExecutorNode implements Participant {
       if (!dismissed) {
         dismissed = true;
         resources.shutDown(
-            Shutdown.STOP_ALL); // resources the leader did not track or could not stop
+            // Stop any resources that the leader did not track or could not stop.
+            Shutdown.STOP_ALL);
       }
       leaveWhenEmpty();
     }
@@ -265,11 +269,15 @@ public final class ExecutorNode implements Participant {
     view.stream().filter(members::has).forEach(member -> out.send(member, registration));
   }
 
-  /** Accepts only a leader with quorum; at most one connected leader has it. */
+  /**
+   * Handles a heartbeat. Accepts the sender as leader only if it has quorum, which at most one
+   * connected leader does.
+   */
   private void handleHeartbeat(String sender, MemberMessage.Heartbeat heartbeat) {
     if (!heartbeat.quorate() || heartbeat.term() < disk.promised()) {
       if (heartbeat.quorate() && nowMs - lastHeartbeatMs > timeoutMs) {
-        // This node has promised a term that has no leader.
+        // This node has promised a higher term that has no leader. Report that term so that the
+        // sender starts a re-election.
         out.send(sender, registration(disk.promised()));
       }
       return;
@@ -277,7 +285,7 @@ public final class ExecutorNode implements Participant {
     if (!sender.equals(leader) || heartbeat.term() > disk.promised()) {
       handleLeaderLoss();
       leader = sender;
-      dismissed = false; // the permission to leave came from the previous leader
+      dismissed = false; // The permission to leave came from the previous leader.
     }
     lease.use(new FailureTimeout(heartbeat.leaseMs()), nowMs);
     lastHeartbeatMs = nowMs;
@@ -305,7 +313,7 @@ public final class ExecutorNode implements Participant {
   }
 
   private void handlePromiseStored(String problem) {
-    if (problem != null) { // retried on the next heartbeat
+    if (problem != null) { // The write is retried on the next heartbeat.
       if (!promiseFailed) {
         out.note(
             "Cannot persist the leader's term, so this executor cannot accept actions: " + problem);
@@ -322,7 +330,8 @@ public final class ExecutorNode implements Participant {
   private void registerExecutor() {
     if (resources.hasLocalChanges()) {
       beginNewInstance();
-      out.add(new MemberOutput.ProbeStarted(instance)); // regular probes miss deleted resources
+      // The leader's regular probes do not cover resources deleted from the configuration.
+      out.add(new MemberOutput.ProbeStarted(instance));
     }
     out.send(leader, registration(disk.promised()));
   }
@@ -343,13 +352,15 @@ public final class ExecutorNode implements Participant {
     }
     reports.acknowledged(
         List.of(new MemberMessage.ReportAck(settings.node(), instance, response.acknowledged())));
-    if (response.reportsLost()) { // regular probes miss deleted resources
+    // The leader's regular probes do not cover resources deleted from the configuration.
+    if (response.reportsLost()) {
       out.add(new MemberOutput.ProbeStarted(instance));
     }
     if (!registered) {
       registered = true;
       reports.unacknowledged().forEach(each -> out.send(leader, each));
-      if (leaving && !dismissed) { // an earlier leader may not have replicated the request
+      // Repeat the shutdown request, because an earlier leader may not have replicated it.
+      if (leaving && !dismissed) {
         Event request = new Event.ShutdownRequested(settings.node());
         out.send(
             leader,
@@ -387,7 +398,7 @@ public final class ExecutorNode implements Participant {
       case "suicide", "fence" ->
           leave(
               false, "no quorate leader is connected, and no-quorum-policy requires self-fencing");
-      default -> {} // ignore and freeze: resources keep running
+      default -> {} // With the policies ignore and freeze, resources keep running.
     }
   }
 

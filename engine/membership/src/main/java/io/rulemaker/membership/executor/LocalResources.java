@@ -21,8 +21,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Tracks the resources running on an executor and its pending operations, so that it can stop them
- * all without a leader, including those that are still starting.
+ * Tracks the resources running on an executor and its pending operations, so that the executor can
+ * stop all resources without a leader, including those that are still starting.
  */
 final class LocalResources {
   /** The action number of locally initiated operations; never used in a transition. */
@@ -90,7 +90,10 @@ final class LocalResources {
     return hasLocalChanges;
   }
 
-  /** Passes an action to the agents; ignores a duplicate, which would never be answered. */
+  /**
+   * Passes an action to the resource agents. Ignores duplicates, which would never get a result and
+   * would stay pending.
+   */
   void perform(PerformOperation action) {
     if (received.isNew(action)) {
       pending.put(action.key().toString(), action);
@@ -135,7 +138,10 @@ final class LocalResources {
     shutdown = Shutdown.NONE;
   }
 
-  /** Stops or demotes resources in reverse start order, from now until {@link #resumeControl}. */
+  /**
+   * Stops or demotes the running resources in reverse start order. Also applies to resources that
+   * become active later, until {@link #resumeControl} is called.
+   */
   void shutDown(Shutdown what) {
     shutdown = what;
     performLocally(shutdownRequests(running.values()));
@@ -181,7 +187,7 @@ final class LocalResources {
     OperationRequest request = done.request();
     OperationResult result = done.result();
     if (result.status() == ExecutionStatus.INVALID) {
-      return; // rejected: the operation never ran
+      return; // The operation was rejected and never ran.
     }
     boolean ok = result.status() == ExecutionStatus.DONE && result.exitCode() == ExitCode.OK;
     String resource = request.resource();

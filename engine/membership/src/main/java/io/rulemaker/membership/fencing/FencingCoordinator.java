@@ -23,7 +23,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Tracks the fencings that a leader initiated: which node executes each, and its result (L-18). */
+/**
+ * Tracks the fencings that a leader initiated, including the node that executes each fencing and
+ * its result (L-18).
+ */
 public final class FencingCoordinator {
 
   private final LocalNode self;
@@ -40,7 +43,7 @@ public final class FencingCoordinator {
   /** The executors that were fenced and have not registered since. */
   private final Set<String> down = new HashSet<>();
 
-  /** The last failed fencing of each node that has neither been fenced nor come up since. */
+  /** The last failed fencing request for each node that has not been fenced or restarted since. */
   private final Map<String, FencingRequest> lastFailed = new HashMap<>();
 
   public FencingCoordinator(MemberContext member, List<Fencing> before) {
@@ -51,7 +54,10 @@ public final class FencingCoordinator {
     this.history = new FencingHistory(self, member.disk(), before);
   }
 
-  /** Starts a fencing; {@code client} receives the result, and is null for the controller. */
+  /**
+   * Starts a fencing. The result goes to {@code client}, which is null if the controller requested
+   * the fencing.
+   */
   public void begin(
       FenceNode action,
       String origin,
@@ -75,7 +81,10 @@ public final class FencingCoordinator {
     dispatchToNext(fencing, fencers);
   }
 
-  /** Returns the last failed fencing of a node; null if it was fenced or came up since. */
+  /**
+   * Returns the last failed fencing request for a node, or null if there is none or the node has
+   * since been fenced or restarted.
+   */
   public FencingRequest lastFailed(String node) {
     return lastFailed.get(node);
   }
@@ -104,8 +113,8 @@ public final class FencingCoordinator {
   }
 
   /**
-   * Dispatches the fencing to the next candidate: this node first, the target itself last. Returns
-   * false if no candidate remains.
+   * Dispatches the fencing to the next candidate fencer, trying this node first and the target
+   * itself last. Returns false if no candidate remains.
    */
   private boolean dispatchToNext(PendingFencing fencing, Collection<String> fencers) {
     if (fencing.noRetry) {
@@ -118,7 +127,7 @@ public final class FencingCoordinator {
     }
     fencers.stream().filter(name -> !name.equals(self.name())).forEach(candidates::add);
     boolean unfences = fencing.request().unfences();
-    // A node fences itself only as the sole member, or if the agent requires it.
+    // A node fences itself only if it is the sole member or the agent requires it.
     if (candidates.remove(target)
         && (candidates.isEmpty() || unfences || !fencing.remaining.isEmpty())) {
       candidates.add(target);
@@ -141,8 +150,8 @@ public final class FencingCoordinator {
 
   /**
    * Validates a fencing result, turning an unproven watchdog success into a failure. A watchdog
-   * timeout proves nothing if another instance has started since, or if the target itself reported
-   * it.
+   * timeout proves nothing if the target's service has restarted in the meantime, or if the target
+   * itself reported the timeout.
    */
   public FencingFinished validate(String fencer, FencingFinished event) {
     PendingFencing fencing = find(fencer, event);
@@ -152,7 +161,7 @@ public final class FencingCoordinator {
       return event;
     }
     if (fencing != null) {
-      fencing.noRetry = true; // the wait would also fail on any other fencer
+      fencing.noRetry = true; // The watchdog wait would also fail on any other fencer.
       quarantine.recordRestart(target, self.nowMs());
     }
     String reason =
@@ -163,7 +172,10 @@ public final class FencingCoordinator {
         new FencingResult(Outcome.FAILED, reason, FencingResult.WATCHDOG));
   }
 
-  /** Handles a fencer's result; returns null if the fencing is unknown or is being retried. */
+  /**
+   * Handles a fencer's result. Returns the completed fencing, or null if it is unknown or is being
+   * retried.
+   */
   public PendingFencing finished(String fencer, FencingFinished event, Collection<String> fencers) {
     PendingFencing fencing = find(fencer, event);
     if (fencing == null) {
@@ -193,7 +205,10 @@ public final class FencingCoordinator {
     return fencing;
   }
 
-  /** Returns the nodes being fenced, except those on which another instance has started. */
+  /**
+   * Returns the nodes being fenced, except those whose service has restarted since the fencing
+   * began.
+   */
   public List<String> targets() {
     return running.stream()
         .filter(fencing -> !fencing.targetRestarted && !fencing.request().unfences())
@@ -218,7 +233,10 @@ public final class FencingCoordinator {
     return quarantine.excludes(node, watchdogWaits(), self.nowMs());
   }
 
-  /** Records the instance running on a node; fencings of earlier instances do not apply to it. */
+  /**
+   * Records the service instance that is running on a node. Fencings that targeted earlier
+   * instances do not apply to the new instance.
+   */
   public void recordInstanceUp(String node, String instance) {
     down.remove(node);
     lastFailed.remove(node);
@@ -272,7 +290,7 @@ public final class FencingCoordinator {
   /**
    * Reassigns the fencings that a lost follower was executing to other nodes.
    *
-   * @return the failure events for fencings that no remaining node can execute
+   * @return the failure events for the fencings that no remaining node can execute
    */
   public List<Event> abandon(String fencer, Collection<String> fencers) {
     List<Event> failed = new ArrayList<>();
@@ -291,7 +309,7 @@ public final class FencingCoordinator {
 
   /**
    * Stops the controller's pending fencings from being retried on other nodes, because quorum was
-   * lost. The next decision determines whether their targets are still fenced.
+   * lost. The next decision determines whether their targets still need fencing.
    */
   public void quorumLost() {
     running.stream()

@@ -17,7 +17,10 @@ import java.util.List;
 public final class FencingHistory {
   private static final int MAX_ENTRIES = 50;
 
-  /** How often the cluster fences a node that keeps rejoining before it waits for the operator. */
+  /**
+   * The maximum number of times a rejoining node is fenced before operator intervention is
+   * required.
+   */
   private static final int MAX_FENCING_ROUNDS = 3;
 
   private static final long FENCING_ROUNDS_WINDOW_MS = 30 * 60_000L;
@@ -48,7 +51,7 @@ public final class FencingHistory {
     changed = true;
   }
 
-  /** Returns whether anything changed since the last call. */
+  /** Returns whether the history changed since the last call. */
   boolean checkAndClearChanged() {
     boolean was = changed;
     changed = false;
@@ -107,8 +110,8 @@ public final class FencingHistory {
   }
 
   /**
-   * Returns whether the cluster has recently fenced a node so often that fencing it again is
-   * futile. A fencing or confirmation by the operator resets the count.
+   * Returns whether a node has been fenced so many times recently that another fencing would not
+   * help. A fencing or confirmation by the operator resets the count.
    */
   public boolean isFencingFutile(String target) {
     int rounds = 0;
@@ -120,7 +123,7 @@ public final class FencingHistory {
         continue;
       }
       if (!fencing.origin().equals(CLUSTER) && !fencing.origin().equals(EARLIER_LEADER)) {
-        rounds = 0; // requested by a client or operator
+        rounds = 0; // A client or operator requested this fencing.
       } else if (self.wallMs() - fencing.atMs() < FENCING_ROUNDS_WINDOW_MS
           && !isSame(last, fencing)) {
         rounds++;

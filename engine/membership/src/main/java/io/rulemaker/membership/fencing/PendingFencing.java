@@ -27,16 +27,16 @@ public final class PendingFencing {
   FencingResult worst;
   boolean noRetry;
 
-  /** Whether an instance other than the targeted one has started on the node. */
+  /** Whether the target's service has restarted since the fencing began. */
   boolean targetRestarted;
 
-  /** The CIB whose devices are used; null for the stored one. */
+  /** The CIB whose fence devices are used; null to use the stored CIB. */
   Element proposed;
 
   /** The request as sent to the current fencer. */
   FencingRequest sent;
 
-  /** The devices that the previous fencers left to other nodes. */
+  /** The devices that previous fencers could not run and that another node must run. */
   List<String> remaining = List.of();
 
   /** Later fencing actions that this fencing also satisfies. */
@@ -88,7 +88,10 @@ public final class PendingFencing {
     return events.isEmpty() ? List.of(action.finished(result)) : events;
   }
 
-  /** Returns the events that the controller is waiting for; empty if it requested no fencing. */
+  /**
+   * Returns the result events that the controller is waiting for; empty if only a client requested
+   * this fencing.
+   */
   public List<Event> awaitedEvents(FencingResult result) {
     List<Event> events = new ArrayList<>();
     if (client == null) {

@@ -6,8 +6,8 @@ import java.util.Map;
 
 /**
  * Keeps a node out of the cluster until its watchdog has reset it. A service that restarts once may
- * rejoin and keep its resources, unless an operator requested the fencing. One that keeps crashing
- * would cancel every watchdog wait in this way, and block all recovery.
+ * rejoin and keep its resources, unless an operator requested the fencing. A service that keeps
+ * crashing is quarantined, because each rejoin would cancel the watchdog wait and block recovery.
  */
 final class Quarantine {
   /** A second restart within this time indicates a crash loop. */
@@ -24,7 +24,8 @@ final class Quarantine {
   boolean excludes(String node, List<PendingFencing> waits, long nowMs) {
     Long lastMs = restartedMs.get(node);
     if (lastMs != null && nowMs - lastMs < CRASH_LOOP_MS) {
-      return !waits.isEmpty(); // otherwise two crashing nodes could cancel each other's wait
+      // Check the waits of all nodes, or two crashing nodes could cancel each other's wait.
+      return !waits.isEmpty();
     }
     return waits.stream().anyMatch(wait -> wait.target().equals(node) && wait.client != null);
   }

@@ -24,7 +24,7 @@ final class Acknowledgements {
   private final RegisteredExecutors registered;
   private final Set<String> due = new LinkedHashSet<>();
 
-  /** The executors that were asked to probe their resources, and may have missed that request. */
+  /** The executors that were asked to probe their resources but may have missed that request. */
   private final Set<String> executorsToReprobe = new HashSet<>();
 
   Acknowledgements(LeaderContext leader) {
@@ -37,11 +37,12 @@ final class Acknowledgements {
   }
 
   /**
-   * Schedules an acknowledgement. Acknowledgements are batched, since the executor does not resend
-   * a report until half a lease has passed.
+   * Schedules an acknowledgement. Acknowledgements are batched, because the executor waits half a
+   * lease period before it resends a report.
    */
   void scheduleAcknowledgement(String node) {
-    executorsToReprobe.remove(node); // a report proves that it received the request
+    // A report proves that the executor received the probe request.
+    executorsToReprobe.remove(node);
     if (due.isEmpty()) {
       out.timer(TIMER, self.leaseMs() / 8);
     }
@@ -77,7 +78,7 @@ final class Acknowledgements {
     due.remove(node);
   }
 
-  /** Handles a timer; ignores one that belongs to another class. */
+  /** Sends the batched acknowledgements when their timer expires. Ignores all other timers. */
   void handleTimer(String name) {
     if (name.equals(TIMER)) {
       List.copyOf(due).forEach(node -> send(node, false));

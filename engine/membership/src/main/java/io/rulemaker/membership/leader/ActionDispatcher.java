@@ -28,8 +28,9 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * Passes the controller's actions through the barriers and sends them to their nodes. Generates the
- * results of actions that are never sent; the controller receives them after its step.
+ * Sends the controller's actions to their nodes once the start and registration barriers allow it.
+ * For actions that are never sent, it generates results that the controller receives after its
+ * current step.
  */
 final class ActionDispatcher {
   private static final String NOT_REGISTERED = "cannot register this node as active without quorum";
@@ -106,7 +107,7 @@ final class ActionDispatcher {
     }
   }
 
-  /** Dispatches the actions whose nodes the CIB now lists. */
+  /** Dispatches the deferred actions for nodes that the CIB now lists as possibly active. */
   void releaseRegistered() {
     resume(registry.barrier().release(replication::isRegistered), this::dispatch);
   }
@@ -135,9 +136,9 @@ final class ActionDispatcher {
   }
 
   /**
-   * Rejects all deferred actions because a new decision is due. An absent executor is instead
-   * reported as having left: after a rejection its resources would be probed, which is impossible
-   * there, and then started elsewhere although they may still be running.
+   * Rejects all deferred actions because a new decision is due. For an absent executor, reports
+   * that it has left instead. A rejection would clear the history of its resources, which cannot be
+   * probed there, so they could be started elsewhere while still running.
    */
   void withdrawDeferred() {
     List<PerformOperation> actions = router.drainAll();
@@ -155,7 +156,10 @@ final class ActionDispatcher {
     absent.forEach(node -> results.add(new Event.RemoteLeft(node)));
   }
 
-  /** Rejects the actions whose nodes could become listed before the controller withdraws them. */
+  /**
+   * Rejects the actions held by the registration barrier after quorum is lost. Otherwise they could
+   * still be dispatched before the controller withdraws them.
+   */
   void handleQuorumLoss() {
     registry.barrier().drainAll().forEach(action -> reject(action, NOT_REGISTERED));
   }

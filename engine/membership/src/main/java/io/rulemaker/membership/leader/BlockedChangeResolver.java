@@ -43,7 +43,10 @@ final class BlockedChangeResolver {
     this.fencings = leader.fencings();
   }
 
-  /** Handles the oldest blocked change, unless a first attempt to fence the peer may still work. */
+  /**
+   * Resolves the oldest blocked change, unless the first attempt to fence the peer may still
+   * succeed.
+   */
   void check() {
     if (retrying || replication.idle() || replication.isSoleWriter()) {
       return;

@@ -109,8 +109,8 @@ public final class CommandHandler {
 
   /**
    * Returns whether a name belongs to a node of this cluster: a member, an executor, a node that
-   * may be running resources, or a node that a resource brings up. An entry in the node list is not
-   * sufficient, because the machine with that name may belong to another cluster.
+   * may be running resources, or a node that is started by a resource. An entry in the node list is
+   * not sufficient, because the machine with that name may belong to another cluster.
    */
   private boolean isKnownClusterNode(String name) {
     return registry.mayRunResources(name) || control.isLaunchedByResource(name);
@@ -118,7 +118,7 @@ public final class CommandHandler {
 
   private void executeOnBehalf(Command.OnBehalfOf delegated, Consumer<Reply> client) {
     if (delegated.command() instanceof Command.ChangeConfiguration change) {
-      replication.request(change, delegated, client); // performs its own access check
+      replication.request(change, delegated, client); // Replication performs its own access check.
       return;
     }
     try {
@@ -134,7 +134,7 @@ public final class CommandHandler {
     return new Reply.Refused(Kind.INVALID, reason);
   }
 
-  /** Returns the node that a command targets, or null if it targets none or all. */
+  /** Returns the node that a command targets, or null if it does not target a single node. */
   private static String nodeOf(Command command) {
     if (command instanceof Command.Dampen request) {
       return request.change().node();

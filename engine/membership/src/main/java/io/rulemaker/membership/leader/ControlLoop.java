@@ -24,8 +24,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Passes events to the leader's controller, executes its effects, and advances everything that
- * waits for them. The components that it calls return any further events instead of calling back,
+ * Passes events to the leader's controller, executes its effects, and resumes the work that those
+ * effects unblock. The components that it calls return any further events instead of calling back,
  * so all recursion of a leader is in this class.
  */
 public final class ControlLoop {
@@ -43,7 +43,7 @@ public final class ControlLoop {
   private final ExecutorShutdowns shutdowns;
   private final ProbedExecutors probed;
 
-  /** The permissions to leave that wait until no voter change is due. */
+  /** The permissions to leave that are held back until no voter change is due. */
   private final List<Effect.LetLeave> pendingLeaves = new ArrayList<>();
 
   ControlLoop(
@@ -127,18 +127,21 @@ public final class ControlLoop {
     control.publish(replication.isSettled());
   }
 
-  /** Returns whether nothing is in progress. */
+  /** Returns whether the controller is idle and replication has no change that it can commit. */
   public boolean isSettled() {
     return control.isIdle() && replication.isSettled();
   }
 
-  /** Followers receive a status change before any action that results from it. */
+  /**
+   * Publishes the status and then executes the effects, so that followers receive a status change
+   * before any resulting action.
+   */
   private void publishAndExecute(Effects effects) {
     publish();
     execute(effects);
   }
 
-  /** Executes effects, and then whatever they have unblocked. */
+  /** Executes effects, and then resumes the work that they have unblocked. */
   void execute(Effects effects) {
     effects.all().forEach(this::executeEffect);
     promises.releaseIfUnused();
@@ -183,7 +186,10 @@ public final class ControlLoop {
     }
   }
 
-  /** Makes whatever progress is possible after followers, votes or acknowledgements changed. */
+  /**
+   * Commits the current change if possible and starts the next. Call after followers, votes or
+   * acknowledgements change.
+   */
   void advanceReplication() {
     commitIfStored();
     replication.proceed();
@@ -197,7 +203,8 @@ public final class ControlLoop {
     }
     commit.events().forEach(this::submit);
     if (commit.reply() != null) {
-      term.whenLeaseValid(commit.reply()); // the client must be able to read its change
+      // Reply only after the controller has the change, so that the client can read it back.
+      term.whenLeaseValid(commit.reply());
     }
     replication.startNext();
     term.whenLeaseValid(this::applyFailureTimeout);
@@ -206,7 +213,10 @@ public final class ControlLoop {
     publish();
   }
 
-  /** Runs after the controller has the new configuration, from which it derives watchdog waits. */
+  /**
+   * Switches to the configured failure timeout. Must run after the controller has received the new
+   * configuration, from which it derives watchdog waits.
+   */
   private void applyFailureTimeout() {
     FailureTimeout timeout = self.failureTimeout(control.cib());
     if (!timeout.equals(self.lease().timeout())) {
@@ -226,7 +236,10 @@ public final class ControlLoop {
     requestHousekeeping();
   }
 
-  /** Performs the next voter change. If none is due, advances removals and lets nodes leave. */
+  /**
+   * Performs the next voter change. If none is due, advances member removals and allows waiting
+   * nodes to leave.
+   */
   void advanceMembership() {
     if (voterChanges.advance()) {
       return;
@@ -255,7 +268,10 @@ public final class ControlLoop {
     }
   }
 
-  /** Updates the node list in the CIB, and releases whatever was waiting for it. */
+  /**
+   * Updates the CIB's list of possibly active nodes, and releases the actions and leave requests
+   * that were waiting for it.
+   */
   void updateRegistry() {
     if (term.hasConfirmedQuorum()) {
       replication.writeRecords();

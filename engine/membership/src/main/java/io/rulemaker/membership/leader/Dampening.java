@@ -53,7 +53,10 @@ final class Dampening {
     out.timer(TIMER + change.name(), delayMs);
   }
 
-  /** Handles a timer; ignores one that belongs to another class. */
+  /**
+   * Applies the pending changes to an attribute when its dampening timer expires. Ignores all other
+   * timers.
+   */
   void handleTimer(String timer) {
     if (!timer.startsWith(TIMER)) {
       return;

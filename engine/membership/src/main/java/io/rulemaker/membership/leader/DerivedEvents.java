@@ -9,7 +9,10 @@ import io.rulemaker.membership.lease.Term;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Brings events up to date with the leader's state just before the controller receives them. */
+/**
+ * Updates deferred events to match the leader's current state, and adds the events that they imply,
+ * just before the controller receives them.
+ */
 record DerivedEvents(
     Term term, RegisteredExecutors registered, ExecutorActionRouter router, NodeRegistry registry) {
   /** Returns the events together with those that they imply for fenced executors. */
@@ -23,7 +26,8 @@ record DerivedEvents(
           all.addAll(router.abandon(target));
           all.add(new Event.RemoteLost(target, false));
         }
-        if (!registered.has(target)) { // otherwise it has rebooted since
+        // An executor that is registered again has rebooted since it was fenced.
+        if (!registered.has(target)) {
           registry.recordExecutorDown(target);
         }
       }
@@ -31,7 +35,9 @@ record DerivedEvents(
     return all;
   }
 
-  /** A deferred event may still report a quorum that was lost while it waited. */
+  /**
+   * Clears the quorum flag of a membership event if quorum was lost while the event was deferred.
+   */
   private Event withoutLostQuorum(Event event) {
     if (event instanceof MembershipChanged old && old.quorate() && !term.quorate()) {
       return new MembershipChanged(

@@ -44,7 +44,7 @@ final class ExecutorActionRouter {
     this.barrier = leader.registry().barrier();
   }
 
-  /** Sends or queues an action if it is for an executor; returns whether it was. */
+  /** Sends or queues an action that involves an executor. Returns false for all other actions. */
   boolean route(PerformOperation action, Node node) {
     String connection = action.request().resource();
     if (registered.isUnseen(connection) && ConnectionAgent.requiresConnection(action.request())) {
@@ -70,7 +70,9 @@ final class ExecutorActionRouter {
     return Objects.requireNonNullElse(queued.remove(node), List.of());
   }
 
-  /** Drops an executor's queued actions; returns failure events for its connection attempts. */
+  /**
+   * Drops an executor's queued actions. Returns failure events for the attempts to connect to it.
+   */
   List<Event> abandon(String node) {
     registered.recordLost(node);
     queued.remove(node);
@@ -101,7 +103,10 @@ final class ExecutorActionRouter {
     waitedFor.stream().filter(registered::isAbsent).forEach(this::deferResponse);
   }
 
-  /** Responds in a later step, because the next decision may immediately repeat the action. */
+  /**
+   * Schedules the response to an absent executor's actions for a later step. An immediate response
+   * could cause a tight loop, because the next decision may repeat the action.
+   */
   private void deferResponse(String node) {
     out.timer(TIMER + node, self.leaseMs() / 2);
   }

@@ -30,8 +30,8 @@ import java.util.Map;
 
 /**
  * Manages the executors registered with a leader: non-voting nodes that are scheduled as remote
- * nodes (L-38). The leader communicates with them directly; which member holds the connection
- * resource matters only to the scheduler.
+ * nodes (L-38). The leader communicates with them directly. Only the scheduler cares which member
+ * holds an executor's connection resource.
  */
 public final class Executors {
   private final LocalNode self;
@@ -89,7 +89,7 @@ public final class Executors {
     return registered.has(node);
   }
 
-  /** Starts waiting for the executors that were up, with the given timeout in ms. */
+  /** Starts waiting for the previously online executors to register, with a timeout in ms. */
   void await(long forMs) {
     awaited.names().forEach(unprobed::wasUp);
     awaited.drainLost(view.executors());
@@ -135,26 +135,29 @@ public final class Executors {
             || missed
             || (markedLost && unprobed.isUnknown(node));
     if (reprobe) {
-      loop.submit(new Event.RemoteJoined(node)); // triggers a probe
+      loop.submit(new Event.RemoteJoined(node)); // This event triggers a probe of the executor.
     } else if (markedLost) {
-      loop.submit(new Event.HistoryCleared(node, null, true)); // clears its connection's failures
+      // This event clears the failures of the executor's connection resource.
+      loop.submit(new Event.HistoryCleared(node, null, true));
     }
     if (missed) {
-      // Only after the probe is recorded, or the next leader would trust the outdated history.
+      // Acknowledge only after the history has been discarded. Otherwise the next leader would
+      // trust the outdated history.
       term.whenLeaseValid(acknowledge);
     }
     if (!instance.equals(before)) {
       initialRegistrations.put(node, message);
     }
     if (before == null && !message.busyResources().isEmpty()) {
-      // Earlier leaders dispatched these actions; the probes wait for them to finish.
+      // Earlier leaders dispatched these actions. Probe the resources after the actions finish.
       List<Event> unknown = new ArrayList<>();
       message.busyResources().forEach(id -> unknown.add(new Event.HistoryCleared(id, node, false)));
       loop.submit(unknown);
     }
     if (before == null) {
       shutdowns.recordRegistration(node);
-      loop.requestHousekeeping(); // it needs a connection resource
+      // Housekeeping adds a connection resource for the executor if it has none.
+      loop.requestHousekeeping();
       dispatcher.releaseQueuedFor(node);
       loop.submit(List.of());
     }
@@ -162,9 +165,8 @@ public final class Executors {
   }
 
   /**
-   * Notifies executors that were lost and have reconnected that they are no longer registered. An
-   * executor that did not detect the disconnection would otherwise wait forever for actions and
-   * responses.
+   * Tells lost executors that have reconnected to register again. An executor that did not detect
+   * the disconnection would otherwise wait forever for actions and responses.
    */
   void notifyUnregistered() {
     term.whenLeaseValid(dispatcher::releaseStarts);
@@ -197,7 +199,7 @@ public final class Executors {
     term.whenLeaseValid(dispatcher::releaseConnectionAttempts);
   }
 
-  /** Returns the events for an executor that was up but never registered with this leader. */
+  /** Returns the events for a previously online executor that never registered with this leader. */
   private List<Event> eventsForMissingExecutor(String node) {
     List<Event> events = router.abandon(node);
     events.add(new Event.RemoteLost(node, startupFencing));
@@ -206,9 +208,9 @@ public final class Executors {
   }
 
   /**
-   * Handles executors that are connected but unregistered, for example because of a full disk, and
-   * whose resources are unknown. They block all starts, so they are fenced or the operator is
-   * notified.
+   * Handles connected executors that have not registered, for example because of a full disk, and
+   * whose resources are unknown. Such an executor blocks all starts, so it is fenced if startup
+   * fencing is enabled. Otherwise the operator is notified.
    */
   private void abandonUnprobed() {
     List<Event> losses = new ArrayList<>();
@@ -246,7 +248,7 @@ public final class Executors {
   /** Processes the next report of a registered executor. */
   void processReport(String node, Report report) {
     startBarrier.recordReport(node, report.number());
-    if (report.isAbout(node)) { // an executor may report only about itself
+    if (report.isAbout(node)) { // An executor may report only about itself.
       alerts.operation(report.event());
       if (!isOutdated(node, report)) {
         loop.run(List.of(Attributes.evaluated(eventOf(report), control.cib())));
@@ -255,7 +257,10 @@ public final class Executors {
     acknowledgements.scheduleAcknowledgement(node);
   }
 
-  /** Attributes an executor's result to the leader's node, which holds the connection. */
+  /**
+   * Returns the event of a report. An operation result is attributed to the leader's node, as if
+   * that node held the connection.
+   */
   private Event eventOf(Report report) {
     return report.event() instanceof OperationFinished done
         ? new OperationFinished(done.key(), self.name(), done.request(), done.result())
@@ -263,8 +268,8 @@ public final class Executors {
   }
 
   /**
-   * Returns whether a report predates a still pending action from an earlier leader for the same
-   * resource. Such a report is stale; a probe determines the actual state.
+   * Returns whether a report is stale because its resource had a pending action from an earlier
+   * leader when the executor registered. A probe determines the resource's actual state instead.
    */
   private boolean isOutdated(String node, Report report) {
     MemberMessage.RegisterExecutor first = initialRegistrations.get(node);
@@ -287,7 +292,7 @@ public final class Executors {
     return new Event.RemoteLost(node, !left && unprobed.isUnknown(node));
   }
 
-  /** Handles a timer; ignores one that is not related to executors. */
+  /** Handles the timers related to executors. Ignores all other timers. */
   void handleTimer(String name) {
     if (name.equals(AwaitedExecutors.TIMER)) {
       if (awaited.onTimeout()) {

@@ -18,8 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Handles the results that fencers report. A fencing applies only to the instance that it targeted,
- * never to one that started later.
+ * Handles the results that fencers report. A fencing applies only to the service instance that it
+ * targeted, never to an instance that started later.
  */
 final class FencingHandler {
   private final LocalNode self;
@@ -44,7 +44,10 @@ final class FencingHandler {
     this.partition = partition;
   }
 
-  /** Handles a fencer's result; {@code targetInstance} is null if the fencer did not know it. */
+  /**
+   * Handles a fencer's result. {@code targetInstance} is null if the fencer did not know the
+   * target's instance.
+   */
   void handle(String fencer, FencingFinished reported, String targetInstance) {
     FencingFinished event = fencings.validate(fencer, reported);
     boolean known = fencings.isPending(fencer, event);
@@ -52,7 +55,7 @@ final class FencingHandler {
     if (ended != null) {
       ended(ended, FencingCoordinator.resultOf(ended, event));
     } else if (known) {
-      loop.publish(); // being retried on another fencer
+      loop.publish(); // The fencing is being retried on another fencer.
     } else if (recordInheritedFencing(event, targetInstance)) {
       List<Event> events = new ArrayList<>(List.of(event));
       if (event.confirmsTargetDown()) {
@@ -63,10 +66,10 @@ final class FencingHandler {
   }
 
   /**
-   * Records a fencing that an earlier leader initiated and returns whether its result is valid. It
-   * is not if the target is connected or has restarted since; such a node is fenced again when it
-   * is lost. A watchdog reset is never valid here, because later leaders may have kept the target
-   * active.
+   * Records a fencing that an earlier leader initiated and returns whether its result is valid. The
+   * result is invalid if the target is connected or has restarted since. Such a node is fenced
+   * again if it is lost. A watchdog reset is never valid here, because later leaders may have kept
+   * the target active.
    */
   boolean recordInheritedFencing(FencingFinished event, String targetInstance) {
     fencings.history().recordInherited(event);
@@ -91,10 +94,11 @@ final class FencingHandler {
       events.addAll(removeFenced(target));
     } else if (term.followers().has(target)) {
       events.addAll(fencing.resultEvents(result));
-      events.add(membership(List.of(target))); // triggers a probe
+      events.add(membership(List.of(target))); // Reporting the follower as joined triggers a probe.
     } else if (registered.has(target)) {
       events.addAll(fencing.awaitedEvents(result));
-      events.add(new Event.RemoteJoined(target)); // triggers a probe
+      // Reporting the executor as joined triggers a probe.
+      events.add(new Event.RemoteJoined(target));
       executors.requestProbe(target);
     } else {
       String reason =
@@ -106,7 +110,10 @@ final class FencingHandler {
     fencing.notifyClient(result);
   }
 
-  /** Removes a fenced node that was considered connected; returns the events for the controller. */
+  /**
+   * Removes a fenced node that was still considered connected. Returns the events for the
+   * controller.
+   */
   private List<Event> removeFenced(String target) {
     boolean follows = term.followers().has(target) && !target.equals(self.name());
     if (!follows && !registered.has(target)) {

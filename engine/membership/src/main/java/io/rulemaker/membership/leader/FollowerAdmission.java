@@ -67,18 +67,20 @@ public final class FollowerAdmission {
     this.assumesNodesDown = !leader.start().assumedDown().isEmpty();
   }
 
-  /** Handles a vote that arrives after the election. */
+  /** Admits a node whose vote arrives after the election has ended. */
   public void admit(String node, VoteResponse vote) {
-    // Do not admit a member that is about to be removed from the list: it would be lost and fenced.
+    // Do not admit a member whose removal is almost complete, because it would then be lost and
+    // fenced.
     if (vote.term() != term.number() || !term.isActive() || memberChanges.isRemovalFinal(node)) {
       return;
     }
     if (vote.instance().equals(term.followers().instance(node))) {
       sendStatus(node);
-      return; // an existing follower that had lost contact with this leader
+      return; // The node is an existing follower that had lost contact with this leader.
     }
     if (!term.followers().has(node) && fencings.isQuarantined(node)) {
-      return; // each heartbeat prompts it to try again
+      // The node votes again after each heartbeat, so it is admitted once the quarantine ends.
+      return;
     }
     JoinEvaluation joining =
         new JoinEvaluation(
@@ -102,7 +104,8 @@ public final class FollowerAdmission {
       quorum.counter().recordAllMembersSeen();
     }
     partition.count();
-    term.checkLease(); // a quorum that needs this node waits for its first heartbeat response
+    // If quorum depends on the new follower, defer work until its first heartbeat response.
+    term.checkLease();
     reports.recordProcessedReports(node, vote);
     out.send(node, term.heartbeats().create(term.hasConfirmedQuorum()));
     term.whenLeaseValid(() -> completeAdmission(node, joining, vote));
@@ -110,7 +113,7 @@ public final class FollowerAdmission {
 
   private void completeAdmission(String node, JoinEvaluation joining, VoteResponse vote) {
     if (!vote.instance().equals(term.followers().instance(node))) {
-      return; // the node was lost while this leader's lease was in doubt
+      return; // The node was lost while this leader's lease was in doubt.
     }
     List<Event> events = new ArrayList<>();
     events.add(joining.membership(term.quorate()));
@@ -127,9 +130,9 @@ public final class FollowerAdmission {
   }
 
   /**
-   * Sends the status to a new follower, now that it includes that node's own history. Before that,
-   * it may describe a previous run of the node's service, and the node could become leader with
-   * stale data.
+   * Sends the status to a new follower once the status includes that node's own history. An earlier
+   * status could describe a previous run of the node's service, and the node could become leader
+   * with stale data.
    */
   private void introduce(String node) {
     term.followers().markIntroduced(node);

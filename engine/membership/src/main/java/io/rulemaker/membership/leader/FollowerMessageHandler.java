@@ -68,7 +68,8 @@ public final class FollowerMessageHandler {
       reports.handle(sender, report);
     } else if (message instanceof MemberMessage.RegisterExecutor registration) {
       if (registration.term() > term.number()) {
-        view.observeTerm(registration.term()); // the executor accepted a term that has no leader
+        // The executor has accepted a higher term that has no leader.
+        view.observeTerm(registration.term());
         partition.requestNewTerm();
       } else {
         executors.registerExecutor(sender, registration);

@@ -18,7 +18,7 @@ import java.util.List;
  * Evaluates the state reported by a joining node and determines how much of it the leader adopts.
  *
  * @param version the version of the leader's configuration
- * @param assumesNodesDown whether the leader assumes that a node no member has seen is down
+ * @param assumesNodesDown whether the leader assumes that nodes are down if no member has seen them
  */
 record JoinEvaluation(
     LocalNode self,
@@ -31,8 +31,8 @@ record JoinEvaluation(
     String node,
     VoteResponse vote) {
   /**
-   * Returns whether the node has state that the leader should have started from: a newer
-   * configuration, or a more reliable status of a node that is neither a follower nor being fenced.
+   * Returns whether the joining node has state that requires a new election: a newer configuration,
+   * or a more reliable status of some node that is neither a follower nor being fenced.
    */
   boolean needsNewTerm(List<String> beingFenced) {
     if (vote.version().compareTo(version) > 0 && vote.version().writtenIn() != term.number()) {
@@ -81,7 +81,7 @@ record JoinEvaluation(
       return null;
     }
     if (vote.statusTerm() == term.number()) {
-      // It followed this leader before, so its status is known unless it was marked down since.
+      // The node followed this leader before, so its status is known unless it was marked down.
       StatusReplica.NodeEntry known = replica.node(node);
       boolean lost = known != null && "member".equals(known.head().get("expected"));
       return lost ? delivered(known.copy()) : null;

@@ -92,7 +92,9 @@ public record Leadership(
     self.lease().use(self.failureTimeout(document.cib()), self.nowMs());
   }
 
-  /** Returns the membership, and everything that happened while there was no leader. */
+  /**
+   * Returns the initial membership event and the events that occurred while there was no leader.
+   */
   private List<Event> initialEvents(Takeover start) {
     start.acknowledgedReports().forEach(context.publisher()::acknowledge);
     List<Event> events = new ArrayList<>();
@@ -122,7 +124,8 @@ public record Leadership(
     } else if (input instanceof MemberInput.PoliciesLoaded) {
       context.control().policyChange().ifPresent(loop::submit);
     } else if (input instanceof MemberInput.ClockStepped) {
-      loop.submit(new Event.ClockStepped()); // date rules may now apply differently
+      // Date rules may evaluate differently after the clock change.
+      loop.submit(new Event.ClockStepped());
     } else if (input instanceof MemberInput.ShadowDecided result) {
       context.publisher().shadow(result, member().self().wallMs());
       loop.publish();
@@ -132,7 +135,10 @@ public record Leadership(
     }
   }
 
-  /** Handles a timer; each component ignores the timers of the others. */
+  /**
+   * Handles a timer by passing it to the components, each of which ignores timers that it did not
+   * set.
+   */
   public void handleTimer(String name) {
     if (name.equals(Timers.HEARTBEAT)) {
       runPeriodicTasks();
@@ -168,7 +174,7 @@ public record Leadership(
     member().out().timer(Timers.HEARTBEAT, self.lease().heartbeatMs(self.nowMs()));
   }
 
-  /** Handles the timeout for confirming the lease; returns whether the leader must step down. */
+  /** Handles the timeout for confirming the lease. Returns true if the leader must step down. */
   public boolean handleLeaseTimeout() {
     if (term().resumeIfMinority()) {
       loop.catchUp();
@@ -188,7 +194,10 @@ public record Leadership(
     }
   }
 
-  /** Returns a copy of the CIB for clients, with the entries that the controller does not have. */
+  /**
+   * Returns a copy of the CIB for clients, including the root attributes that the controller's copy
+   * lacks.
+   */
   public Element cibForClients() {
     Element committed = context.committed().cib();
     Element cib = context.control().cib().copy();

@@ -8,7 +8,10 @@ import io.rulemaker.membership.leader.registry.ExecutorShutdowns;
 import io.rulemaker.membership.leader.replication.MemberChanges;
 import io.rulemaker.membership.leader.replication.Replication;
 
-/** Creates the components of a leader. Each of them calls only those created before it. */
+/**
+ * Creates the components of a leader. Each component calls only components that were created before
+ * it.
+ */
 public record LeadershipFactory(MemberContext member, Reelection reelection) {
 
   /** Creates a leadership that has not begun yet. */

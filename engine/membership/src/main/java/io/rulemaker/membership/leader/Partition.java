@@ -54,7 +54,8 @@ public final class Partition {
       fencings.quorumLost();
       dispatcher.handleQuorumLoss();
       if (witnessCouldRestoreQuorum()) {
-        reelection.campaign(); // the election waits for the witness without stopping resources
+        // The election waits for the witness's vote without stopping resources.
+        reelection.campaign();
       }
     }
   }
@@ -68,7 +69,7 @@ public final class Partition {
     if (term.resumeIfConfirmed()) {
       loop.catchUp();
     }
-    // After both members were rolled back, the witness accepts only a CIB from a later term.
+    // If both members were restored from backups, the witness accepts only a CIB from a later term.
     boolean rolledBack =
         quorum.isQuorum(term.followers().names()) && witness.hasNewerCibVersion(term.number());
     if (rolledBack || witness.hasVotedInHigherTerm(term.number())) {
@@ -136,8 +137,8 @@ public final class Partition {
 
   /**
    * Removes followers that were lost or have left, and notifies the controller. Quorum is recounted
-   * first, because the event includes it. The event is queued ahead of all other deferred work, and
-   * {@code catchUp} comes last because it runs that work.
+   * first, because the membership event reports it. That event is queued ahead of all other
+   * deferred work, and {@code catchUp} comes last because it runs that work.
    */
   private void drop(List<String> nodes) {
     List<String> lost = new ArrayList<>(nodes);

@@ -14,13 +14,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Notifies an executor once it has been probed for every resource that may run on it. From then on
- * it can derive what is running from its own actions, and may shut down without a leader if nothing
- * is.
+ * Notifies an executor once it has been probed for every resource that may run on it. From then on,
+ * the executor can determine what is running from its own actions, and may shut down without a
+ * leader if nothing is running.
  *
- * <p>This is the case once a transition that was computed while the node was online has completed,
- * since it included all missing probes. A new instance needs another decision, because its first
- * report makes the leader discard the node's history.
+ * <p>An executor is fully probed when a transition completes that was computed while the executor
+ * was online, because such a transition includes all missing probes. A new instance needs another
+ * decision, because its first report makes the leader discard the node's history.
  */
 final class ProbedExecutors {
   private static final String TIMER = "probed executors";
@@ -50,7 +50,10 @@ final class ProbedExecutors {
     complete = false;
   }
 
-  /** Executors are notified later, because another transition may start in the same step. */
+  /**
+   * Records the end of a transition. Notifications are delayed, because another transition may
+   * start in the same step.
+   */
   void recordTransitionEnd(Outcome outcome) {
     complete = outcome == Outcome.COMPLETE;
     notified.keySet().retainAll(registered.names());
@@ -65,7 +68,10 @@ final class ProbedExecutors {
         .toList();
   }
 
-  /** Handles a timer; ignores one that belongs to another class. */
+  /**
+   * Notifies the fully probed executors when the notification timer expires. Ignores all other
+   * timers.
+   */
   void handleTimer(String name) {
     if (name.equals(TIMER) && complete && controller.idle()) {
       unnotified().stream().filter(this::isProbed).forEach(this::notifyProbed);

@@ -11,7 +11,7 @@ import io.rulemaker.membership.lease.Term;
  * Restores the votes of followers whose disks were empty or restored from a backup.
  *
  * <p>Such a follower may have lost a change that it helped to commit. The leader's CIB contains
- * every committed change once a quorum of the other members has persisted it in this term. A
+ * every committed change once a quorum of the other members has persisted that CIB in this term. A
  * follower that has persisted this CIB can therefore no longer cause a change to be lost.
  */
 record Readmission(

@@ -81,7 +81,7 @@ public final class ReportHandler {
             && report.instance().equals(instance)
             && report.number() == publisher.lastProcessedReport(node, report.instance()) + 1;
     if (!next) {
-      // A duplicate, or an earlier report was lost, in which case both will be resent.
+      // The report is a duplicate or is out of order. An out-of-order report will be resent.
       if (registered.has(node) && !report.instance().equals(instance)) {
         // Another instance has registered for this node since, so the sender must register again.
         out.send(node, new MemberMessage.Resign(term.number(), "another instance has registered"));

@@ -39,7 +39,7 @@ public final class CommittedCib {
     return document.writtenIn() == term.number();
   }
 
-  /** Returns the nodes that it lists as possibly running resources. */
+  /** Returns the nodes that the committed CIB lists as possibly running resources. */
   public Set<String> activeNodes() {
     return PossiblyActiveNodes.of(document.cib());
   }

@@ -9,7 +9,9 @@ import java.util.TreeMap;
 
 /** A leader's followers, including itself, and the time of each one's last response. */
 public final class Followers {
-  /** The send time of a request of unknown age, whose response therefore grants no lease. */
+  /**
+   * The send time used for a request of unknown age. A response to such a request grants no lease.
+   */
   public static final long LONG_AGO_MS = Long.MIN_VALUE;
 
   private final LocalNode self;
@@ -38,8 +40,8 @@ public final class Followers {
   }
 
   /**
-   * Adds a follower. Its lease does not start now, because its vote may have been delayed and it
-   * may have voted for another leader since.
+   * Adds a follower. The lease is counted from the vote request, because the vote may have been
+   * delayed and the follower may have voted for another leader since.
    *
    * @param requestedMs a time no later than when this leader requested that vote
    */

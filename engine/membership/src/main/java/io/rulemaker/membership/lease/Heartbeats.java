@@ -58,7 +58,7 @@ public final class Heartbeats {
     lastSentMs = self.nowMs();
     out.broadcast(create(quorate));
     if (disk.promised() > term) {
-      return; // votes for this term would be lost to the re-election that is in progress
+      return; // Do not request votes for this term, because a re-election is in progress.
     }
     witness.requestVote(term);
     view.members().stream().filter(node -> !followers.has(node)).forEach(this::requestVote);
@@ -78,7 +78,10 @@ public final class Heartbeats {
         watchdogsReleased);
   }
 
-  /** Sets whether heartbeats release the followers from self-fencing, and announces a change. */
+  /**
+   * Sets whether heartbeats release the followers from self-fencing. A change triggers an immediate
+   * heartbeat.
+   */
   public void releaseWatchdogs(boolean released) {
     if (released != watchdogsReleased) {
       watchdogsReleased = released;
@@ -86,7 +89,7 @@ public final class Heartbeats {
     }
   }
 
-  /** Requests the vote of a member immediately, unless this instance of it is a follower. */
+  /** Requests the vote of a member immediately, unless its given instance is already a follower. */
   public void invite(String node, String instance) {
     if (!instance.equals(followers.instance(node))) {
       voteRequestedAtMs.remove(node);
@@ -94,7 +97,7 @@ public final class Heartbeats {
     }
   }
 
-  /** Sends a vote request to a member, at most once per quarter of a lease. */
+  /** Sends a vote request to a member, at most four times per lease period. */
   private void requestVote(String node) {
     long lastMs = voteRequestedAtMs.getOrDefault(node, Long.MIN_VALUE / 2);
     if (self.nowMs() - lastMs >= self.leaseMs() / 4 || self.nowMs() < lastMs) {
@@ -104,9 +107,9 @@ public final class Heartbeats {
   }
 
   /**
-   * Returns the followers that have not responded for one and a half leases. Returns none if the
-   * leader itself sent no heartbeat for a lease because its process was paused, or if the lease has
-   * just changed, since the last responses may date from a longer one.
+   * Returns the followers that have been silent for 1.5 lease periods. Returns none if the leader
+   * was itself paused for a lease period. Also returns none if the lease period has just changed,
+   * because the last responses may date from a longer period.
    */
   public List<String> unresponsiveFollowers() {
     long sinceMs = self.nowMs() - self.leaseMs() * 3 / 2;

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 
 /**
  * Defers a leader's work while its lease is in doubt, because another member may have become
- * leader. {@link Term} decides when that is.
+ * leader. {@link Term} determines when the lease is in doubt.
  *
  * <p>The same work is deferred while a decision is being computed, because the decision reads the
  * status, which must not change in the meantime. Heartbeats, follower tracking and CIB replication
@@ -55,7 +55,7 @@ public final class LeaseGuard {
     applyDecision = null;
   }
 
-  /** Records how {@link #catchUp} continues, now that the decision has arrived or failed. */
+  /** Sets the callback that {@link #catchUp} runs, now that the decision has arrived or failed. */
   public void endDecision(Runnable continuation) {
     applyDecision = continuation;
   }
@@ -76,7 +76,7 @@ public final class LeaseGuard {
   /**
    * Runs the deferred work unless a decision is being computed; the lease must be valid. Events
    * about lost nodes come first and invalidate any decision that arrived in the meantime, because
-   * it assumed those nodes were up.
+   * that decision assumed the nodes were up.
    *
    * @param run receives the deferred events
    * @return whether all deferred work has been done

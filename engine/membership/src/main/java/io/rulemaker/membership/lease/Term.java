@@ -74,7 +74,9 @@ public final class Term {
     return witness.with(members, number);
   }
 
-  /** Recomputes quorum after the followers or voters have changed; returns whether it was lost. */
+  /**
+   * Recomputes quorum after the followers or voters have changed. Returns true if quorum was lost.
+   */
   public boolean count() {
     boolean before = quorate;
     quorate = quorum.count(votesOf(followers.names()));
@@ -87,7 +89,7 @@ public final class Term {
     return quorate;
   }
 
-  /** Returns whether the followers form a quorum and a quorum has responded within the lease. */
+  /** Returns whether the followers form a quorum and the lease is not in doubt. */
   public boolean hasConfirmedQuorum() {
     return quorate && !guard.isLeaseInDoubt();
   }
@@ -104,8 +106,9 @@ public final class Term {
 
   /**
    * Returns whether this leader must step down because of another leader's heartbeat. A leader with
-   * quorum wins over one without. If both have quorum, the later term wins, since some members have
-   * left the earlier one. If neither has, more followers win, and the term breaks a tie.
+   * quorum wins over one without. If both have quorum, the later term wins, because some members
+   * have abandoned the earlier term. If neither has quorum, the leader with more followers wins,
+   * and the term breaks a tie.
    */
   public boolean isOutrankedBy(Heartbeat other) {
     if (other.quorate() != hasConfirmedQuorum()) {
@@ -126,7 +129,9 @@ public final class Term {
     }
   }
 
-  /** Defers work and sends a heartbeat unless a quorum has responded within the lease. */
+  /**
+   * Defers work and sends a heartbeat unless a quorum has responded within the last lease period.
+   */
   public void checkLease() {
     if (quorate && !ended) {
       suspendUnlessConfirmed(witness.address() != null ? self.leaseMs() : self.leaseMs() / 2);
@@ -134,9 +139,10 @@ public final class Term {
   }
 
   /**
-   * Defers work until a quorum has answered a new heartbeat, or for one lease in a minority. A
-   * leader whose own link has failed loses its followers one by one. It must neither fence the
-   * first with the votes of the others, nor stop the resources of the last for lack of quorum.
+   * Defers work until a quorum has answered a new heartbeat, or for one lease period if this leader
+   * has no quorum. A leader whose own link has failed loses its followers one at a time. Without
+   * this delay, it would fence the first lost follower using the votes of the others, or stop the
+   * resources of the last follower for lack of quorum.
    */
   public void revalidateLease() {
     revalidatedMs = self.nowMs();
@@ -152,7 +158,10 @@ public final class Term {
     }
   }
 
-  /** Ends the suspension if a response has confirmed the lease; returns whether it did. */
+  /**
+   * Ends the suspension if a response has confirmed the lease. Returns true if the suspension
+   * ended.
+   */
   public boolean resumeIfConfirmed() {
     boolean resume = guard.isSuspended() && isConfirmed();
     if (resume) {
@@ -162,7 +171,10 @@ public final class Term {
     return resume;
   }
 
-  /** Ends the suspension of a minority, which needs no lease; returns whether it did. */
+  /**
+   * Ends the suspension if this leader has no quorum and therefore needs no lease. Returns true if
+   * the suspension ended.
+   */
   public boolean resumeIfMinority() {
     boolean resume = guard.isSuspended() && !quorate;
     if (resume) {

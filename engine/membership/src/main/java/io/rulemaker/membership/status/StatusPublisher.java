@@ -39,7 +39,10 @@ public final class StatusPublisher {
     this.term = term;
   }
 
-  /** Records that a report was processed; its sender discards it once this is replicated. */
+  /**
+   * Records that a report was processed. The sender discards the report once the acknowledgement is
+   * replicated.
+   */
   public void acknowledge(ReportAck report) {
     if (report.number() > lastProcessedReport(report.node(), report.instance())) {
       acknowledgements.put(report.node(), report);

@@ -184,7 +184,9 @@ public final class StatusReplica {
         findings);
   }
 
-  /** Returns a copy of a CIB that has no status, with this status added. */
+  /**
+   * Returns a copy of the given CIB with this status added. The CIB must not have a status already.
+   */
   public Element withStatus(Element configured) {
     Element cib = configured.copy();
     applyRoot(root, cib);
@@ -196,12 +198,13 @@ public final class StatusReplica {
     return cib;
   }
 
-  /** Copies a status's root attributes to a CIB; returns the version that the CIB then has. */
+  /** Copies the root attributes of a status to a CIB. Returns the resulting version of the CIB. */
   public static CibVersion applyRoot(Element root, Element cib) {
     CibVersion stored = CibVersion.of(cib);
     root.forEachAttribute(cib::set);
     if (!stored.configuration().equals(CibVersion.of(cib).configuration())) {
-      stored.writeTo(cib); // otherwise an old configuration would appear to be the newest
+      // Keep the stored version, or an old configuration could appear to be the newest.
+      stored.writeTo(cib);
     }
     return CibVersion.of(cib);
   }

@@ -14,9 +14,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Handles actions of an earlier leader that are recorded as pending. Those that have not reached
- * their executors never will, because the executors have accepted the new leader. The history of
- * such a resource is dropped, so that it is probed.
+ * Handles actions of an earlier leader that are recorded as pending. An action that has not reached
+ * its executor will never run, because the executor has accepted the new leader. The history of the
+ * affected resource is dropped, so that the resource is probed.
  *
  * <p>An instance with a pending demote counts as promoted, whether or not the action was delivered.
  * The pending entry has replaced the record of the promotion, so an older monitor result could
@@ -28,9 +28,9 @@ public final class UndeliveredActions {
   /**
    * Returns a predicate that tests whether an executor received the action with a given key.
    *
-   * @param pendingKeys the keys of its pending actions; null if unknown, in which case all count as
-   *     delivered
-   * @param reports its results that no leader has processed yet
+   * @param pendingKeys the keys of the executor's pending actions; null if unknown, in which case
+   *     all actions count as delivered
+   * @param reports the executor's results that no leader has processed yet
    */
   public static Predicate<String> known(Collection<String> pendingKeys, List<Report> reports) {
     if (pendingKeys == null) {
@@ -53,7 +53,7 @@ public final class UndeliveredActions {
       for (Element operation : operations) {
         if (HistoryWriter.isPending(operation)) {
           if (Task.DEMOTE.toString().equals(operation.get("operation"))) {
-            // Record the successful promotion that preceded it.
+            // Record the successful promotion that preceded the demote.
             HistoryWriter.rewriteAsSuccess(operation, history.id(), Task.PROMOTE);
           } else if (!known.test(operation.get("transition-key", ""))) {
             history.removeChildren(operations::contains);

@@ -14,8 +14,8 @@ import java.util.HexFormat;
 
 /**
  * The on-disk format of a member's persistent state. The first line holds the digest of the rest of
- * the file. The second holds the promised term, the term in which the configuration was written,
- * and the recovering flag. The configuration, if any, follows as XML.
+ * the file. The second line holds the promised term, the term in which the configuration was
+ * written, and the recovering flag. The configuration, if any, follows as XML.
  */
 public final class DocumentFile {
   private static final String MAGIC = "rulemaker-document 1 sha256 ";
@@ -47,7 +47,7 @@ public final class DocumentFile {
   /**
    * Parses the content of a file.
    *
-   * @throws CorruptFileException if it is incomplete, was modified, or has an unknown format
+   * @throws CorruptFileException if the file is incomplete, was modified, or has an unknown format
    */
   public static MemberDocument read(byte[] file) throws CorruptFileException {
     int headEnd = lineEnd(file);

@@ -80,14 +80,14 @@ public final class FileConfigurationStore implements ConfigurationStore {
       if (newest < 0) {
         newest = versions().stream().mapToLong(Version::number).max().orElse(0);
       }
-      long number = ++newest; // never reused, even if the write fails
+      long number = ++newest; // A number is never reused, even if the write fails.
 
       String file = "cib-" + number + "-" + document.promised() + ".xml";
       byte[] content = DocumentFile.write(document);
       try {
         directory.write(file, content);
       } catch (IOException e) {
-        // The disk may be full; the new version matters more than old ones.
+        // The disk may be full, so delete old versions to make room for the new version.
         removeOld(FILES_RETAINED_WHEN_FULL);
         directory.write(file, content);
       }
@@ -127,7 +127,8 @@ public final class FileConfigurationStore implements ConfigurationStore {
           }
         }
       } catch (DocumentFile.CorruptFileException | IOException e) {
-        continue; // deleted concurrently, or corrupt; the service reports corruption at startup
+        // The file was deleted concurrently or is corrupt. Corruption is reported at startup.
+        continue;
       }
     }
     return List.copyOf(found.values());

@@ -16,11 +16,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Starts and abandons elections. It never concludes one and calls none of a leader's handlers, so a
- * leader can use it in the middle of a step.
+ * Starts and abandons elections. This class never concludes an election and calls no leader
+ * handlers, so a leader can safely use it in the middle of a step.
  */
 final class Campaigner implements Reelection {
-  /** How long an isolated member waits before it applies no-quorum-policy, in leases. */
+  /** How long an isolated member waits before it applies no-quorum-policy, in lease periods. */
   private static final int ISOLATION_TIMEOUT_LEASES = 2;
 
   private final LocalNode self;
@@ -42,7 +42,7 @@ final class Campaigner implements Reelection {
     this.candidacy = candidacy;
   }
 
-  /** Starts an election when it is this member's turn, if it is unattached. */
+  /** Starts or schedules an election if this member has no leader and has not voted. */
   void seekLeader() {
     if (state.current() instanceof Unattached) {
       long delayMs =
@@ -59,7 +59,7 @@ final class Campaigner implements Reelection {
 
   void handleElectionTimer() {
     if (state.current().votedFor() != null && disk.promised() > disk.durable().promised()) {
-      out.timer(Timers.ELECTION, self.leaseMs()); // its vote is still being persisted
+      out.timer(Timers.ELECTION, self.leaseMs()); // This member's vote is still being persisted.
     } else if (state.follower() == null) {
       if (state.current() instanceof Voted) {
         state.transitionTo(new Unattached());
@@ -93,7 +93,10 @@ final class Campaigner implements Reelection {
     }
   }
 
-  /** Returns the outcome that the last completed write has produced, at most once. */
+  /**
+   * Returns and clears the outcome of persisting this member's own vote; empty if there is no new
+   * outcome.
+   */
   Optional<Candidacy.Outcome> pollOutcome() {
     Optional<Candidacy.Outcome> polled = Optional.ofNullable(outcome);
     outcome = null;

@@ -75,7 +75,8 @@ final class ClientHandler {
 
   private void shutDown(long request, Command command) {
     if (disk.isRecovering() && state.current().votedFor() == null) {
-      // It cannot elect itself to stop its resources, and a leader may never appear.
+      // A recovering member cannot elect itself to stop its resources, and a leader may never
+      // appear, so exit now.
       requests.reply(request, new Reply.Done(self.name() + " exits"));
       boolean neverConfigured = disk.durable().writtenIn() == 0;
       stepDown.stop(

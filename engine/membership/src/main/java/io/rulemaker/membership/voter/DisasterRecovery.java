@@ -15,9 +15,9 @@ import io.rulemaker.membership.voter.MemberState.Voted;
 import java.util.function.Consumer;
 
 /**
- * Executes the operator's decision to continue from this member's configuration, even though it may
- * lack acknowledged changes. The CIB is persisted again in a much higher term, so that it
- * supersedes the lost history, which a witness or an absent member may still hold.
+ * Executes the operator's decision to continue from this member's configuration, even though that
+ * configuration may lack acknowledged changes. The CIB is persisted again in a much higher term, so
+ * that it supersedes the lost history, which a witness or an absent member may still hold.
  */
 record DisasterRecovery(
     LocalNode self,
@@ -97,7 +97,7 @@ record DisasterRecovery(
   private Reply rejectIfNewerCibExists(Leadership leading) {
     for (String member : view.others()) {
       if (leading != null && leading.term().followers().has(member)) {
-        continue; // a leader's CIB is at least as new as those of its followers
+        continue; // A leader's CIB is at least as new as those of its followers.
       }
       MemberMessage.Recovering announcement = recovery.announcementOf(member);
       if (announcement == null) {

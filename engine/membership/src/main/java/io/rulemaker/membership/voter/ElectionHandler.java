@@ -46,7 +46,7 @@ record ElectionHandler(
     } else if (leader != null
         && rejection.term() == leader.term().number()
         && rejection.votedTerm() > rejection.term()
-        && rejection.leader() == null // it has voted in a higher term that has no leader
+        && rejection.leader() == null // The voter has voted in a higher term that has no leader.
         && candidacy
             .rules()
             .tryInterruptWaits(leader.term(), leader.fencings().watchdogTargets())) {
@@ -76,7 +76,8 @@ record ElectionHandler(
     if (election != null && election.requested()) {
       conclude(candidacy.handleTimeout(election));
     } else if (election != null) {
-      // The followers of a leader with a slow disk may then elect another one.
+      // This member's own vote is still not persisted. Resign so that the followers can elect
+      // another leader.
       stepDown.resign(ELECTION_FAILED);
     }
   }
@@ -103,7 +104,7 @@ record ElectionHandler(
     candidacy.reset();
     List<String> asked = view.members();
     quorum.adopt(won.newestDocument());
-    // The newest member list may add members that were not asked, or remove voters.
+    // The newest member list may add members whose votes were not requested, or remove voters.
     boolean valid =
         asked.containsAll(view.members()) && view.members().containsAll(won.votes().keySet());
     if (!valid || quorum.wasSelfRemoved()) {

@@ -58,7 +58,10 @@ final class LeaderMessageHandler {
     this.lagMonitor = new ReplicaLagMonitor(member);
   }
 
-  /** Cancels any departure, because the member that received this one's vote is unaware of it. */
+  /**
+   * Cancels a pending departure, because the candidate that this member voted for does not know
+   * about it.
+   */
   void cancelDeparture() {
     departing = false;
     out.cancel(Timers.LEAVE_REQUEST);
@@ -73,15 +76,18 @@ final class LeaderMessageHandler {
     return departing;
   }
 
-  /** Responds to a heartbeat that lists this member as a follower; returns the new lease. */
+  /**
+   * Responds to a heartbeat that lists this member as a follower. Returns the follower state with a
+   * renewed lease.
+   */
   Follower handleHeartbeat(String leader, MemberMessage.Heartbeat heartbeat) {
     self.lease().use(new FailureTimeout(heartbeat.leaseMs()), self.nowMs());
     boolean fenced = heartbeat.fencingTargets().contains(self.name());
     watchdog.released(heartbeat.watchdogsReleased() && !fenced);
     out.timer(Timers.LEASE, self.leaseMs() + 1);
     if (heartbeat.allMembersSeen() && disk.version().compareTo(heartbeat.version()) >= 0) {
-      // This requires the newest configuration: with quorum on its own, this member would otherwise
-      // continue from a stale one.
+      // Adopt the flag only with an up-to-date configuration. Otherwise this member could later
+      // have quorum alone and continue from a stale configuration.
       quorum.counter().recordAllMembersSeen();
     }
     out.send(
@@ -96,7 +102,8 @@ final class LeaderMessageHandler {
     witness.poll();
     lagMonitor.compare(leader, heartbeat);
     if (departing) {
-      sendLeaveRequest(leader, heartbeat.term()); // repeated until the leader dismisses this node
+      // The request is repeated until the leader dismisses this node.
+      sendLeaveRequest(leader, heartbeat.term());
     }
     localReports
         .dueForResend(self.nowMs(), self.leaseMs() / 2)
@@ -145,8 +152,8 @@ final class LeaderMessageHandler {
 
   /**
    * Rejects an action from the leader that this member voted for but is not currently following.
-   * That leader would otherwise wait until the action times out. It receives the rejection as soon
-   * as this member follows it again.
+   * That leader would otherwise wait until the action times out. The rejection is sent as soon as
+   * this member follows that leader again.
    */
   private void rejectAction(Message message) {
     if (message instanceof Effect.PerformOperation action && action.term() == disk.promised()) {
@@ -170,7 +177,10 @@ final class LeaderMessageHandler {
             out.send(leader, new CheckPoliciesResponse(request.term(), request.number(), problem)));
   }
 
-  /** Stores a configuration, unless the message is a delayed duplicate that would roll one back. */
+  /**
+   * Stores a replicated configuration, unless the message was delayed and a newer configuration has
+   * already arrived.
+   */
   private void store(String leader, MemberMessage.Replicate copy) {
     if (newestReplicate != null
         && copy.term() == newestReplicate.term()

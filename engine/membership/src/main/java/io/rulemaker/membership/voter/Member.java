@@ -36,8 +36,8 @@ import java.util.List;
  * A cluster member as a pure state machine that maps an input and the time to outputs.
  *
  * <p>{@link QuorumState} lists the states of a member. No two leaders of a cluster ever have the
- * same term, and a member rejects terms lower than the one it voted in, so a quorum follows at most
- * one of any two leaders.
+ * same term, and a member rejects terms lower than the term of its last vote, so two leaders cannot
+ * be followed by the same quorum.
  *
  * <p>Not thread-safe: steps must not run concurrently.
  */
@@ -93,7 +93,7 @@ public final class Member implements Participant {
     if (document != null && document.cib() != null) {
       return document;
     }
-    // An empty disk may be a new one or a wiped one; only the other members can tell.
+    // An empty disk may be new or wiped. Only the other members can tell, so start in recovery.
     return new MemberDocument(document == null ? 0 : document.promised(), 0, emptyCib(), true);
   }
 

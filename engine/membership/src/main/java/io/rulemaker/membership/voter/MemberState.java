@@ -5,14 +5,14 @@ import io.rulemaker.membership.leader.Leadership;
 
 /** The state of a member in the election protocol. {@link QuorumState} lists the transitions. */
 sealed interface MemberState {
-  /** Has no leader, and waits for its turn to campaign or for a vote request. */
+  /** The member has no leader, and waits for its turn to campaign or for a vote request. */
   record Unattached() implements MemberState {}
 
-  /** Requests votes for itself. */
+  /** The member is requesting votes for itself. */
   record Candidate(Election election) implements MemberState {}
 
   /**
-   * Has voted for another member, and waits for a heartbeat that lists it as a follower.
+   * The member has voted for a candidate, and waits for a heartbeat that lists it as a follower.
    *
    * @param incumbent the previous state, if the candidate is the quorate leader that this member
    *     followed until it voted; otherwise null
@@ -20,7 +20,7 @@ sealed interface MemberState {
   record Voted(String candidate, Follower incumbent) implements MemberState {}
 
   /**
-   * Accepts the actions and updates of a leader.
+   * The member accepts the actions and updates of a leader.
    *
    * @param untilMs the monotonic time at which the lease expires unless a heartbeat renews it
    * @param quorate whether the leader has quorum, according to its last heartbeat
@@ -29,10 +29,13 @@ sealed interface MemberState {
   record Follower(String leader, long term, long untilMs, boolean quorate, boolean fenced)
       implements MemberState {}
 
-  /** Leads the members that voted for it, whether or not they are a quorum. */
+  /** The member leads the members that voted for it, whether or not they form a quorum. */
   record Leader(Leadership leadership) implements MemberState {}
 
-  /** Campaigns in a new term while it sends heartbeats in the old one. Dispatches no actions. */
+  /**
+   * The leader is campaigning in a new term. It keeps sending heartbeats in the old term but
+   * dispatches no actions.
+   */
   record Reelecting(Leadership leadership, Election election) implements MemberState {}
 
   /** Returns the leadership of a {@link Leader} or {@link Reelecting} member; otherwise null. */
@@ -45,7 +48,10 @@ sealed interface MemberState {
     return null;
   }
 
-  /** Returns the member that a {@link Voted} or {@link Follower} member voted for; or null. */
+  /**
+   * Returns the candidate or leader that this member voted for, or null unless it is {@link Voted}
+   * or a {@link Follower}.
+   */
   default String votedFor() {
     return this instanceof Follower follower
         ? follower.leader()

@@ -31,13 +31,13 @@ record MessageHandler(
     Recovery recovery,
     StepDown stepDown,
     Role role) {
-  /** Handles a message. From an executor, only the types that it may send are accepted. */
+  /** Handles a message. Executors may send only the message types that are allowed for them. */
   void handle(String sender, Message message) {
     if (!view.isMember(sender)
         && !(view.executors().contains(sender) && MemberMessage.isAllowedFromExecutor(message))) {
       if (message instanceof MemberMessage.Heartbeat) {
-        // If the sender was added, another member replies with the new list. If it was removed,
-        // it learns that from this member.
+        // The sender is not in this member's list. If it was added, another member replies with the
+        // new list. If it was removed, this member's Hello tells it so.
         view.sendHello(view.others());
         view.sendHello(List.of(sender));
       }
@@ -47,7 +47,8 @@ record MessageHandler(
       handleHello(sender, hello);
     } else if (message instanceof MemberMessage.VoteRequest request) {
       view.observeTerm(request.term());
-      if (view.members().contains(sender)) { // otherwise it retries once they are connected
+      // A candidate that is not in the view yet repeats its request once it is connected.
+      if (view.members().contains(sender)) {
         role.handleVoteRequest(sender, request);
       }
     } else if (message instanceof MemberMessage.VoteResponse vote) {
@@ -77,16 +78,17 @@ record MessageHandler(
     } else if (state.leadership() != null) {
       handleAsLeader(sender, message);
     } else if (message instanceof MemberMessage.RegisterExecutor) {
-      view.sendHello(List.of(sender)); // the sender's member list is out of date
+      // The executor registered with a non-leader, so its member list is out of date.
+      view.sendHello(List.of(sender));
     } else if (leaderMessages.handle(state.follower(), sender, message)) {
       stepDown.stop(true, "its resources have stopped");
     }
   }
 
   /**
-   * Instructs an instance that a device has fenced to exit, and returns whether to ignore its
-   * message. After storage fencing it is still running its resources: if it joined, it would be
-   * unfenced, and two nodes would write to the storage.
+   * If the sender is an instance that a fence device has already fenced, tells it to exit. Returns
+   * true if its message must be ignored. After storage fencing the instance still runs its
+   * resources. If it rejoined, it would be unfenced and two nodes would write to the storage.
    */
   private boolean rejectsFenced(String sender, Message message) {
     String claimedInstance =
@@ -102,14 +104,15 @@ record MessageHandler(
       return false;
     }
     out.send(sender, new MemberMessage.FencedInstance(disk.latest().promised(), sender, instance));
-    return claimedInstance != null; // otherwise the sender may be a newer instance
+    // Keep a message that names no instance, because a newer instance may have sent it.
+    return claimedInstance != null;
   }
 
   private void handleAsLeader(String sender, Message message) {
     if (message instanceof MemberMessage.ForwardRequest request
         && request.command() instanceof Command.Query
         && state.leadership().executors().isRegistered(sender)) {
-      // Executors have no copy of the status.
+      // Executors have no copy of the status, so the leader answers their queries.
       Reply reply = clients.clusterState(Voting.NONE);
       out.send(sender, new MemberMessage.ForwardResponse(request.id(), reply));
     } else {

@@ -64,7 +64,7 @@ final class QuorumState {
     return current.election();
   }
 
-  /** Returns whether this member leads a quorum or follows the leader of one. */
+  /** Returns whether this member is the leader or a follower in a partition with quorum. */
   boolean isQuorate() {
     return leadership() != null
         ? leadership().term().quorate()
@@ -95,20 +95,23 @@ final class QuorumState {
     current = next;
   }
 
-  /** Enters Candidate or, from Leader, Reelecting. */
+  /** Enters the Candidate state, or the Reelecting state if this member is the leader. */
   void beginElection(Election election) {
     transitionTo(
         leadership() == null ? new Candidate(election) : new Reelecting(leadership(), election));
   }
 
-  /** Leaves Candidate or Reelecting without a new term; does nothing in other states. */
+  /**
+   * Abandons the election by leaving the Candidate or Reelecting state. Does nothing in other
+   * states.
+   */
   void endElection() {
     if (election() != null) {
       transitionTo(leadership() == null ? new Unattached() : new Leader(leadership()));
     }
   }
 
-  /** Leaves Leader or Reelecting; does nothing in other states. */
+  /** Leaves the Leader or Reelecting state. Does nothing in other states. */
   void endLeadership() {
     if (leadership() != null) {
       transitionTo(election() == null ? new Unattached() : new Candidate(election()));

@@ -15,16 +15,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Keeps a member out of elections while its disk may lack promises or committed changes, because it
- * was empty or restored from a backup. Together with an outdated member, it could otherwise form a
- * quorum that erases acknowledged changes.
+ * Keeps a member out of elections while its disk may lack promises or committed changes, because
+ * the disk was empty or restored from a backup. Otherwise this member and an outdated member could
+ * form a quorum that erases acknowledged changes.
  *
  * <p>A recovering member follows a leader and runs resources, but it does not campaign and its vote
  * is not counted. It regains its vote when a leader readmits it, when the cluster turns out to be
  * new, or through {@link DisasterRecovery}.
  */
 final class Recovery {
-  /** Number of leases after which an announcement that was not repeated is ignored. */
+  /** The number of lease periods after which an announcement expires unless it is repeated. */
   private static final int ANNOUNCEMENT_LEASES = 3;
 
   private final LocalNode self;
@@ -48,7 +48,9 @@ final class Recovery {
     this.campaigner = campaigner;
   }
 
-  /** Announces, once per lease, that this member is recovering. */
+  /**
+   * Announces that this member is recovering, and repeats the announcement once per lease period.
+   */
   void announce() {
     if (disk.isRecovering()) {
       out.sendAll(view.others(), new MemberMessage.Recovering(self.instance(), disk.version()));

@@ -10,9 +10,9 @@ import io.rulemaker.membership.status.StatusReplica;
 
 /**
  * Requests the configuration or status from the leader if its heartbeats have advertised a newer
- * version for a full lease. A message may have been lost, or may have arrived before this member
- * became a follower. Without this, a missed status update would go unnoticed until the next one,
- * which may be much later.
+ * version for a full lease period. A message may have been lost, or may have arrived before this
+ * member became a follower. Without this, a missed status update would go unnoticed until the next
+ * update, which may be much later.
  */
 final class ReplicaLagMonitor {
   private final LocalNode self;
@@ -48,7 +48,10 @@ final class ReplicaLagMonitor {
   private final class Lag {
     private long sinceMs = Long.MAX_VALUE;
 
-    /** Returns whether this member has been behind for a lease since its last request. */
+    /**
+     * Returns whether to request an update, which is due once per lease period while this member is
+     * behind.
+     */
     boolean isDue(boolean behind) {
       sinceMs = behind ? Math.min(sinceMs, self.nowMs()) : Long.MAX_VALUE;
       boolean due = behind && self.nowMs() - sinceMs >= self.leaseMs();

@@ -24,7 +24,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reacts to views, timers, heartbeats and vote requests with transitions of {@link QuorumState}.
+ * Performs the {@link QuorumState} transitions that views, timers, heartbeats and vote requests
+ * trigger.
  */
 final class Role {
 
@@ -65,7 +66,10 @@ final class Role {
     this.recovery = recovery;
   }
 
-  /** Checks that the leader's lease is still valid, as follower or as leader. */
+  /**
+   * Checks at the start of each step that the leader's lease is still valid, whether this member
+   * leads or follows.
+   */
   void beginStep() {
     if (state.follower() != null && self.nowMs() > state.follower().untilMs()) {
       handleLeaderLoss();
@@ -115,7 +119,7 @@ final class Role {
         && !view.executors().equals(executors)) {
       List<String> added = new ArrayList<>(view.executors());
       added.removeAll(executors);
-      view.sendHello(added); // they may not have the newest member list
+      view.sendHello(added); // The new executors may not have the newest member list.
       state.ifLeading(leader -> leader.executors().handleViewChange());
       return;
     }
@@ -139,7 +143,7 @@ final class Role {
   void handleTimer(String name) {
     Leadership leader = state.leadership();
     switch (name) {
-      case Timers.LEASE -> {} // every step checks the lease
+      case Timers.LEASE -> {} // The lease is checked at the start of every step.
       case Timers.ELECTION -> campaigner.handleElectionTimer();
       case Timers.VOTE_REQUEST -> elections.handleRoundTimeout();
       case Timers.RECOVERY -> recovery.announce();
@@ -178,7 +182,8 @@ final class Role {
     votes.recordHeartbeat(sender, heartbeat);
     if (state.leadership() != null) {
       if (state.leadership().term().isOutrankedBy(heartbeat)) {
-        // Otherwise the two leaders would keep deposing each other with pending vote requests.
+        // Abandon any election, or pending vote requests would make the two leaders keep deposing
+        // each other.
         campaigner.abandonElection();
         stepDown.resign(sender + " is a leader with higher precedence");
       }
@@ -186,8 +191,9 @@ final class Role {
       if (heartbeat.followers().contains(self.name())) {
         follow(sender, heartbeat);
       } else if (state.follower() != null) {
-        state.transitionTo(new Voted(sender, null)); // the leader will request the vote again
-        view.broadcastHello(); // prompts a candidate that this member rejected to retry
+        state.transitionTo(new Voted(sender, null)); // The leader will request the vote again.
+        // The Hello prompts any candidate that this member rejected to retry.
+        view.broadcastHello();
         out.timer(Timers.ELECTION, 2 * self.leaseMs());
         requests.handleLeaderLoss();
       }
@@ -227,7 +233,7 @@ final class Role {
     votes.recordLeaderLoss();
     candidacy.timer().recordLeaderLoss(state.follower().leader());
     state.transitionTo(new Unattached());
-    view.broadcastHello(); // prompts a candidate that this member rejected to retry
+    view.broadcastHello(); // The Hello prompts any candidate that this member rejected to retry.
     out.cancel(Timers.LEASE);
     requests.handleLeaderLoss();
     if (leaderMessages.isDeparting()) {

@@ -45,7 +45,7 @@ final class StepDown {
     requests.handleLeaderLoss();
   }
 
-  /** Shuts down if this node was removed from the cluster; returns whether it was. */
+  /** Shuts down if this node was removed from the cluster. Returns true if it was removed. */
   boolean stopIfRemoved() {
     if (quorum.wasSelfRemoved()) {
       stop(localActions.runsNothing(), "it was removed from the cluster");

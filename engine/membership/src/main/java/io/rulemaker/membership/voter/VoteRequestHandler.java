@@ -22,8 +22,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The rules by which a member grants its vote. It responds only after persisting the vote, so it
- * rejects lower terms even after a restart.
+ * Decides whether a member grants its vote. The member responds only after persisting the vote, so
+ * that it rejects lower terms even after a restart.
  */
 final class VoteRequestHandler {
   private final LocalNode self;
@@ -61,7 +61,9 @@ final class VoteRequestHandler {
     leaderLostMs = self.nowMs();
   }
 
-  /** Rejects a vote request if a rule forbids the vote; returns whether it did. */
+  /**
+   * Rejects a vote request if a rule forbids the vote. Returns true if the request was rejected.
+   */
   boolean rejectIfForbidden(String candidate, VoteRequest request) {
     Follower supported = supportedLeader();
     String reason;
@@ -81,7 +83,7 @@ final class VoteRequestHandler {
     return true;
   }
 
-  /** A leader still counts as quorate while its quorum re-elects it. */
+  /** Returns whether this member leads a quorum, including while that quorum is re-electing it. */
   private boolean leadsQuorum() {
     return state.leadership() != null
         && (state.leadership().term().hasConfirmedQuorum()
@@ -89,8 +91,9 @@ final class VoteRequestHandler {
   }
 
   /**
-   * Returns the leader whose rivals this member rejects, or null. The lease of a leader continues
-   * during its re-election, so that a flapping member cannot take over then.
+   * Returns the follower state for the leader that this member supports against other candidates,
+   * or null. The support continues during that leader's re-election, so that a flapping member
+   * cannot take over.
    */
   private Follower supportedLeader() {
     if (state.current() instanceof Voted voted && voted.incumbent() != null) {
@@ -103,8 +106,8 @@ final class VoteRequestHandler {
   }
 
   /**
-   * Returns whether a request comes from the leader of a minority, which would stop this member's
-   * resources, while the connected quorum has had no time to replace its leader.
+   * Returns whether a request comes from a minority leader while a connected quorum has not yet had
+   * time to replace its lost leader. Joining that minority would stop this member's resources.
    */
   private boolean isPrematureMinority(String candidate, VoteRequest request) {
     Heartbeat heartbeat = heartbeats.get(candidate);

@@ -12,9 +12,9 @@ import java.util.function.Consumer;
 /**
  * The witness's vote in one cluster, which only one member can hold at a time. Like a voting
  * member, the witness rejects terms lower than the highest one in which it has voted. It also
- * rejects members whose configuration is older than the last one committed with its vote; it stores
- * only the version of that configuration. Performs no I/O: the caller supplies the time and
- * persists the ballot.
+ * rejects members whose configuration is older than the last configuration committed with its vote.
+ * It stores only the version of that configuration. Performs no I/O: the caller supplies the time
+ * and persists the ballot.
  */
 public final class Witness {
   private WitnessState ballot;
@@ -50,7 +50,7 @@ public final class Witness {
 
   /**
    * Creates a witness from its persisted ballot. The holder may still rely on the vote, so no other
-   * member gets it until a full lease has passed.
+   * member gets the vote until a full lease period has passed.
    *
    * @param nowMs monotonic time in ms, from the same clock as in {@link #response}
    */
@@ -69,7 +69,7 @@ public final class Witness {
       WitnessVoteRequest request, long nowMs, Consumer<WitnessState> disk) {
     Refusal refusal = refusal(request, nowMs);
     if (refusal == null) {
-      // The holder may miss this response and rely on an earlier, longer lease.
+      // Never shorten a lease, because the holder may miss this response and rely on the old one.
       boolean shortens = request.leaseMs() > 0 && nowMs + request.leaseMs() < heldUntilMs;
       boolean keepsLease = shortens || request.leaseMs() == 0;
       WitnessState next = afterGrant(request, keepsLease ? ballot.leaseMs() : request.leaseMs());

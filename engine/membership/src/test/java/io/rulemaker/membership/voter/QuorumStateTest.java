@@ -35,7 +35,7 @@ class QuorumStateTest {
           List.of(CANDIDATE, LEADER, new Reelecting(null, null)));
 
   @Test
-  void allowsExactlyTheTransitionsOfTheProtocolDescription() throws IOException {
+  void allowsExactlyTheDocumentedTransitions() throws IOException {
     String page = Files.readString(Path.of("../../docs/design/protocol.md"));
     String table =
         page.substring(page.indexOf("| from | to | cause |"), page.indexOf("## Leader election"));
@@ -66,7 +66,7 @@ class QuorumStateTest {
   }
 
   @Test
-  void rejectsFollowingALeaderThatItDidNotVoteFor() {
+  void rejectsFollowingLeaderWithoutVotingForIt() {
     QuorumState state = after(List.of(VOTED));
 
     assertThrows(IllegalStateException.class, () -> state.transitionTo(followerOf("n2")));

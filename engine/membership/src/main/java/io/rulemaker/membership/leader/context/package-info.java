@@ -1,2 +1,2 @@
-/** The components of a leader that all its higher layers build on. */
+/** The shared components that the other leader packages depend on. */
 package io.rulemaker.membership.leader.context;

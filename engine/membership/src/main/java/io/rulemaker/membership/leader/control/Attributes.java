@@ -33,7 +33,7 @@ public final class Attributes {
     return new AttributeChanged(change.node(), change.name(), value, change.forAgents());
   }
 
-  /** Returns the value that an attribute has before a change; null if it is unset. */
+  /** Returns the current value of the attribute that a change refers to, or null if it is unset. */
   public static String currentValue(AttributeChanged change, Element cib) {
     String block = StatusDocument.attributeBlockName(change.forAgents());
     return StatusDocument.stateOf(cib, change.node())

@@ -17,8 +17,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Saves the input of each decision for operators, in the series that matches its outcome (L-12).
- * The time is stored in the CIB, so that replaying the input yields the same decision.
+ * Saves the input of each decision for operators, in the pe-input, pe-warn or pe-error series,
+ * depending on the outcome (L-12). The time is stored in the CIB, so that replaying the input
+ * yields the same decision.
  */
 public final class DecisionInputs {
   private static final String INPUT = "pe-input";

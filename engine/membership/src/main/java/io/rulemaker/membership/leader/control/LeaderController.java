@@ -33,8 +33,8 @@ import java.util.UUID;
 
 /**
  * A leader's {@link Controller}, with its decisions, its timers and the publication of its status.
- * It returns effects and never executes them. Decisions are computed by the node service; the
- * status is frozen until the response arrives.
+ * This class returns effects but never executes them. Decisions are computed by the node service;
+ * the status is frozen until the response arrives.
  */
 public final class LeaderController {
   private static final String TIMER = "control ";
@@ -108,7 +108,10 @@ public final class LeaderController {
         || controller.decision().cluster().options().fencingEnabled;
   }
 
-  /** Returns the policy that executors apply without a leader; null before the first decision. */
+  /**
+   * Returns the no-quorum-policy that executors apply when they lose the leader, or null before the
+   * first decision.
+   */
   public String noQuorumPolicy() {
     return controller.decision() == null
         ? null
@@ -121,7 +124,7 @@ public final class LeaderController {
     return last == null ? null : fences() && last.cluster().unfencingInUse();
   }
 
-  /** Returns whether a resource brings up the named node, as of the last decision. */
+  /** Returns whether the named node is started by a resource, according to the last decision. */
   public boolean isLaunchedByResource(String name) {
     Node node = nodeNamed(name);
     return node != null && node.connection() != null;
@@ -167,12 +170,15 @@ public final class LeaderController {
     out.add(request);
   }
 
-  /** Returns whether a response matches the latest request, and not one of an earlier term. */
+  /** Returns whether a request id belongs to the latest decision request of this term. */
   public boolean isAwaitingDecision(long requestId) {
     return request != null && requestId == request.requestId();
   }
 
-  /** Records a decision that has been running for a full lease; it may crash the service. */
+  /**
+   * Records the policy set of a decision that has been running for a full lease period, in case the
+   * set crashes the service.
+   */
   public void checkDecisionTime() {
     if (controller.decides() && self.nowMs() - requestedMs >= self.leaseMs()) {
       policies.recordSlowDecision(request.policies());
@@ -184,8 +190,9 @@ public final class LeaderController {
   }
 
   /**
-   * Handles a failed decision. If it used user policies, it is retried immediately with an earlier
-   * set. If it used only the built-in policies, nothing changes and the controller retries later.
+   * Handles a failed decision. If the decision used user policies, it is retried immediately with
+   * an earlier policy set. If it used only the built-in policies, nothing changes and the
+   * controller retries later.
    *
    * @return whether the decision is retried immediately
    */
@@ -231,7 +238,7 @@ public final class LeaderController {
     out.timer(name, delayMs);
   }
 
-  /** Returns the event for an expired timer; empty if it is not one of the controller's. */
+  /** Returns the event for an expired timer, or empty if the controller did not set that timer. */
   public Optional<Event> handleTimer(String name) {
     return Optional.ofNullable(timers.remove(name)).map(Event.TimerFired::new);
   }

@@ -15,22 +15,31 @@ import java.util.Objects;
  * been an attribute value, a slow machine or a power failure rather than the policies.
  */
 public final class PolicySetSelector {
-  /** The backoff after the first failure of a set, in ms. */
+  /** The backoff after the first failure of a policy set, in ms. */
   public static final long BACKOFF_MS = 10 * 60_000;
 
-  /** The backoff if the leader crashed during a decision; a retry could take down another node. */
+  /**
+   * The backoff if the leader crashed during a decision, in ms. It is long because a retry could
+   * crash another node.
+   */
   static final long CRASH_BACKOFF_MS = 24 * 60 * 60_000;
 
   private static final int MAX_BACKOFF_DOUBLINGS = 10;
 
-  /** The number of failures of a set after which a cleanup no longer ends the backoff early. */
+  /**
+   * The maximum number of failures of a policy set for which a cleanup still ends the backoff
+   * early.
+   */
   private static final int MAX_MANUAL_RETRIES = 3;
 
   private final LocalNode self;
   private final LocalPolicies localPolicies;
   private PolicyRecord known;
 
-  /** Starts from the policy record in a CIB, given the instances that are known to be running. */
+  /**
+   * Creates a selector from the policy record in a CIB. {@code alive} lists the service instances
+   * known to be running.
+   */
   public PolicySetSelector(MemberContext member, Element cib, Collection<String> alive) {
     this.self = member.self();
     this.localPolicies = member.localPolicies();
@@ -46,12 +55,12 @@ public final class PolicySetSelector {
     return known;
   }
 
-  /** Returns the set to use for the next decision; null for only the built-in policies. */
+  /** Returns the policy set for the next decision, or null to use only the built-in policies. */
   String next() {
     for (String policies : localPolicies.loaded().sets()) {
       SetAside failure = known.setAside(policies);
       if (policies.isEmpty()) {
-        return null; // the operator removed all policies
+        return null; // The operator removed all policies.
       }
       if (failure == null || failure.untilMs() <= self.wallMs()) {
         return policies;
@@ -60,12 +69,15 @@ public final class PolicySetSelector {
     return null;
   }
 
-  /** Records why a member cannot use the configured policies; null means that it can. */
+  /** Records why a member cannot use the configured policies. A null problem clears the entry. */
   public void usableBy(String node, String problem) {
     known = known.usableBy(node, problem);
   }
 
-  /** Records this node's own policy problem, and drops those of nodes that are not followers. */
+  /**
+   * Records this node's own policy problem, and drops the problems of nodes that are no longer
+   * followers.
+   */
   public void refreshProblems(Collection<String> followers) {
     usableBy(self.name(), localPolicies.loaded().problem());
     for (String node : known.unusableBy().keySet()) {
@@ -81,7 +93,10 @@ public final class PolicySetSelector {
     }
   }
 
-  /** Records that a decision is taking long, since it may crash this service. */
+  /**
+   * Records the policy set of a slow decision, so that the next leader disables the set if this
+   * service crashes.
+   */
   void recordSlowDecision(String policies) {
     if (policies != null) {
       known = known.trying(policies, self.instance());
@@ -96,8 +111,9 @@ public final class PolicySetSelector {
   }
 
   /**
-   * Retries the newest set after an operator's cleanup. A set that has failed often must still
-   * wait; otherwise a script that runs cleanups continuously would prevent all decisions.
+   * Ends the backoff of the newest policy set after an operator's cleanup. A set that has failed
+   * often must still wait. Otherwise a script that runs cleanups continuously would prevent all
+   * decisions.
    */
   public void retryNewest() {
     SetAside last = known.setAside(newestSet());
@@ -110,7 +126,7 @@ public final class PolicySetSelector {
     return localPolicies.loaded().sets().stream().findFirst().orElse(null);
   }
 
-  /** Records that a decision failed; returns whether the operator must be notified. */
+  /** Records that a decision failed. Returns true if the operator must be notified. */
   boolean failed(String policies, String reason) {
     if (policies != null) {
       quarantine(policies, BACKOFF_MS, reason);

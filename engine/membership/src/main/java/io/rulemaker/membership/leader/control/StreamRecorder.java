@@ -19,12 +19,12 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Buffers the latest steps of a leader's controller for recording clients; buffers nothing if no
- * client has polled recently. The start of a leadership is always buffered for a while, because a
- * client that was recording the previous leader needs time to reconnect.
+ * Buffers the latest steps of a leader's controller for clients that record them. Nothing is
+ * buffered if no client has polled recently. The start of a leadership is always buffered for a
+ * while, because a client that was recording the previous leader needs time to reconnect.
  */
 public final class StreamRecorder {
-  /** How long a line is retained, and how long recording continues after the last poll. */
+  /** How long a line is retained, and how long recording continues after the last poll, in ms. */
   static final long RETENTION_MS = 15_000;
 
   private static final int MAX_LINES = 4_096;
@@ -120,7 +120,7 @@ public final class StreamRecorder {
     if (!isRecording()) {
       lines.clear();
       segmentRequested = false;
-      last++; // skip a number so that a returning client detects the gap
+      last++; // Skip a line number so that a returning client detects the gap.
       return;
     }
     if (checkpoint != null) {

@@ -8,9 +8,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The executors that were up under earlier leaders and have not registered with this leader yet.
- * They may become visible slightly later than the members, so they are fenced only if they do not
- * appear within a grace period, or appear and then disappear.
+ * The executors that were online under earlier leaders and have not registered with this leader
+ * yet. They may become visible slightly later than the members, so they are fenced only if they do
+ * not appear within a grace period, or appear and then disappear.
  */
 public final class AwaitedExecutors {
   /** The timer that ends the grace period. */
@@ -40,12 +40,15 @@ public final class AwaitedExecutors {
     return names.contains(name);
   }
 
-  /** Removes an executor that has registered or is down; returns whether it was awaited. */
+  /** Removes an executor that has registered or is down. Returns true if it was awaited. */
   public boolean remove(String name) {
     return names.remove(name);
   }
 
-  /** Ends the grace period, so that absent executors count as lost; false if it had ended. */
+  /**
+   * Ends the grace period, so that absent executors count as lost. Returns false if the period had
+   * already ended.
+   */
   public boolean onTimeout() {
     boolean first = !overdue;
     overdue = true;

@@ -17,7 +17,10 @@ public final class RegisteredExecutors {
   private final AwaitedExecutors awaited;
   private final Map<String, String> instances = new TreeMap<>();
 
-  /** The executors that were lost under this leader or an earlier one, until they register. */
+  /**
+   * The executors that were lost under this leader or an earlier leader and have not registered
+   * since.
+   */
   private final Set<String> lost = new HashSet<>();
 
   public RegisteredExecutors(MemberView view, UnprobedExecutors unprobed, Takeover start) {
@@ -33,7 +36,7 @@ public final class RegisteredExecutors {
     return awaited;
   }
 
-  /** Registers an executor; returns the instance previously registered for its node, or null. */
+  /** Registers an executor. Returns the instance previously registered for its node, or null. */
   public String add(String node, String instance) {
     return instances.put(node, instance);
   }
@@ -48,7 +51,7 @@ public final class RegisteredExecutors {
     lost.add(node);
   }
 
-  /** Forgets that an executor was lost; returns whether it was. */
+  /** Clears an executor's lost mark. Returns true if the executor was marked as lost. */
   public boolean clearLost(String node) {
     return lost.remove(node);
   }

@@ -12,21 +12,21 @@ import java.util.Map;
 
 /**
  * Delays a new leader's start actions until the state of the executors is known. The previous
- * leader may be isolated from the members for up to a lease without detecting it, and start a
- * resource on an executor that it can still reach; no member would see this. An executor that has
- * accepted the new leader rejects actions from the old one and reports what it has done. Therefore
- * nothing is started anywhere until every executor that was up has accepted the new leader, or is
- * unreachable and will be fenced.
+ * leader may be isolated from the members for up to one lease period without noticing. During that
+ * time it may start a resource on an executor without any member knowing. An executor that has
+ * accepted the new leader rejects actions from the old leader and reports what it has done.
+ * Therefore nothing is started anywhere until every previously online executor has accepted the new
+ * leader, or is unreachable and will be fenced.
  *
  * <p>If all members were restarted, none has a record of what the executors are running. Each
- * resource then waits until it has been probed on all of them.
+ * resource then waits until it has been probed on all executors.
  *
  * <p>An executor that is connected but does not accept the leader, because its disk is full or its
- * process hangs, must not block the cluster. The leader therefore waits at most five leases for
- * reports, and an unprobed executor that does not register within that time is considered lost.
+ * process hangs, must not block the cluster. The leader therefore waits at most five lease periods
+ * for reports, and an unprobed executor that does not register within that time is considered lost.
  */
 public final class StartBarrier {
-  /** How long a leader waits for connected executors to register, in leases. */
+  /** How long a leader waits for connected executors to register, in lease periods. */
   public static final int REGISTRATION_TIMEOUT_LEASES = 5;
 
   private final LocalNode self;
@@ -56,12 +56,14 @@ public final class StartBarrier {
     toReport.computeIfPresent(executor, (name, last) -> number >= last ? null : last);
   }
 
-  /** Stops waiting for an unreachable executor; fencing will stop whatever it runs. */
+  /** Stops waiting for an unreachable executor, because fencing will stop its resources. */
   public void lost(String executor) {
     toReport.remove(executor);
   }
 
-  /** Defers an action if it is too early to dispatch it; returns whether it was deferred. */
+  /**
+   * Defers an action if it is too early to dispatch it. Returns true if the action was deferred.
+   */
   public boolean deferIfEarly(PerformOperation action) {
     boolean early = isActivating(action) && (!isOver() || isUnseen(action));
     if (early) {
@@ -70,14 +72,18 @@ public final class StartBarrier {
     return early;
   }
 
-  /** Returns whether an action could make a resource multiple active; a connection cannot be. */
+  /**
+   * Returns whether an action could make a resource multiple active. Connection resources are
+   * exempt.
+   */
   private static boolean isActivating(PerformOperation action) {
     return action.request().type().isActivating()
         && !ConnectionAgent.isFor(action.request().agent());
   }
 
   private boolean isUnseen(PerformOperation action) {
-    // A fence device may run on several nodes, and is needed to fence the unreachable ones.
+    // Do not delay fence devices: they may run on several nodes, and are needed to fence
+    // unreachable executors.
     boolean device = action.request().agent().isFenceDevice();
     return !device && unprobed.mayRun(action.request().resource());
   }

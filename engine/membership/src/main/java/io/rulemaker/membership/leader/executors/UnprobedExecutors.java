@@ -12,11 +12,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The executors that were up but whose resources are unknown, because all members were restarted.
+ * The previously online executors whose resources are unknown, because all members were restarted.
  * Any resource may be running on such an executor until it has been probed there.
  */
 public final class UnprobedExecutors {
-  /** How long the probes on one executor may take, in leases. */
+  /** How long the probes on one executor may take, in lease periods. */
   private static final int PROBE_TIMEOUT_LEASES = 5;
 
   private final LocalNode self;
@@ -30,7 +30,7 @@ public final class UnprobedExecutors {
     this.control = control;
   }
 
-  /** Adds an executor that was up, unless the status shows what it is running. */
+  /** Adds a previously online executor, unless the status shows which resources it is running. */
   public void wasUp(String node) {
     if (isUnknown(node)) {
       untilMs.put(node, Long.MAX_VALUE);
@@ -42,7 +42,7 @@ public final class UnprobedExecutors {
     untilMs.replace(node, self.nowMs() + PROBE_TIMEOUT_LEASES * self.leaseMs());
   }
 
-  /** Forgets a disconnected executor; fencing will stop whatever it runs. */
+  /** Forgets a disconnected executor, because fencing will stop its resources. */
   public void lost(String node) {
     untilMs.remove(node);
   }
@@ -60,7 +60,10 @@ public final class UnprobedExecutors {
         .noneMatch(history -> history.child("lrm_rsc_op") != null);
   }
 
-  /** Returns whether a resource has not been probed on all of these executors yet. */
+  /**
+   * Returns whether a resource may be running on one of these executors because it has not been
+   * probed there yet.
+   */
   boolean mayRun(String resource) {
     untilMs.values().removeIf(until -> self.nowMs() >= until);
     if (untilMs.isEmpty()) {

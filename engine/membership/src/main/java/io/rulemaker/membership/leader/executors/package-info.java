@@ -1,2 +1,2 @@
-/** What a leader knows about executors, and how it learns their state before starting resources. */
+/** Tracks the executors of a leader, and delays resource starts until their state is known. */
 package io.rulemaker.membership.leader.executors;

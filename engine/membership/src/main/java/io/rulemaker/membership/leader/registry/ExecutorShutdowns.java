@@ -25,9 +25,9 @@ import java.util.Set;
 
 /**
  * Handles the graceful shutdown of executors: their resources are moved first, then their
- * connections are stopped. This starts only once the executor has been probed and its connection is
- * running. Otherwise its resources would be started elsewhere while still running there, or it
- * would be fenced because nothing can be stopped on it.
+ * connections are stopped. A shutdown starts only once the executor has been probed and its
+ * connection is running. Otherwise its resources would be started elsewhere while still running
+ * there, or it would be fenced because nothing can be stopped on it.
  */
 public final class ExecutorShutdowns {
   private final Outbox out;
@@ -37,7 +37,10 @@ public final class ExecutorShutdowns {
   private final NodeRegistry registry;
   private final UnprobedExecutors unprobed;
 
-  /** The executors that are shutting down, each with the last decision before its request. */
+  /**
+   * The executors that are shutting down, each mapped to the last decision made before its shutdown
+   * request.
+   */
   private final Map<String, Decision> leaving = new HashMap<>();
 
   /** The executors whose shutdown is deferred until their resources can be moved. */
@@ -66,14 +69,19 @@ public final class ExecutorShutdowns {
     }
   }
 
-  /** Forgets an executor that is no longer registered; returns whether it was allowed to leave. */
+  /**
+   * Forgets an executor that is no longer registered. Returns true if it had been allowed to leave.
+   */
   public boolean forget(String node) {
     leaving.remove(node);
     deferredShutdowns.remove(node);
     return releasedExecutors.remove(node);
   }
 
-  /** Defers the shutdown of an executor unless it can begin now; returns whether it is deferred. */
+  /**
+   * Defers the shutdown of an executor unless it can begin now. Returns true if the shutdown was
+   * deferred.
+   */
   public boolean deferUnlessReady(String node) {
     boolean defer = !isReady(node);
     if (defer) {
@@ -86,7 +94,10 @@ public final class ExecutorShutdowns {
     return List.copyOf(deferredShutdowns);
   }
 
-  /** Ends the deferral of a shutdown if it can begin now; returns whether it can. */
+  /**
+   * Removes an executor from the deferred shutdowns if its shutdown can begin now. Returns true in
+   * that case.
+   */
   public boolean resumeIfReady(String node) {
     boolean ready = isReady(node);
     if (ready) {
@@ -128,9 +139,10 @@ public final class ExecutorShutdowns {
   }
 
   /**
-   * Handles an operation result. If it stopped the connection of an executor that is shutting down,
-   * that executor may leave. Without fencing, a lost executor counts as down from then on, which
-   * triggers a decision; with fencing, the completed fencing triggers it.
+   * Handles an operation result. If the operation stopped the connection of an executor that is
+   * shutting down, the executor is allowed to leave. If it stopped the connection of a lost
+   * executor and fencing is disabled, the executor counts as down, and the returned event triggers
+   * a decision.
    */
   public Optional<Event> handleResult(Event event) {
     if (!(event instanceof OperationFinished done)
@@ -148,7 +160,7 @@ public final class ExecutorShutdowns {
     return Optional.empty();
   }
 
-  /** Handles a stopped connection; returns whether its executor was shutting down. */
+  /** Handles a stopped connection. Returns true if its executor was shutting down. */
   private boolean connectionStopped(String node) {
     if (!leaving.containsKey(node)) {
       return false;

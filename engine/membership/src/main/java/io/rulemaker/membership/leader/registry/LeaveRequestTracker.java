@@ -12,8 +12,8 @@ import java.util.Set;
 
 /**
  * The followers, including the leader's own node, that have sent a {@code LeaveRequest}: they run
- * no resources and accept no further actions. Each may exit once the CIB no longer lists it as up,
- * so that no leader fences it.
+ * no resources and accept no further actions. Such a node may exit once the CIB no longer lists it
+ * as up, so that no leader fences it.
  */
 public final class LeaveRequestTracker {
   private final LocalNode self;
@@ -32,7 +32,8 @@ public final class LeaveRequestTracker {
 
   public void add(String node) {
     if (nodes.add(node) && node.equals(self.name())) {
-      out.timer(Timers.LEAVE_REQUEST, 2 * self.leaseMs()); // in case the change cannot be persisted
+      // The timer lets this node exit even if the updated node list cannot be persisted.
+      out.timer(Timers.LEAVE_REQUEST, 2 * self.leaseMs());
     }
   }
 
@@ -54,7 +55,10 @@ public final class LeaveRequestTracker {
     return canExit;
   }
 
-  /** Releases the nodes that the CIB no longer lists, or all if the CIB cannot be changed. */
+  /**
+   * Allows the leaving nodes to exit once the CIB no longer lists them, or immediately if the CIB
+   * cannot be changed.
+   */
   public void releaseUnlisted(boolean soleWriter, boolean replicationIdle) {
     boolean canWrite = term.quorate() && soleWriter;
     for (String node : List.copyOf(nodes)) {

@@ -16,10 +16,10 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Tracks the nodes that may be running resources. The persisted CIB lists each of them ({@link
- * PossiblyActiveNodes}) from before its first action until it is known to be down. The next leader
- * obtains that CIB from a member of the quorum, so it learns of these nodes even if all members
- * with a status for them have failed.
+ * Tracks the nodes that may be running resources. The persisted CIB lists each such node ({@link
+ * PossiblyActiveNodes}) from before its first action until the node is known to be down. The next
+ * leader obtains that CIB from a member of the quorum, so it learns of these nodes even if all
+ * members with a status for them have failed.
  */
 public final class NodeRegistry {
   private final MemberView view;
@@ -32,7 +32,10 @@ public final class NodeRegistry {
   private final LeaveRequestTracker leaveRequests;
   private final Set<String> executorsDown = new HashSet<>();
 
-  /** The nodes lost before this term, until the controller has been informed of them. */
+  /**
+   * The nodes that were lost before this term. Cleared once the controller has been informed of
+   * them.
+   */
   private List<String> previouslyLostNodes;
 
   public NodeRegistry(
@@ -66,7 +69,7 @@ public final class NodeRegistry {
     previouslyLostNodes = List.of();
   }
 
-  /** Returns the nodes that the CIB must currently list. */
+  /** Returns the nodes that the CIB must currently list as possibly active. */
   public Set<String> nodesToRegister() {
     Set<String> names = new TreeSet<>(term.followers().names());
     for (Element state : StatusDocument.statesOf(control.cib())) {

@@ -39,8 +39,9 @@ public final class RegistrationBarrier {
   }
 
   /**
-   * Checks an action for a node that the CIB does not list. Without a quorum to record the node, an
-   * action that starts something is rejected, unless {@code no-quorum-policy=ignore}.
+   * Checks an action for a node that the CIB does not list. Without quorum the node cannot be added
+   * to the list, so an action that activates a resource is rejected, unless {@code
+   * no-quorum-policy=ignore}.
    */
   public Verdict checkUnlisted(PerformOperation action, String node) {
     if (!term.quorate()) {
@@ -50,13 +51,13 @@ public final class RegistrationBarrier {
           : Verdict.DISPATCH;
     }
     if (!view.isMember(node) && registered.isAbsent(node)) {
-      return Verdict.DISPATCH; // the router queues the action until the executor registers
+      return Verdict.DISPATCH; // The router queues the action until the executor registers.
     }
     deferred.computeIfAbsent(node, name -> new ArrayList<>()).add(action);
     return Verdict.DEFERRED;
   }
 
-  /** Removes and returns the actions whose nodes are now listed. */
+  /** Removes and returns the deferred actions for nodes that the CIB now lists. */
   public List<PerformOperation> release(Predicate<String> isListed) {
     List<PerformOperation> actions = new ArrayList<>();
     for (String node : List.copyOf(deferred.keySet())) {
@@ -80,7 +81,7 @@ public final class RegistrationBarrier {
     return names;
   }
 
-  /** Drops the deferred actions for a node, which are no longer awaited. */
+  /** Drops the deferred actions for a node, because the controller no longer waits for them. */
   public void forget(String node) {
     deferred.remove(node);
   }

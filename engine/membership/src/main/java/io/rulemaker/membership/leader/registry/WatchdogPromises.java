@@ -36,7 +36,7 @@ public final class WatchdogPromises {
   private final CommittedCib committed;
   private final LeaderController control;
 
-  /** The members without a promise that have already been reported to the operator. */
+  /** The members whose missing watchdog promise has already been reported to the operator. */
   private final Set<String> reportedMissing = new HashSet<>();
 
   /** The latest promise of each member; unlike the status, this includes fenced members. */
@@ -80,7 +80,7 @@ public final class WatchdogPromises {
   }
 
   public Optional<Event> recordResponse(String node, HeartbeatResponse response) {
-    // A response to an older heartbeat does not show that the follower uses the current lease.
+    // A response to an older heartbeat does not prove that the follower uses the current timeout.
     boolean current = response.sentMs() > self.lease().changedMs() || response.watchdogMs() == 0;
     return current ? recordPromise(node, response.watchdogMs()) : Optional.empty();
   }
@@ -90,7 +90,7 @@ public final class WatchdogPromises {
   }
 
   /**
-   * Extends all promises to cover the lease that the leader announces.
+   * Extends all promises to cover the failure timeout that the leader currently announces.
    *
    * @return the members for which the caller must call {@link #extendInStatus}
    */
@@ -107,7 +107,10 @@ public final class WatchdogPromises {
     return update(node, known.map(promise -> promise.extendedToLease(self.leaseMs())));
   }
 
-  /** Releases the members from self-fencing once no leader can rely on it any more. */
+  /**
+   * Releases the members from their self-fencing promises once no leader can rely on those
+   * promises.
+   */
   public void releaseIfUnused() {
     boolean released =
         committed.isWrittenIn(term)
@@ -117,7 +120,10 @@ public final class WatchdogPromises {
     term.heartbeats().releaseWatchdogs(released);
   }
 
-  /** A member may fail after it has rejoined and before it has repeated its promise. */
+  /**
+   * Returns a member's last known promise. This is needed if the member fails after rejoining but
+   * before repeating its promise.
+   */
   private Optional<WatchdogPromise> lastKnown(String node) {
     return Optional.ofNullable(watchdog.canBothBeQuorate() ? null : latest.get(node));
   }
@@ -151,7 +157,8 @@ public final class WatchdogPromises {
   }
 
   private Optional<Event> update(String node, Optional<WatchdogPromise> promise) {
-    // Without watchdog fencing, drop the promise: a lost node may already have been released.
+    // Without watchdog fencing, drop the promise, because a lost node may already have been
+    // released from it.
     Optional<WatchdogPromise> wanted =
         control.controller().ignoresWatchdogs() ? Optional.empty() : promise;
     if (wanted.equals(control.controller().watchdogPromise(node))) {

@@ -1,2 +1,2 @@
-/** The nodes that may be running resources, their watchdog promises, and their departure. */
+/** Tracks the nodes that may be running resources, their watchdog promises and their shutdowns. */
 package io.rulemaker.membership.leader.registry;

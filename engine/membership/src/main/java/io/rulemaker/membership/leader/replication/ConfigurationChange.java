@@ -18,19 +18,22 @@ final class ConfigurationChange {
   final String what;
   String origin = "rulemaker";
 
-  /** See {@link Command.ChangeConfiguration#expected}. */
+  /** The version that the change is based on; see {@link Command.ChangeConfiguration#expected}. */
   String expected;
 
-  /** Receives the reply; null if there is no client, or it has already been answered. */
+  /** Receives the reply; null if there is no client, or the client has already been answered. */
   Consumer<Reply> client;
 
   /** The requesting user, if ACLs may apply; otherwise null. */
   Command.OnBehalfOf requester;
 
-  /** See {@link Command.ChangeConfiguration#written}. */
+  /** When the expected version was written; see {@link Command.ChangeConfiguration#written}. */
   String written;
 
-  /** See {@link Command.ChangeConfiguration#undoAfterMs}. */
+  /**
+   * The time until an unconfirmed change is reverted; see {@link
+   * Command.ChangeConfiguration#undoAfterMs}.
+   */
   long undoAfterMs;
 
   /** The policies that all members confirmed they can use; null if no check has been made. */

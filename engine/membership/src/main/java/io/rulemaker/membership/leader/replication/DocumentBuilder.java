@@ -22,7 +22,7 @@ record DocumentBuilder(
     LocalNode self, Quorum quorum, Housekeeping housekeeping, LeaderRecords records) {
 
   /**
-   * Sets {@link ConfigurationChange#cib}.
+   * Builds the CIB that results from a change, and stores it in {@link ConfigurationChange#cib}.
    *
    * @param active the committed CIB; not modified
    * @return the rejection if the change cannot be made; otherwise empty
@@ -68,7 +68,7 @@ record DocumentBuilder(
       UnconfirmedChange.remove(change.cib);
     }
     if (change.configuration == null) {
-      // The version is newer, but clients see the same CIB epoch.
+      // Increment only num_updates, so that clients see an unchanged configuration version.
       version.afterStatusChange().writeTo(change.cib);
       return Optional.empty();
     }
@@ -80,7 +80,10 @@ record DocumentBuilder(
             .map(reason -> ConfigurationChange.rejection(Kind.INVALID, reason));
   }
 
-  /** An error that the active configuration already has must not block other repairs. */
+  /**
+   * Returns the first timeout error that a change introduces. Existing errors are ignored so that
+   * they do not block other fixes.
+   */
   private Optional<String> newTimeoutError(Element cib, Element active) {
     long minMs = self.settings().minLeaseMs();
     return TimeoutCheck.errors(cib, minMs).stream()

@@ -24,7 +24,9 @@ public final class Housekeeping {
   /** The version that tools display as {@code dc-version}. */
   private static final String VERSION = "rulemaker-1.0";
 
-  /** How often a member checks that an executor is connected; the check is very cheap. */
+  /**
+   * The interval at which a member checks that an executor is connected. The check is very cheap.
+   */
   private static final String CONNECTION_MONITOR_INTERVAL = "1s";
 
   private final LocalNode self;
@@ -43,7 +45,8 @@ public final class Housekeeping {
   void complete(Element configuration) {
     List<String> members = term.followers().names();
     ClusterProperties options = self.options(control.cib());
-    // There are no promises before the status exists, and none during maintenance.
+    // Keep the current have-watchdog value before the status exists and during maintenance, because
+    // no watchdog promises are available then.
     boolean armed =
         control.hasStarted() && !new WatchdogOptions(options::value).inMaintenance()
             ? members.stream()
@@ -52,7 +55,7 @@ public final class Housekeeping {
     complete(configuration, members, armed, self.settings().cluster());
     FailureTimeout own = new FailureTimeout(self.settings().leaseMs());
     if (!own.equals(FailureTimeout.DEFAULT)) {
-      // Otherwise the timeout would change with the leader.
+      // Store the local timeout in the configuration, so that it does not change with the leader.
       property(configuration, FailureTimeout.PROPERTY, own.toString(), false);
     }
     registered.names().forEach(executor -> addExecutor(configuration, executor));

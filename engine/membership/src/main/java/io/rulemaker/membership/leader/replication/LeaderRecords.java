@@ -15,8 +15,8 @@ import io.rulemaker.membership.lease.CommittedCib;
 import io.rulemaker.membership.lease.Term;
 
 /**
- * What a leader stores in the root of the CIB for its successors: the nodes that may be running
- * resources, their watchdog promises, the policy record and the tickets.
+ * The records that a leader stores in the root of the CIB for its successors: the nodes that may be
+ * running resources, their watchdog promises, the policy record and the tickets.
  */
 final class LeaderRecords {
   private final LocalNode self;
@@ -46,7 +46,9 @@ final class LeaderRecords {
     policies.known().writeTo(cib);
   }
 
-  /** Returns the tickets and their current holders after a change, which may be null. */
+  /**
+   * Returns the tickets and their current holders after applying a change. The change may be null.
+   */
   TicketRecord ticketsAfter(Event.TicketChanged change) {
     TicketRecord after = change == null ? tickets : tickets.with(change, self.wallMs() / 1000);
     return after.withHolders(term.followers().instances(), registry.nodesToRegister());
@@ -71,7 +73,7 @@ final class LeaderRecords {
   }
 
   /**
-   * Returns false if a node has withdrawn or weakened its watchdog promise and that is not
+   * Returns false if a node has withdrawn or weakened its watchdog promise and that change is not
    * persisted yet. Until then, the node must not start resources.
    */
   boolean keepsStoredPromise(String node) {

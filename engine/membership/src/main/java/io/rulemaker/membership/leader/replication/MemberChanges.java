@@ -83,7 +83,7 @@ public final class MemberChanges {
 
   /** Starts removing a member, and replies to the client once the removal has started. */
   public void remove(String name, Consumer<Reply> client) {
-    // Without quorum, the change is rejected anyway.
+    // Skip the checks without quorum, because the change is rejected anyway.
     String problem = term.quorate() ? removalProblem(name) : null;
     if (problem != null) {
       client.accept(new Reply.Refused(Kind.INVALID, problem));
@@ -137,8 +137,9 @@ public final class MemberChanges {
   }
 
   /**
-   * Returns whether a removed member only remains to be taken off the list and must not rejoin.
-   * While its vote is still expected, the other members may need it.
+   * Returns whether a member's removal is complete except for deleting it from the list, so that it
+   * must not rejoin. A member whose vote is still expected may rejoin, because the other members
+   * may need that vote.
    */
   public boolean isRemovalFinal(String name) {
     return isDown(name) && !quorum.voters().memberNames().contains(name);
@@ -155,7 +156,7 @@ public final class MemberChanges {
    */
   public Optional<Event> advanceRemoval(String name) {
     if (quorum.voters().memberNames().contains(name)) {
-      return Optional.empty(); // its vote is still expected
+      return Optional.empty(); // The member's vote is still expected.
     }
     if (term.followers().isIntroduced(name) && !control.nodesShuttingDown().contains(name)) {
       return Optional.of(new Event.ShutdownRequested(name));

@@ -75,7 +75,10 @@ public final class PolicyAgreement {
     }
   }
 
-  /** Completes the checks that are fully answered or have timed out, and resends the others. */
+  /**
+   * Completes the checks that are fully answered or have timed out, and resends the remaining
+   * checks.
+   */
   public void checkPending() {
     Collection<String> members = followers.names();
     for (PendingCheck check : List.copyOf(pending.values())) {

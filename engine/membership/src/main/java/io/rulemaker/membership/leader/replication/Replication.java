@@ -50,7 +50,10 @@ public final class Replication {
 
   private ConfigurationChange inProgress;
 
-  /** Whether the leader's own entries may be missing and have not been written yet. */
+  /**
+   * Whether the configuration entries that the leader maintains still need to be checked and
+   * written.
+   */
   private boolean housekeepingPending;
 
   public Replication(LeaderContext leader) {
@@ -87,7 +90,10 @@ public final class Replication {
     return inProgress == null && waiting.isEmpty();
   }
 
-  /** Returns whether no change is pending, or none can be committed for lack of votes or disks. */
+  /**
+   * Returns whether no change is pending, or the pending changes cannot be committed because of
+   * lost quorum or failing disks.
+   */
   public boolean isSettled() {
     return idle() || !term.quorate() || isBlockedByDisks();
   }
@@ -120,7 +126,7 @@ public final class Replication {
     request(change);
   }
 
-  /** See {@link LeaderRecords#holdsExpiredGrants}. */
+  /** Returns whether an instance holds ticket grants that this leader has treated as expired. */
   public boolean holdsExpiredGrants(String instance) {
     return records.holdsExpiredGrants(instance);
   }
@@ -142,8 +148,8 @@ public final class Replication {
 
   /**
    * Adds the leader's own entries to the configuration and rewrites the CIB in this term. This
-   * resolves changes that an earlier leader may have replicated only partially. Deferred if it is
-   * not possible now.
+   * resolves changes that an earlier leader may have replicated only partially. The write is
+   * deferred if it is not possible now.
    */
   public void requestHousekeeping() {
     housekeepingPending = true;
@@ -193,9 +199,9 @@ public final class Replication {
   /**
    * Returns whether the next leader is guaranteed to see that a node may be running resources.
    * Returns false if the change in progress removes the node. A CIB from an earlier leader is not
-   * sufficient, because another leader may have partially replicated a newer one without the node.
-   * With {@code two_node} it is sufficient, since a member receives every committed CIB before it
-   * can have quorum alone.
+   * sufficient, because another leader may have partially replicated a newer CIB without the node.
+   * With {@code two_node} an earlier leader's CIB is sufficient, because a member receives every
+   * committed CIB before it can have quorum alone.
    */
   public boolean isRegistered(String node) {
     boolean own = committed.isWrittenIn(term) || quorum.counter().usesTwoNodeQuorum();
@@ -216,7 +222,8 @@ public final class Replication {
       if (!writeQuorum.mayWrite() && change.client != null && change.configuration != null) {
         Element requested = change.configuration;
         Optional<Reply> refusal = builder.build(change, committed.cib());
-        change.configuration = requested; // rebuilt when the change is dequeued
+        // Restore the requested configuration, because the change is rebuilt when it is dequeued.
+        change.configuration = requested;
         if (refusal.isEmpty()) {
           Consumer<String> reject =
               reason -> withdraw(change, ConfigurationChange.rejection(Kind.NO_QUORUM, reason));
@@ -234,7 +241,7 @@ public final class Replication {
     }
   }
 
-  /** Starts the next change, after followers, votes or acknowledgements changed. */
+  /** Starts the next change if possible. Call after followers, votes or acknowledgements change. */
   public void proceed() {
     revertBlockedVoterChange();
     maybeRunHousekeeping();
@@ -266,7 +273,7 @@ public final class Replication {
       ConfigurationChange change = waiting.remove();
       if (prepare(change)) {
         inProgress = change;
-        control.publish(isSettled()); // reports that a change is in progress
+        control.publish(isSettled()); // Tell the followers that a change is in progress.
         progress.send(change.cib);
       }
     }
@@ -284,7 +291,7 @@ public final class Replication {
 
   /**
    * Returns whether all members can use the change's policies. If that is not known yet, starts a
-   * check and requeues the change when it succeeds.
+   * check and requeues the change when the check succeeds.
    */
   private boolean isAgreed(ConfigurationChange change) {
     Element policies =
@@ -297,7 +304,7 @@ public final class Replication {
         policies.copy(),
         problem -> {
           if (!awaitingPolicyAgreement.remove(change)) {
-            return; // already rejected because leadership was lost
+            return; // The change was already rejected, because leadership or quorum was lost.
           }
           if (problem != null) {
             change.reply(ConfigurationChange.rejection(Kind.INVALID, problem));
@@ -313,14 +320,15 @@ public final class Replication {
    * A committed change.
    *
    * @param events the events for the controller
-   * @param reply answers the client; null if there is none
+   * @param reply sends the reply to the client; null if there is no client
    */
   public record Commit(List<Event> events, Runnable reply) {}
 
   /**
    * Commits the change in progress if enough members have persisted it.
    *
-   * @return the commit, after which the caller must call {@link #startNext}; otherwise null
+   * @return the commit, or null if nothing was committed. After a commit, the caller must call
+   *     {@link #startNext}.
    */
   public Commit commitIfStored() {
     if (inProgress == null
@@ -356,7 +364,7 @@ public final class Replication {
     if (inProgress != null) {
       String unknown = reason + "; the change may have been committed, so check the configuration";
       inProgress.reply(new Reply.Refused(Kind.NO_LEADER, unknown));
-      inProgress.client = null; // the change may still be committed later
+      inProgress.client = null; // Do not reply a second time if the change is committed later.
     }
     List<ConfigurationChange> rejected = new ArrayList<>(waiting);
     rejected.addAll(awaitingPolicyAgreement);

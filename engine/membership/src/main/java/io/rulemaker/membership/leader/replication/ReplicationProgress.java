@@ -60,7 +60,7 @@ public final class ReplicationProgress {
     out.sendAll(followers.others(), newest);
   }
 
-  /** Records the committed CIB as the newest one; no other is being replicated. */
+  /** Records that the newest CIB is committed, so that no replication is in progress. */
   void recordCommitted(MemberDocument document) {
     newest = new Replicate(term, ++lastNumber, document.writtenIn(), document.cib());
     committed = true;
@@ -92,7 +92,9 @@ public final class ReplicationProgress {
     return stored;
   }
 
-  /** Records the result of a node's write; returns whether it has stored the uncommitted CIB. */
+  /**
+   * Records the result of a node's write. Returns true if the node has stored the uncommitted CIB.
+   */
   public boolean recordWrite(String node, long number, String problem) {
     if (problem != null) {
       if (failing.add(node)) {
@@ -112,7 +114,7 @@ public final class ReplicationProgress {
   public void resend() {
     failing.retainAll(followers.names());
     if (!committed && self.nowMs() - sentMs >= self.leaseMs()) {
-      // A node that was not yet a follower when the message arrived has dropped it.
+      // A node drops the message if it arrives before the node has become a follower.
       sentMs = self.nowMs();
       for (String node : followers.others()) {
         if (!storedBy.contains(node) && !failing.contains(node)) {

@@ -14,8 +14,8 @@ import java.util.TreeSet;
 
 /**
  * Changes the voters when members join, leave or are removed (L-33). Each change has two steps,
- * which are replicated like configuration changes. Until a quorum has the first step, a partition
- * needs a quorum of both the old and the new voters.
+ * which are replicated like configuration changes. Until a quorum has stored the first step, a
+ * partition needs a quorum of both the old and the new voters.
  */
 public final class VoterChanges {
   private final LocalNode self;
@@ -42,7 +42,8 @@ public final class VoterChanges {
   /**
    * Starts the next step, if one is due; call periodically and after each change.
    *
-   * @return whether a configuration change is in progress, after which this is called again
+   * @return true if a configuration change is in progress; this method is called again when that
+   *     change completes
    */
   public boolean advance() {
     List<String> followers = term.followers().names();
@@ -76,16 +77,18 @@ public final class VoterChanges {
     boolean outgrowsTwoNodeQuorum = quorum.counter().usesTwoNodeQuorum() && wanted.size() > 2;
     if (outgrowsTwoNodeQuorum) {
       Set<String> others = quorum.counter().established();
-      others.removeIf(memberChanges::isDown); // a member that is down cannot act alone later
+      // A member that is known to be down cannot claim two-node quorum later.
+      others.removeIf(memberChanges::isDown);
       if (!present.containsAll(others)) {
-        return null; // an absent member would assume that it has quorum alone
+        return null; // An absent member would still assume that it has quorum alone.
       }
     }
-    if (wanted.size() % 2 == 0) { // an odd number of voters needs no witness for a majority
+    if (wanted.size() % 2 == 0) { // Only an even number of voters needs a witness to break ties.
       Set<String> witnesses = witnesses(voters);
       boolean twoNode = quorum.members().twoNode() && wanted.size() == 2;
       if (twoNode && witnesses.isEmpty() && !voters.memberNames().equals(wanted) && isPromised()) {
-        return null; // both would have quorum alone, and no watchdog would reset either
+        // Both members would have quorum alone, so neither would be reset by its watchdog.
+        return null;
       }
       wanted.addAll(witnesses);
     }
@@ -98,15 +101,17 @@ public final class VoterChanges {
   }
 
   /**
-   * Returns the witness that should be a voter. It changes only while all members are connected,
-   * because an absent member could still rely on the previous witness. It is also not removed while
-   * a member promises to self-fence, which two members cannot do without a witness.
+   * Returns the witness that should be a voter. The witness is changed only while all members are
+   * connected, because an absent member could still rely on the previous witness. The witness is
+   * not removed while any member promises to self-fence, because two members need a witness for
+   * watchdog fencing.
    */
   private Set<String> witnesses(Voters voters) {
     Set<String> before = new TreeSet<>(voters.members());
     before.removeIf(name -> !Voters.isWitness(name));
     Set<String> members = quorum.counter().established();
-    if (before.isEmpty()) { // no member relies on an earlier witness
+    // If there is no witness yet, members that are being removed need not be present.
+    if (before.isEmpty()) {
       members.removeAll(quorum.members().names(Members.State.REMOVED));
     }
     Set<String> wanted = witness.voters(before);

@@ -22,8 +22,8 @@ record WriteQuorum(
   /**
    * Returns whether no other leader can currently write. Normally, another leader with quorum would
    * need one of this leader's followers. With {@code two_node}, the peer may have quorum alone
-   * while it is unreachable, so it must be a follower or be down; otherwise this leader's changes
-   * could overwrite changes that the peer acknowledged.
+   * while it is unreachable, so the peer must be a follower or be down. Otherwise this leader's
+   * changes could overwrite changes that the peer acknowledged.
    */
   boolean isSoleWriter() {
     return !quorum.counter().usesTwoNodeQuorum() || registry.othersAreDown();
@@ -31,8 +31,8 @@ record WriteQuorum(
 
   /**
    * Returns whether a client's change may start. With {@code two_node} and no fencing, a member can
-   * never confirm that its peer is down: during a partition each changes its own copy, and the copy
-   * of the later leader wins.
+   * never confirm that its peer is down: during a partition each member changes its own copy, and
+   * the copy of the later leader wins.
    */
   boolean mayWrite() {
     return isSoleWriter() || !control.fences();
@@ -50,8 +50,8 @@ record WriteQuorum(
     if (isQuorum(storedBy, quorum.votersOf(cib))) {
       return true;
     }
-    // The witness stores only the version, and then refuses its vote to members that lack it, so
-    // all followers must have the CIB first.
+    // The witness stores only the version and refuses its vote to members with an older CIB, so all
+    // followers must store the CIB first.
     return byAll
         && isQuorum(term.votesOf(storedBy), quorum.votersOf(cib))
         && witness.hasStoredVersion(
