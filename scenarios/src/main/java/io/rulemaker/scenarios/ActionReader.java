@@ -52,7 +52,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Binds a scenario step. Each keyword selects the type of its value; their order is preserved. */
+/**
+ * Deserializes a scenario step. Each keyword determines the type of its value, and actions keep
+ * their order in the file.
+ */
 final class ActionReader extends JsonDeserializer<WrittenStep> {
   private static final Set<String> TASKS =
       Set.of(
@@ -69,7 +72,10 @@ final class ActionReader extends JsonDeserializer<WrittenStep> {
 
   private static final Map<String, Keyword> KEYWORDS = keywords();
 
-  /** Binds the value of a keyword. Throws IllegalArgumentException if the value is invalid. */
+  /**
+   * Parses the value of a keyword into an action. Throws IllegalArgumentException if the value is
+   * invalid.
+   */
   private interface Keyword {
     StepAction read(JsonParser parser) throws IOException;
   }
@@ -269,7 +275,7 @@ final class ActionReader extends JsonDeserializer<WrittenStep> {
     return parser -> action.apply(value(parser, type));
   }
 
-  /** Accepts a mapping of the given type, or a short form. */
+  /** Returns a parser that accepts either a mapping of the given type or the short form. */
   private static <T> Keyword either(
       Keyword shortForm, Class<T> type, Function<T, StepAction> action) {
     return parser ->
@@ -294,7 +300,10 @@ final class ActionReader extends JsonDeserializer<WrittenStep> {
     return names(nodes -> action.apply(required("node", nodes)));
   }
 
-  /** Accepts {@code all}, a resource, or a mapping with a resource and a node. */
+  /**
+   * Returns a parser that accepts {@code all}, a resource id, or a mapping with a resource and a
+   * node.
+   */
   private static Keyword scope(Function<Scope, StepAction> action) {
     Keyword resource = text(id -> action.apply(new Scope(id.equals("all") ? null : id, null)));
     return either(resource, Scope.class, action);

@@ -48,6 +48,6 @@ public sealed interface Expectation {
   /** Expects the cluster status to show a resource as blocked, unmanaged or failed. */
   record Flagged(int line, String resource, String flag) implements Expectation {}
 
-  /** Expects the cluster to have quorum, or not to have it. */
+  /** Expects the cluster's quorum state to equal {@code quorate}. */
   record Quorum(int line, boolean quorate) implements Expectation {}
 }

@@ -10,9 +10,9 @@ public sealed interface StepAction {
   record LoseNodes(List<String> nodes) implements StepAction {}
 
   /**
-   * Drops messages between two sets of nodes. Nodes on the same side stay connected.
+   * Drops messages between two sets of nodes. Nodes within each set stay connected.
    *
-   * @param to the other side; empty for all other nodes
+   * @param to the second set; empty for all other nodes
    * @param oneWay whether messages in the reverse direction still arrive
    */
   record Cut(List<String> from, List<String> to, boolean oneWay) implements StepAction {}
@@ -26,10 +26,13 @@ public sealed interface StepAction {
   /** Freezes or resumes hosts, or only their cluster services. */
   record Freeze(List<String> nodes, boolean host, boolean frozen) implements StepAction {}
 
-  /** Makes disks reject writes, or accept them again. */
+  /**
+   * Makes the disks of nodes reject writes if {@code full} is true, or accept writes again
+   * otherwise.
+   */
   record FillDisks(List<String> nodes, boolean full) implements StepAction {}
 
-  /** Adds latency, in ms, to each disk write of nodes. */
+  /** Adds latency, in ms, to each disk write on the given nodes. */
   record SlowDisks(List<String> nodes, long byMs) implements StepAction {}
 
   /** Isolates nodes for {@code downMs}, reconnects them for {@code upMs}, then isolates them. */
@@ -69,8 +72,8 @@ public sealed interface StepAction {
   /**
    * Makes a running service fail.
    *
-   * @param node the node, or null for every node on which it runs
-   * @param exitCode the result that its monitor returns from now on
+   * @param node the node, or null for every node on which the service runs
+   * @param exitCode the exit code that the service's monitor returns from now on
    */
   record BreakService(String resource, String node, int exitCode) implements StepAction {}
 
@@ -91,13 +94,16 @@ public sealed interface StepAction {
       int times)
       implements StepAction {}
 
-  /** Repairs broken services, agents and devices. Null means all resources or all nodes. */
+  /**
+   * Repairs broken services, agents and devices. A null resource or node matches all resources or
+   * nodes.
+   */
   record Repair(String resource, String node) implements StepAction {}
 
   /** Moves a resource to a node, or off its current node if {@code node} is null. */
   record Move(String resource, String node) implements StepAction {}
 
-  /** Steps the wall clocks of nodes. A negative offset sets them back. */
+  /** Shifts the wall clocks of nodes by an offset in ms. A negative offset sets the clocks back. */
   record StepClocks(List<String> nodes, long byMs) implements StepAction {}
 
   /** Bans a resource from a node. A lifetime of 0 means the ban never expires. */
@@ -107,8 +113,8 @@ public sealed interface StepAction {
   record Clear(String resource) implements StepAction {}
 
   /**
-   * Clears failures, or the whole operation history unless {@code failuresOnly}. Null means all
-   * resources or all nodes.
+   * Clears the failures of a resource, or its whole operation history if {@code failuresOnly} is
+   * false. A null resource or node matches all resources or nodes.
    */
   record CleanUp(String resource, String node, boolean failuresOnly) implements StepAction {}
 
@@ -128,9 +134,9 @@ public sealed interface StepAction {
   /** Replaces the configuration. */
   record Configure(String document) implements StepAction {}
 
-  /** Makes the fence devices of nodes fail, or work again. */
+  /** Breaks or repairs the fence devices of nodes. */
   record BreakFencing(List<String> nodes, boolean broken) implements StepAction {}
 
-  /** Advances time. */
+  /** Advances virtual time by the given number of milliseconds. */
   record Wait(long ms) implements StepAction {}
 }

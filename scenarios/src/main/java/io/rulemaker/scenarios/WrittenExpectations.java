@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The {@code expect} mapping of a scenario step. Resources and nodes map to their values. */
+/** The {@code expect} section of a scenario step, as written in the YAML file. */
 record WrittenExpectations(
     Map<String, List<String>> running,
     Map<String, List<String>> promoted,
@@ -44,7 +44,10 @@ record WrittenExpectations(
   private static final Set<String> STATES =
       Set.of("online", "offline", "standby", "maintenance", "unclean", "pending");
 
-  /** Returns the expectations with their line numbers; {@code at} points to this mapping. */
+  /**
+   * Returns the expectations with their line numbers. {@code at} is the JSON pointer of this
+   * section in the file.
+   */
   List<Expectation> toExpectations(YamlFile yaml, String at) throws YamlException {
     List<Expectation> all = new ArrayList<>();
     running.forEach(

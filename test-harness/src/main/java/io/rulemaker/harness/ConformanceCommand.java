@@ -22,7 +22,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Runs recorded clusters and compares the decisions with the expected ones. */
+/** Runs the scheduler on recorded clusters and compares its decisions with the expected results. */
 @Command(
     name = "conformance",
     mixinStandardHelpOptions = true,

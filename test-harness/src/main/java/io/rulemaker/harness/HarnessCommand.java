@@ -67,7 +67,10 @@ abstract class HarnessCommand {
     }
   }
 
-  /** Builds the root image for guests from the given packages, or this checkout's if null. */
+  /**
+   * Builds the root image for guests. Uses the packages built in this checkout if {@code packages}
+   * is null.
+   */
   final Path guestImage(Path packages) throws CommandFailure {
     failIfPresent(GuestImage.unmetRequirement());
     print("Preparing the guest image; the first build takes a few minutes.");

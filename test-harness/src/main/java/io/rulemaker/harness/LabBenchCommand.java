@@ -201,7 +201,10 @@ final class LabBenchCommand extends HarnessCommand implements Callable<Integer> 
     return failovers == 0;
   }
 
-  /** Injects the faults that do, or do not, need executors. Returns whether all runs were safe. */
+  /**
+   * Injects the faults that require executors if {@code onExecutors} is true, or the other faults
+   * otherwise. Returns true if no safety violation occurred.
+   */
   private boolean safety(List<LabHost> hosts, boolean onExecutors, Random random)
       throws CommandFailure {
     ClusterStack stack = stack();

@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The entry point that adds the test and benchmark commands. In a checkout, the launcher uses it to
- * run these commands and to list all commands. An installed program does not include them.
+ * The entry point that adds the test and benchmark commands to the CLI. The launcher uses it in a
+ * source checkout; installed packages do not include these commands.
  */
 public final class Main {
   private static final Map<String, Class<?>> COMMANDS =

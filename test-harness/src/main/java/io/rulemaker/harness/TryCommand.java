@@ -255,7 +255,10 @@ final class TryCommand extends HarnessCommand {
     boolean all;
   }
 
-  /** Runs a simulation, which takes a seed and a trace consumer or null, for each seed. */
+  /**
+   * Runs a simulation for each seed. The simulation receives the seed and a trace consumer, which
+   * is null if tracing is disabled.
+   */
   private int simulate(
       Seeds seeds, BiFunction<Long, Consumer<String>, SimulationVerdict> simulation) {
     AtomicLong failed = new AtomicLong();

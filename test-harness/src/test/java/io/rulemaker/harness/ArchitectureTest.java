@@ -51,7 +51,8 @@ class ArchitectureTest {
   /** The classes that may write files directly. */
   private static final Set<String> DIRECT_WRITERS =
       Set.of(
-          // Durable writes. PolicyStore is in the innermost module and commits whole directories.
+          // These classes write durably themselves. PolicyStore is in the innermost module and
+          // commits whole directories.
           "DurableFile",
           "ArchiveWriter",
           "OutputFile",
@@ -92,7 +93,7 @@ class ArchitectureTest {
     }
   }
 
-  /** The compiler enforces the other module boundaries. */
+  /** Only the fixtures need a test, because the compiler enforces the other module boundaries. */
   @Test
   void productDoesNotUseTestFixtures() {
     noClasses()
@@ -109,7 +110,8 @@ class ArchitectureTest {
   }
 
   /**
-   * Each leader component depends only on those created before it, never on the leader as a whole.
+   * Each leader component depends only on the components created before it, never on the leader as
+   * a whole.
    */
   @Test
   void leaderComponentsAreFreeOfCycles() {

@@ -24,9 +24,9 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * A file of policy tests: a list of cases, each with {@code name}, {@code given} (facts), {@code
- * expect} (conclusions, of which only the named components are compared) and {@code never} (names
- * of records that must not be concluded).
+ * A file of policy test cases. Each case has a {@code name}, input facts ({@code given}), expected
+ * conclusions ({@code expect}) and forbidden conclusion types ({@code never}). Only the fields
+ * listed in an expected conclusion are compared.
  */
 public final class PolicyTestFile {
   private static final ObjectMapper FACTS = new ObjectMapper();
@@ -102,7 +102,10 @@ public final class PolicyTestFile {
     return new Outcome(name, failures, conclusions.rules());
   }
 
-  /** Returns the conclusions of the user rules, and of the phases whose rules they override. */
+  /**
+   * Returns the conclusions of the user rules and of every phase in which a user policy overrides
+   * built-in rules.
+   */
   private static Conclusions conclusions(PolicySet policies, List<Object> facts) {
     Conclusions conclusions = policies.deriveUser(facts);
     for (Phase phase : Phase.values()) {
@@ -156,7 +159,10 @@ public final class PolicyTestFile {
                 yaml.error(at, "unknown record '" + name + "'; see docs/reference/vocabulary.md"));
   }
 
-  /** Returns whether the named components are equal; objects and lists are compared as a whole. */
+  /**
+   * Returns whether every field of {@code expected} has the same value in {@code actual}. Nested
+   * objects and lists must match exactly.
+   */
   private static boolean matchesExpected(JsonNode expected, JsonNode actual) {
     for (Map.Entry<String, JsonNode> component : expected.properties()) {
       JsonNode wanted = component.getValue();

@@ -16,6 +16,9 @@ public record RecordingHeader(String format, int schema, String cluster, String 
   /** The marker that identifies a file as a recording. */
   public static final String FORMAT = "rulemaker-recording";
 
-  /** The version that is written, and the highest that can be read. */
+  /**
+   * The format version that this program writes, which is also the highest version that it can
+   * read.
+   */
   public static final int SCHEMA = 1;
 }

@@ -59,7 +59,7 @@ public final class RecordingReader implements AutoCloseable {
       String start = new String(in.readNBytes(HEADER_LIMIT_BYTES), StandardCharsets.UTF_8);
       return start.lines().findFirst().orElse("").contains(RecordingHeader.FORMAT);
     } catch (IOException e) {
-      return false; // the error is reported when the file is actually read
+      return false; // the caller reports the error when it reads the file
     }
   }
 
@@ -107,7 +107,7 @@ public final class RecordingReader implements AutoCloseable {
         file + ":1: not a recording; expected a file written by 'rulemaker record'", cause);
   }
 
-  /** Returns the error for the line that was read last. */
+  /** Returns an exception that reports the most recently read line as corrupt. */
   RecordingException corrupt(String problem, Throwable cause) {
     return new RecordingException(place() + ": corrupt recording: " + problem, cause);
   }
@@ -133,7 +133,7 @@ public final class RecordingReader implements AutoCloseable {
     return null;
   }
 
-  /** Returns the file name and number of the line read last. */
+  /** Returns the position of the most recently read line, as {@code file:line}. */
   private String place() {
     return file + ":" + lines;
   }

@@ -15,9 +15,9 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Recomputes the decisions of a recording. Each is computed from the recorded state, and the replay
- * then continues with the recorded decision rather than the new one. A difference is therefore
- * reported where it arises and does not affect later decisions.
+ * Recomputes the decisions of a recording. Each decision is recomputed from the recorded state, and
+ * the replay then continues with the recorded decision. A difference is therefore reported only
+ * where it arises and does not affect later decisions.
  */
 public final class RecordingReplay {
   private final Scheduler scheduler;
@@ -37,11 +37,15 @@ public final class RecordingReplay {
     void segment(SegmentBegun beginning);
 
     /**
-     * Called after a decision has been recomputed; {@code atMs} is its recorded time since 1970.
+     * Called after a decision has been recomputed. {@code atMs} is the time of the recorded
+     * decision, in ms since 1970.
      */
     void decided(long atMs, Recording.Decided then, DecisionDifference difference);
 
-    /** Called when the replay decides at other points, so the rest of the segment is skipped. */
+    /**
+     * Called when the replay makes more or fewer decisions in a step than were recorded. The rest
+     * of the segment is skipped.
+     */
     void lost(long atMs, String why);
   }
 
@@ -91,7 +95,8 @@ public final class RecordingReplay {
       long seconds = Math.floorDiv(atMs, 1000L);
       before = scheduler.schedule(new ClusterSnapshot(beginning.cib().copy(), seconds));
     }
-    // Only the decisions are recomputed, not the choice of the events that trigger them.
+    // The given policies apply only to decisions. The built-in policies select the triggering
+    // events.
     controller = Controller.resume(this::decide, PolicySet.builtIn(), beginning, before);
   }
 

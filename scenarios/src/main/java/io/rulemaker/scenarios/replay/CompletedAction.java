@@ -7,7 +7,7 @@ import io.rulemaker.scenarios.virtual.ActualState;
  *
  * @param task the action type, such as {@code start}, {@code probe} or {@code fence}
  * @param resource the resource; empty for a fencing operation
- * @param node the node on which it ran, or the fencing target
+ * @param node the node on which the action ran, or the fencing target
  * @param intervalMs the interval of a recurring operation, in ms; otherwise 0
  * @param ok whether the result is the one that the cluster expected
  */

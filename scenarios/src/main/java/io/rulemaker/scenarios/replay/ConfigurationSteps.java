@@ -92,7 +92,7 @@ record ConfigurationSteps(ReplayedCluster cluster, Scenario scenario, Consumer<S
     throw new IllegalArgumentException("Unsupported action: " + action);
   }
 
-  /** Returns the target of a ban, whose lifetime counts from the leader's wall clock. */
+  /** Returns the target of a ban. The expiry time is computed from the leader's wall clock. */
   private MoveTarget banTarget(Ban ban) {
     if (ban.lifetimeMs() == 0) {
       return MoveTarget.on(ban.node());

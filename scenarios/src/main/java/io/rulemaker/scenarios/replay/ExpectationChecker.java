@@ -133,7 +133,7 @@ record ExpectationChecker(
     return nodes.isEmpty() ? "no node" : String.join(", ", nodes);
   }
 
-  /** Returns the nodes on which all parts of a resource are active. */
+  /** Returns the nodes on which all primitives of a resource are active. */
   private Set<String> commonNodes(String resource, Function<String, Set<String>> where) {
     List<String> primitives = primitives(resource);
     Set<String> common = new TreeSet<>(where.apply(primitives.get(0)));

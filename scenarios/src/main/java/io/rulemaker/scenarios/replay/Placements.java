@@ -8,9 +8,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Lists where resources are actually running and notes where the cluster status disagrees. */
+/** Lists where resources are actually running and flags any mismatch with the cluster status. */
 record Placements(Element cib, ActualState actualState, View view) {
-  /** Returns the location of each top-level resource, or of its primitives if they differ. */
+  /**
+   * Returns the location of each top-level resource. If its primitives are in different locations,
+   * lists each primitive separately.
+   */
   List<ResourceLocation> all() {
     List<ResourceLocation> placements = new ArrayList<>();
     for (Map.Entry<String, List<String>> entry : View.resources(cib).entrySet()) {

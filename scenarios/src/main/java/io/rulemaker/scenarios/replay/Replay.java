@@ -124,7 +124,10 @@ public final class Replay implements Watcher {
     }
   }
 
-  /** Reports a lost member on the first view that omits it, unless it is only isolated. */
+  /**
+   * Reports a member as lost when it is first missing from a view. Members that are isolated but
+   * still running are not reported.
+   */
   private void viewed(String node, List<String> members) {
     List<String> lost =
         connected.stream()
@@ -159,7 +162,9 @@ public final class Replay implements Watcher {
     }
   }
 
-  /** Adds the name of the deciding node, because each partition may make decisions. */
+  /**
+   * Adds the name of the leader to a decision, because each partition can make its own decisions.
+   */
   private static Effect.Decided withLeader(Effect.Decided decided, SimulatedService by) {
     List<String> causes = new ArrayList<>(decided.causes());
     causes.add("decided by " + by.node());
@@ -265,7 +270,7 @@ public final class Replay implements Watcher {
     }
   }
 
-  /** Returns whether a step expects the resource of a violation to run on several nodes. */
+  /** Returns whether the step expects the resource named in a violation to run on several nodes. */
   private boolean isExpected(String violation, Step step) {
     String resource = violation.substring(0, violation.indexOf(' '));
     return step.expected().stream()
@@ -313,7 +318,10 @@ public final class Replay implements Watcher {
     return names;
   }
 
-  /** Loads and upgrades a configuration: the inline text or, if that is null, the named file. */
+  /**
+   * Loads a configuration and upgrades its schema. Parses {@code inline}, or reads the file {@code
+   * name} if {@code inline} is null.
+   */
   static Element load(String name, String inline) throws ScenarioException {
     try {
       Element document =

@@ -28,7 +28,10 @@ public interface ReplayListener {
   /** Called when the controller receives or sends a message. */
   default void onMessage(long timeMs, Message message) {}
 
-  /** Called when the cluster resumes from a recorded state, with the nodes of each service. */
+  /**
+   * Called when the cluster resumes from a recorded state. {@code places} maps each service to the
+   * nodes on which it runs.
+   */
   default void resumes(Map<String, Set<String>> places) {}
 
   /** Called when the cluster has made a decision. */

@@ -33,7 +33,7 @@ import java.util.function.Consumer;
 
 /**
  * The cluster of a replay: a {@link VirtualCluster} without random events. Applies the actions of
- * each step and runs until it converges.
+ * each step and runs the cluster until it converges.
  */
 final class ReplayedCluster {
   /** The number of decisions after which the cluster is assumed never to converge. */
@@ -44,7 +44,9 @@ final class ReplayedCluster {
   /** The interval between convergence checks. */
   private static final long POLL_INTERVAL_MS = 20;
 
-  /** How long the cluster must be idle to count as converged; longer than any message takes. */
+  /**
+   * How long the cluster must be idle to count as converged. Exceeds the maximum message latency.
+   */
   private static final long IDLE_PERIOD_MS = 100;
 
   private static final long COMMAND_TIMEOUT_MS = 60_000;
@@ -82,7 +84,8 @@ final class ReplayedCluster {
     this.notes = notes;
     Element configured = cib.copy();
     configured.children("status").forEach(Element::detach);
-    // Add the entries that a running cluster maintains, to avoid a second decision at startup.
+    // Add the entries that a running cluster maintains, so that adding them does not trigger a
+    // second decision at startup.
     Housekeeping.complete(
         configured.getOrCreateChild("configuration"), quorum.members(), false, VirtualCluster.NAME);
     this.initial = configured;
@@ -121,7 +124,7 @@ final class ReplayedCluster {
 
   /**
    * Returns the leader's state, or null if there is no leader. In a partitioned cluster, prefers a
-   * quorate leader, then the one with the most members.
+   * quorate leader, then the leader with the most members.
    */
   Reply.State state() {
     return cluster.machines().stream()
@@ -135,7 +138,10 @@ final class ReplayedCluster {
         .orElse(null);
   }
 
-  /** Returns the leader's CIB or, if there is no leader, a persisted one. */
+  /**
+   * Returns the leader's CIB. Without a leader, returns a member's persisted CIB, or the initial
+   * CIB if none has been persisted.
+   */
   Element cib() {
     Reply.State state = state();
     if (state != null) {
@@ -239,7 +245,7 @@ final class ReplayedCluster {
     }
   }
 
-  /** Runs until no action is in progress and no decision is pending. */
+  /** Runs the cluster until no action is in progress and no decision is pending. */
   void settle() {
     int before = decisions;
     long endMs = cluster.time().nowMs() + CONVERGENCE_TIMEOUT_MS;
@@ -260,7 +266,7 @@ final class ReplayedCluster {
     }
     for (SimulatedMachine machine : cluster.all()) {
       if (machine.isBusy()) {
-        return false; // the action may be for a failed leader; its successor receives the result
+        return false; // even if the leader has failed, its successor needs the result
       }
       if (machine.votes() && machine.serves() && machine.service().responds()) {
         Reply.State state = machine.state();

@@ -6,8 +6,8 @@ import java.util.List;
  * The nodes on which a resource is actually running.
  *
  * @param resource a top-level resource, or one of its primitives if they are on different nodes
- * @param nodes the nodes on which it runs without being promoted
- * @param promoted the nodes on which it is promoted
+ * @param nodes the nodes on which the resource runs unpromoted
+ * @param promoted the nodes on which the resource is promoted
  * @param remark notes that the cluster status disagrees, or that the resource is blocked or
  *     unmanaged; otherwise empty
  */

@@ -43,7 +43,10 @@ record StepRunner(
     ReplayedCluster cluster, Scenario scenario, Consumer<String> happened, Consumer<String> notes) {
   private static final long MARGIN_MS = 1_000;
 
-  /** Thrown when an action cannot be applied. The message has the reason, but no file or line. */
+  /**
+   * Thrown when an action cannot be applied. The message gives the reason but not the file name or
+   * line number.
+   */
   static final class InapplicableStepException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -300,7 +303,10 @@ record StepRunner(
     return waitMs;
   }
 
-  /** Returns how long monitors take to detect a failure on a node or, if it is null, on all. */
+  /**
+   * Returns how long monitors take to detect a failure of a primitive, in ms. Considers all nodes
+   * if {@code onlyNode} is null.
+   */
   private long detectionDelayMs(String primitive, String onlyNode) {
     long delayMs = 0;
     for (String node : actualState().nodesOf(primitive)) {

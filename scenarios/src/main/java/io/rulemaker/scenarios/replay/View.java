@@ -41,7 +41,10 @@ final class View {
     return resources;
   }
 
-  /** Returns the primitives of a resource at any level, or the id itself if it is unknown. */
+  /**
+   * Returns the ids of the primitives in a resource, which may be nested. Returns the given id if
+   * the resource is unknown.
+   */
   static List<String> primitives(Element cib, String resource) {
     return find(cib, resource)
         .map(View::primitives)
@@ -50,7 +53,10 @@ final class View {
         .orElse(List.of(resource));
   }
 
-  /** Returns whether a resource is configured at any level. */
+  /**
+   * Returns whether a resource is configured, either at the top level or nested in another
+   * resource.
+   */
   static boolean isConfigured(Element cib, String resource) {
     return find(cib, resource).findAny().isPresent();
   }
@@ -79,7 +85,10 @@ final class View {
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /** Returns whether the cluster shows a flag for a primitive, or one of its instances. */
+  /**
+   * Returns whether the cluster status shows a primitive, or one of its instances, as blocked,
+   * unmanaged or failed, according to {@code flag}.
+   */
   boolean hasStatusFlag(String primitive, String flag) {
     return switch (flag) {
       case "blocked" -> instances(primitive).anyMatch(Primitive::isBlocked);

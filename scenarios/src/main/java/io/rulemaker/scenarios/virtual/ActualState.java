@@ -43,7 +43,10 @@ public final class ActualState {
       this(request.node(), request.resource());
     }
 
-    /** Returns whether this is the given resource on the given node; null matches any. */
+    /**
+     * Returns whether this key refers to the given resource and node. A null argument is a
+     * wildcard.
+     */
     boolean matches(String otherResource, String otherNode) {
       return (otherNode == null || otherNode.equals(node))
           && (otherResource == null || isInstanceOfResource(otherResource, resource));
@@ -56,7 +59,10 @@ public final class ActualState {
   private final List<AgentFault> faults = new ArrayList<>();
   private final List<String> violations = new ArrayList<>();
 
-  /** Returns whether an id is the named resource or, like {@code db:0}, one of its instances. */
+  /**
+   * Returns whether an id refers to the named resource or to one of its clone instances, such as
+   * {@code db:0}.
+   */
   public static boolean isInstanceOfResource(String name, String instance) {
     return instance.equals(name) || InstanceIds.stripInstanceNumber(instance).equals(name);
   }
@@ -96,7 +102,10 @@ public final class ActualState {
         || startRequest.isFor(request);
   }
 
-  /** Returns the exit code of an agent that misses the running service. A stop seems to succeed. */
+  /**
+   * Records a violation if needed, and returns the exit code of an operation whose agent or
+   * parameters do not match the running service. A stop reports success but has no effect.
+   */
   private int exitCodeWithoutService(OperationRequest request) {
     if (!request.is(Task.START) && !request.is(Task.STOP) && !request.is(Task.MIGRATE_FROM)) {
       return ExitCode.NOT_RUNNING;
@@ -134,7 +143,8 @@ public final class ActualState {
 
   /**
    * Starts a service. Records a violation if a non-clone resource is already running elsewhere.
-   * Fence devices are exempt, because they are needed to fence the node on which they ran (F-18).
+   * Fence devices are exempt, because a device must be able to start elsewhere to fence its
+   * previous node (F-18).
    */
   private void start(OperationRequest request) {
     boolean device = request.agent().standard().equals("stonith");
@@ -177,9 +187,9 @@ public final class ActualState {
   /**
    * Breaks a service and returns the affected nodes.
    *
-   * @param node the node, or null for every node on which it runs
-   * @param exitCode the result that its monitor returns from now on; {@link ExitCode#NOT_RUNNING}
-   *     if it has crashed
+   * @param node the node, or null for every node on which the service runs
+   * @param exitCode the exit code that the service's monitor returns from now on; {@link
+   *     ExitCode#NOT_RUNNING} simulates a crash
    */
   public Set<String> injectServiceFailure(String resource, String node, int exitCode) {
     Set<String> broken = new TreeSet<>();
@@ -194,7 +204,7 @@ public final class ActualState {
     return broken;
   }
 
-  /** Returns the running instances of a resource on a node; null matches any. */
+  /** Returns the running instances of a resource on a node. A null argument is a wildcard. */
   private List<Key> find(String resource, String node) {
     return services.keySet().stream().filter(key -> key.matches(resource, node)).toList();
   }
@@ -220,7 +230,7 @@ public final class ActualState {
     faults.add(0, fault);
   }
 
-  /** Repairs services and agents. Null means all resources or all nodes. */
+  /** Repairs services and agents. A null resource or node matches all resources or nodes. */
   public void repair(String resource, String node) {
     faults.removeIf(
         fault ->

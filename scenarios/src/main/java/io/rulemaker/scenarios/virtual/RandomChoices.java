@@ -19,7 +19,10 @@ public class RandomChoices {
     this.random = random;
   }
 
-  /** Returns an independent source, so that one component does not affect another's choices. */
+  /**
+   * Returns an independent random source, so that the choices of one component do not affect those
+   * of another.
+   */
   public RandomChoices split() {
     return new RandomChoices(random.split());
   }
@@ -75,7 +78,10 @@ public class RandomChoices {
     return between(2_000, 12_000);
   }
 
-  /** Returns how long a member with this failure timeout takes to detect a silent peer, in ms. */
+  /**
+   * Returns how long a member with the given failure timeout takes to detect an unresponsive peer,
+   * in ms.
+   */
   public long lossMs(long timeoutMs) {
     return timeoutMs * between(40, 95) / 100;
   }

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 /**
  * Simulates the resource agents of one machine, including their latency, failures and hangs. A
  * resource counts as active from the beginning of its start to the end of its stop. This is the
- * strictest interpretation, so it exposes members that assume a shorter window.
+ * widest possible window, so it exposes code that assumes a narrower one.
  */
 public final class SimulatedAgents implements Executor {
   private final SimulatedMachine machine;
@@ -26,7 +26,10 @@ public final class SimulatedAgents implements Executor {
   private final RandomChoices random;
   private int operationsInProgress;
 
-  /** The resources with a running agent, and the calls that wait for it after a service restart. */
+  /**
+   * Maps each resource whose agent is running to the calls that wait for that agent to exit. Calls
+   * can overlap after a service restart.
+   */
   private final Map<String, List<Runnable>> waiting = new HashMap<>();
 
   /** The current rates of agent failures and hangs, per 1000 calls. */

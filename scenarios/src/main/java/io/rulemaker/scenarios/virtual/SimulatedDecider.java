@@ -41,7 +41,10 @@ record SimulatedDecider(SimulatedService service, Controller.Decider decider) {
     return new MemberInput.DecisionFailed(request.requestId(), reason);
   }
 
-  /** Delivers the result after a delay, during which the member must not modify the input. */
+  /**
+   * Delivers the result of a decision after a delay, and checks that the member has not modified
+   * the input CIB in the meantime.
+   */
   private void respond(long delayMs, MemberOutput.Decide request, Supplier<MemberInput> result) {
     int revision = request.snapshot().cib().revision();
     after(

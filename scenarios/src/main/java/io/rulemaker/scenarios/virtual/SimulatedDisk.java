@@ -15,8 +15,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * The disk of a machine, with the production configuration store on top of it. Writes take time and
- * complete in order; a crash loses some of those in progress.
+ * The simulated disk of a machine, accessed through the production configuration store. Writes take
+ * time and complete in order. A crash loses some of the pending writes.
  */
 public final class SimulatedDisk {
   private final TaskTimer time;
@@ -31,7 +31,7 @@ public final class SimulatedDisk {
 
   private record Write(MemberDocument document, Consumer<String> whenDone) {}
 
-  /** Creates a disk that holds the given document, or an empty one if that is null. */
+  /** Creates a disk that holds the given document, or an empty disk if {@code document} is null. */
   public SimulatedDisk(TaskTimer time, RandomChoices random, MemberDocument document) {
     this.time = time;
     this.random = random;
@@ -62,7 +62,7 @@ public final class SimulatedDisk {
         });
   }
 
-  /** Erases the disk, and then writes a document unless that is null. */
+  /** Erases the disk and then writes the given document, unless it is null. */
   public void replace(MemberDocument document) {
     files.clear();
     durable = null;
@@ -90,7 +90,10 @@ public final class SimulatedDisk {
     return full || extraLatencyMs > 0;
   }
 
-  /** Starts a write; {@code whenDone} receives null once it is durable, otherwise the error. */
+  /**
+   * Starts a write. {@code whenDone} receives null once the document is durable, or an error
+   * message if the write fails.
+   */
   public void store(MemberDocument document, Consumer<String> whenDone) {
     pending.add(new Write(document, whenDone));
     next();
@@ -115,7 +118,7 @@ public final class SimulatedDisk {
         });
   }
 
-  /** Writes a document. Returns null on success, otherwise the error. */
+  /** Writes a document. Returns null on success, or an error message. */
   private String write(MemberDocument document) {
     try {
       store.store(document);
@@ -126,7 +129,10 @@ public final class SimulatedDisk {
     }
   }
 
-  /** Aborts the writes in progress: some have become durable in time, the others are lost. */
+  /**
+   * Simulates a crash: a random number of the oldest pending writes complete, and the rest are
+   * lost.
+   */
   public void crash() {
     for (int completed = random.between(0, pending.size()); completed > 0; completed--) {
       write(pending.poll().document());

@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
 
 /**
  * Simulates the fence agent processes of a cluster and the power switch that they control. Every
- * agent is installed and can switch every machine. Device selection, delays, retries and timeouts
- * are handled by the production fencer.
+ * agent is installed and can control the power of every machine. Device selection, delays, retries
+ * and timeouts are handled by the production fencer.
  */
 public final class SimulatedFenceDevices {
   private static final String METADATA =

@@ -27,7 +27,10 @@ import java.util.function.Supplier;
 
 /** A simulated machine with a power supply, a disk, resource agents and a cluster service. */
 public final class SimulatedMachine {
-  /** Ten times the rate at which NTP may slew a clock. */
+  /**
+   * The maximum clock drift, in parts per million: ten times the rate at which NTP may slew a
+   * clock.
+   */
   private static final int MAX_DRIFT_PPM = 5_000;
 
   private final VirtualCluster cluster;
@@ -60,7 +63,7 @@ public final class SimulatedMachine {
    * Creates a machine that is powered off.
    *
    * @param votes true for a member, false for an executor
-   * @param document the content of its disk; null for an empty disk
+   * @param document the content of the machine's disk, or null for an empty disk
    */
   SimulatedMachine(
       VirtualCluster cluster,
@@ -117,7 +120,7 @@ public final class SimulatedMachine {
     }
   }
 
-  /** Returns whether this machine's member list names none of the given machines. */
+  /** Returns whether this machine's member list contains none of the given machines. */
   public boolean knowsNoneOf(List<SimulatedMachine> peers) {
     return peers.stream().noneMatch(peer -> quorum.members().contains(peer.name()));
   }
@@ -238,7 +241,10 @@ public final class SimulatedMachine {
         : delayMs * 1_000_000 / (1_000_000 + driftPpm) + 2;
   }
 
-  /** Freezes or resumes all processes if {@code host}, otherwise only the cluster service. */
+  /**
+   * Freezes or resumes all processes if {@code host} is true, or only the cluster service
+   * otherwise.
+   */
   public void freeze(boolean stopped, boolean host) {
     frozen = stopped && host;
     if (!frozen) {

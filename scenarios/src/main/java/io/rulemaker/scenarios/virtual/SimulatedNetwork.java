@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The simulated network between the services. It provides only the guarantees of {@link
+ * The simulated network between the services. The network provides only the guarantees of {@link
  * io.rulemaker.controller.port.ClusterLink}: each sender's messages stay in order, but neither
  * delivery nor a common view is guaranteed. Each endpoint detects joins and failures independently
  * and with a delay.
@@ -60,7 +60,8 @@ public final class SimulatedNetwork {
     void received(String sender, Message message);
 
     /**
-     * Called when the brokers reject this leader's message, because another member has taken over.
+     * Called when the brokers reject this leader's message because another member has become the
+     * leader.
      */
     default void outranked() {}
 
@@ -112,7 +113,7 @@ public final class SimulatedNetwork {
 
     /**
      * Sets whether this service is the leader. With brokers, a new leader takes over the
-     * transactional id, and its predecessor finds out the next time it uses the id.
+     * transactional id, and the previous leader is rejected the next time it uses that id.
      */
     void setLeader(boolean now) {
       boolean connected = brokers && !isolated.contains(machine);
@@ -124,7 +125,7 @@ public final class SimulatedNetwork {
       leads = now && (connected || leads);
     }
 
-    /** Leaves the network. The others detect a graceful exit sooner than a crash. */
+    /** Leaves the network. Other endpoints detect a graceful exit sooner than a crash. */
     void detach(boolean graceful) {
       attached = false;
       endpoints.remove(this);
@@ -159,7 +160,10 @@ public final class SimulatedNetwork {
           });
     }
 
-    /** Returns whether this endpoint has lost the brokers, and so cannot track the others. */
+    /**
+     * Returns whether this endpoint is disconnected from the brokers and therefore cannot track
+     * other endpoints.
+     */
     private boolean isDisconnectedFromBrokers() {
       return brokers && (brokersDisconnected || isolated.contains(machine));
     }
@@ -283,7 +287,9 @@ public final class SimulatedNetwork {
     }
   }
 
-  /** Disconnects a machine from all others and from the brokers, until {@link #reconnect}. */
+  /**
+   * Disconnects a machine from all other machines and from the brokers, until {@link #reconnect}.
+   */
   public void isolate(String machine) {
     isolated.add(machine);
     for (Endpoint end : endpoints) {
@@ -295,7 +301,10 @@ public final class SimulatedNetwork {
     scheduleReachabilityChecks();
   }
 
-  /** Ends one isolation of a machine. */
+  /**
+   * Reverts one call of {@link #isolate}. The machine stays isolated until all such calls are
+   * reverted.
+   */
   public void reconnect(String machine) {
     if (!isolated.remove(machine)) {
       return;
@@ -351,8 +360,8 @@ public final class SimulatedNetwork {
   }
 
   /**
-   * Disconnects the given machines from the message brokers. They detect this immediately; all
-   * other machines are connected.
+   * Disconnects the given machines from the message brokers and reconnects all other machines.
+   * Views change without a detection delay.
    */
   public void cutOff(Set<String> machines) {
     cutOff = Set.copyOf(machines);
@@ -408,7 +417,7 @@ public final class SimulatedNetwork {
         channel -> held.remove(channel).forEach(delivery -> scheduleDelivery(channel, delivery)));
   }
 
-  /** Schedules each service to detect, after a delay, which other services are reachable. */
+  /** Makes each service detect, after a delay, which other services are reachable. */
   public void scheduleReachabilityChecks() {
     for (Endpoint end : endpoints) {
       if (!end.view.contains(end)) {

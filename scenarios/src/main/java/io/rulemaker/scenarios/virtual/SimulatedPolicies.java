@@ -53,7 +53,10 @@ public final class SimulatedPolicies {
     }
   }
 
-  /** Makes all policies unusable on a machine for the given reason; null makes them usable. */
+  /**
+   * Marks all policies as unusable on a machine for the given reason. A null reason makes the
+   * policies usable again.
+   */
   public void markUnusableOn(String node, String why) {
     problems.put(node, why);
   }
@@ -73,7 +76,7 @@ public final class SimulatedPolicies {
     return !olderVersionNodes.contains(node);
   }
 
-  /** Installs real rules on all machines. */
+  /** Installs a policy set with real rules, rather than a simulated outcome, on all machines. */
   public void install(PolicySet rules) {
     String name = "WRITTEN-" + written.size();
     written.put(name, rules);
@@ -114,17 +117,20 @@ public final class SimulatedPolicies {
     return failedDecisionCount;
   }
 
-  /** Returns the names of all sets, newest first. */
+  /** Returns the names of all retained policy sets, newest first. */
   public List<String> sets() {
     return List.copyOf(sets);
   }
 
-  /** Returns the rules of a set; null if it has only the built-in ones. */
+  /** Returns the real rules of a policy set, or null if the set has only the built-in rules. */
   public PolicySet written(String set) {
     return set == null ? null : written.get(set);
   }
 
-  /** Returns the outcome of the next decision with a policy set; null means only built-in ones. */
+  /**
+   * Returns the outcome of the next decision with the given policy set, or with the built-in
+   * policies if {@code set} is null.
+   */
   public DecisionOutcome next(String set) {
     DecisionOutcome outcome = decisionOutcomes.getOrDefault(set, builtIn);
     if (outcome != DecisionOutcome.DECIDES

@@ -38,8 +38,8 @@ import java.util.function.Consumer;
 
 /**
  * One incarnation of the cluster service on a machine: a member or an executor, together with the
- * components that run its agents and carry out its outputs. It can be paused, and then resumes with
- * stale state.
+ * components that run its agents and carry out its outputs. A paused service resumes with stale
+ * state.
  */
 public final class SimulatedService implements SimulatedNetwork.Receiver {
   /** The controller name in the keys of recurring operations resumed from a recorded cluster. */
@@ -99,7 +99,10 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
     agents.perform(request, result -> runWhenIdle(() -> whenDone.accept(result)));
   }
 
-  /** Passes a result to the member, unless the recorded status already contains it. */
+  /**
+   * Passes an operation result to the member. Skips expected results of resumed monitors, which the
+   * recorded status already contains.
+   */
   private void report(Event.OperationFinished report) {
     if (!report.key().controller().equals(RECORDED)
         || report.result().exitCode() != report.key().targetRc()) {
@@ -250,7 +253,7 @@ public final class SimulatedService implements SimulatedNetwork.Receiver {
     }
   }
 
-  /** Returns a timer whose tasks run in this process, so only while it is alive and not paused. */
+  /** Returns a timer whose tasks run only while this process is alive and not paused. */
   private TaskTimer processTimer() {
     return (delayMs, task) -> machine.power().after(delayMs, () -> runWhenIdle(task));
   }

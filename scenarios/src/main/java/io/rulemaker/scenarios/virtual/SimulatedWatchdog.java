@@ -11,13 +11,13 @@ import java.util.function.LongUnaryOperator;
 
 /**
  * Simulates a machine's Linux watchdog device and the state file in {@code /run}. Like softdog in a
- * virtual machine, it cannot reset a frozen host.
+ * virtual machine, the device cannot reset a frozen host.
  */
 public final class SimulatedWatchdog implements WatchdogDevice, WatchdogState.Store {
   /** The {@code watchdog-timeout} of all simulated nodes, in ms. */
   private static final long REQUESTED_TIMEOUT_MS = 5_000;
 
-  /** The timeout after a boot, in ms. */
+  /** The device's default timeout after a boot, in ms. */
   private static final long DRIVER_DEFAULT_TIMEOUT_MS = 60_000;
 
   private final SimulatedMachine machine;
@@ -33,7 +33,7 @@ public final class SimulatedWatchdog implements WatchdogDevice, WatchdogState.St
     this.driver = random.percent(70) ? requestedMs -> requestedMs : requestedMs -> fixedMs;
   }
 
-  /** Makes the device ignore the requested timeout and use this one, in ms. */
+  /** Makes the device ignore the requested timeout and use the given timeout, in ms. */
   public void forceTimeout(long ms) {
     driver = requestedMs -> ms;
   }
@@ -64,7 +64,10 @@ public final class SimulatedWatchdog implements WatchdogDevice, WatchdogState.St
     countdown = machine.power().after(timeoutMs, () -> machine.cluster().reset(machine));
   }
 
-  /** Also called when the process dies, because the kernel then closes the device. */
+  /**
+   * Closes the device without disarming it. Also called when the process dies, because the kernel
+   * then closes the device.
+   */
   @Override
   public void release() {
     if (open) {

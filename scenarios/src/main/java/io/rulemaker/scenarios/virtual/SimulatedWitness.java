@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * A simulated witness on its own machine. It can be down, restart with or without its disk, have
- * high latency, and lose messages in either direction.
+ * A simulated witness on its own machine. The witness can be down, restart with or without its
+ * disk, have high latency, and lose messages in either direction.
  */
 public final class SimulatedWitness {
   private final VirtualTime time;
@@ -23,8 +23,8 @@ public final class SimulatedWitness {
   private final Set<String> outboundBlocked = new HashSet<>();
 
   /**
-   * The last holder of the vote, keyed by witness identity: a vote under a new identity does not
-   * replace one under an old identity.
+   * The member that most recently received the witness's vote, keyed by witness identity. Votes of
+   * different identities are tracked separately.
    */
   private final Map<String, String> holders = new HashMap<>();
 
@@ -76,7 +76,10 @@ public final class SimulatedWitness {
     time.after(random.messageLatencyMs(slowestMs), arrival);
   }
 
-  /** Returns whether a member is the latest holder of the vote of a witness identity. */
+  /**
+   * Returns whether a member is the most recent recipient of the vote of the witness identity
+   * {@code voter}.
+   */
   public boolean isHeldBy(String voter, String node) {
     return node.equals(holders.get(voter));
   }
@@ -106,8 +109,8 @@ public final class SimulatedWitness {
   }
 
   /**
-   * Drops a member's requests unless {@code receives} is set, and the responses to it unless {@code
-   * answers} is set.
+   * Drops a member's requests to the witness if {@code receives} is false, and the witness's
+   * responses if {@code answers} is false.
    */
   public void cut(String node, boolean receives, boolean answers) {
     if (!receives) {

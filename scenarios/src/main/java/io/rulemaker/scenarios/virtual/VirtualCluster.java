@@ -25,10 +25,10 @@ public final class VirtualCluster {
   /** The cluster name used by all simulated clusters. */
   public static final String NAME = "simulated";
 
-  /** The fault-free time after which a cluster is considered unpartitioned, in ms. */
+  /** How long a cluster must run without faults to count as fully connected, in ms. */
   private static final long FAULT_FREE_PERIOD_MS = 20_000;
 
-  /** More steps than this at one instant indicate that the members are in a livelock. */
+  /** The maximum number of steps at one instant of virtual time. More steps indicate a livelock. */
   private static final int MAX_STEPS_PER_INSTANT = 5_000;
 
   private final PolicySet policies;
@@ -100,7 +100,10 @@ public final class VirtualCluster {
     watchers.add(watcher);
   }
 
-  /** Passes an event to the watchers in order or, if there are none, to the default methods. */
+  /**
+   * Passes an event to each watcher in order. If no watcher is registered, applies the default
+   * behavior of {@link Watcher}.
+   */
   void notifyWatchers(Consumer<Watcher> event) {
     if (watchers.isEmpty()) {
       event.accept(new Watcher() {});
@@ -108,7 +111,7 @@ public final class VirtualCluster {
     watchers.forEach(event);
   }
 
-  /** Sets the factory that gives each member started from now on its own decider. */
+  /** Sets the factory that creates a decider for each member that starts after this call. */
   public void setDeciderFactory(Supplier<Controller.Decider> factory) {
     deciderFactory = factory;
   }
@@ -116,7 +119,8 @@ public final class VirtualCluster {
   /**
    * Adds executors, initially powered off.
    *
-   * @param timeoutMs how long they wait without a leader before applying no-quorum-policy, in ms
+   * @param timeoutMs how long an executor waits without a leader before applying no-quorum-policy,
+   *     in ms
    */
   public void addExecutors(List<String> names, long timeoutMs, RandomChoices rng) {
     isolationTimeoutMs = timeoutMs;
@@ -153,7 +157,7 @@ public final class VirtualCluster {
     notifyWatchers(watcher -> watcher.fenced(name));
   }
 
-  /** Removes a member, and reconfigures the executors that knew no other member. */
+  /** Removes a member, and reconfigures the executors whose node file lists no remaining member. */
   public void retire(SimulatedMachine machine) {
     machines.remove(machine);
     retired.add(machine);
@@ -225,7 +229,7 @@ public final class VirtualCluster {
     return fences;
   }
 
-  /** Returns the scheduler of all members. */
+  /** Returns the scheduler that all members share. */
   public Scheduler scheduler() {
     return scheduler;
   }
@@ -256,7 +260,10 @@ public final class VirtualCluster {
     return random.skewedLow(200, 8_000);
   }
 
-  /** Returns a new decider for a member. Like the real one, it keeps state between decisions. */
+  /**
+   * Returns a new decider for a member. Like the production decider, it keeps state between
+   * decisions.
+   */
   public Controller.Decider decider() {
     return deciderFactory.get();
   }
@@ -300,8 +307,8 @@ public final class VirtualCluster {
   }
 
   /**
-   * Returns how long a decision that begins now takes, in ms. If it begins during a partition, the
-   * cluster acts as partitioned until it ends.
+   * Returns how long a decision that begins now takes, in ms. If the cluster is partitioned now, it
+   * counts as partitioned until the decision completes.
    */
   long beginDecision() {
     if (isPartitioned()) {
@@ -315,7 +322,7 @@ public final class VirtualCluster {
     decisionMs = ms;
   }
 
-  /** Applies a fence device's {@code on}, {@code off} or {@code reboot} to a machine. */
+  /** Applies a fence device's {@code on}, {@code off} or {@code reboot} action to a machine. */
   void switchPower(String name, String action) {
     SimulatedMachine target = machine(name);
     if (!action.equals("on")) {
@@ -354,7 +361,10 @@ public final class VirtualCluster {
     }
   }
 
-  /** Runs the next event if it is due by the given time, then lets the watchers check. */
+  /**
+   * Runs the next event if it is due by the given time, and then runs the watchers' checks. Returns
+   * false if no event was due.
+   */
   public boolean next(long untilMs) {
     boolean more = time.next(untilMs);
     if (isPartitioned() || time.nowMs() < outdatedDecisionEndMs) {
@@ -370,7 +380,7 @@ public final class VirtualCluster {
 
   private boolean areAllServicesRunning() {
     for (SimulatedMachine machine : all()) {
-      // A member that cannot persist its vote in time is excluded like a disconnected one.
+      // A member that cannot persist its vote in time counts as disconnected.
       if (!machine.serves() || !machine.service().responds() || machine.disk().isFaulty()) {
         return false;
       }
@@ -378,7 +388,10 @@ public final class VirtualCluster {
     return true;
   }
 
-  /** A node that responds too late is indistinguishable from one that is disconnected. */
+  /**
+   * Returns whether the network latency is so high that connected nodes may appear to be
+   * disconnected.
+   */
   private boolean isTooSlow() {
     long roundTripMs = network.maxRoundTripMs();
     return roundTripMs > FailureTimeout.MIN_MS / 2 && roundTripMs > failureTimeoutMs() / 2;

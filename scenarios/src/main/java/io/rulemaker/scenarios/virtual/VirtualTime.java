@@ -17,7 +17,10 @@ public final class VirtualTime implements Clock, TaskTimer {
     this.nowMs = startMs;
   }
 
-  /** When an event is due. Events due at the same time run in the order of their addition. */
+  /**
+   * The due time of an event. Events due at the same time run in the order in which they were
+   * scheduled.
+   */
   private record Due(long atMs, long number) {}
 
   @Override

@@ -19,7 +19,10 @@ public interface Watcher {
   /** Called for each output of a member. */
   default void wanted(String node, MemberOutput output) {}
 
-  /** Called when a step of a member fails. By default this is a violation. */
+  /**
+   * Called when a step of a member fails. The default implementation throws an {@link
+   * InvariantViolation}.
+   */
   default void failed(String node, MemberOutput.Failed failure) {
     throw new InvariantViolation(
         node + " failed during " + failure.during() + ": " + failure.cause(), failure.cause());
@@ -50,7 +53,7 @@ public interface Watcher {
   /** Called when a machine has lost power. */
   default void poweredOff(String node) {}
 
-  /** Called when a machine has been removed from the members. Its name may later be reused. */
+  /** Called when a machine has been removed from the member list. Its name may later be reused. */
   default void retired(String node) {}
 
   /** Called when the cluster receives confirmation that a machine is not running any resources. */

@@ -49,7 +49,7 @@ import java.util.function.Function;
 
 /**
  * Runs cluster participants in this process, with members on one thread and executors on another.
- * They are connected either directly or each through its own channel.
+ * Participants exchange messages either in memory or through one channel each.
  */
 final class BenchNetwork implements AutoCloseable {
   private static final int MAX_CONCURRENT_OPENS = 4;
@@ -68,12 +68,15 @@ final class BenchNetwork implements AutoCloseable {
   private final Deque<String> notes = new ArrayDeque<>();
   private final Function<String, MemberChannel> channels;
 
-  /** Creates a network. {@code channels} creates each channel; null connects all directly. */
+  /**
+   * Creates a network. {@code channels} creates the channel of each participant; if it is null,
+   * messages are passed in memory.
+   */
   BenchNetwork(Function<String, MemberChannel> channels) {
     this.channels = channels;
   }
 
-  /** Adds a participant, which sees the others after the next {@link #publishView}. */
+  /** Adds a participant, which sees the other participants after the next {@link #publishView}. */
   void attach(String name, Participant participant) {
     benchNodes.put(name, new BenchNode(name, participant));
   }
@@ -94,13 +97,19 @@ final class BenchNetwork implements AutoCloseable {
     }
   }
 
-  /** Sends the new view to all participants. Members come first in it, as the most senior. */
+  /**
+   * Sends a new view to all participants. Members are listed before executors, so they are the most
+   * senior.
+   */
   void publishView() {
     ClusterView view = new ClusterView(views.incrementAndGet(), List.copyOf(benchNodes.keySet()));
     benchNodes.values().forEach(node -> node.see(view));
   }
 
-  /** Removes participants and their resources abruptly, and sends the new view to the others. */
+  /**
+   * Removes participants and their resources abruptly, and sends the new view to the remaining
+   * participants.
+   */
   void removeAbruptly(Collection<String> names) {
     names.forEach(name -> benchNodes.remove(name).removed = true);
     publishView();
@@ -166,7 +175,7 @@ final class BenchNetwork implements AutoCloseable {
     }
   }
 
-  /** One participant with its agents and timers. Confined to its thread. */
+  /** One participant with its agents and timers. Accessed only from the participant's thread. */
   private final class BenchNode {
     final String name;
     final Participant participant;

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Runs part of a benchmark in a JVM that exits together with this one. */
+/** Runs part of a benchmark in a JVM that exits when this JVM exits. */
 final class BenchProcess {
   private BenchProcess() {}
 
@@ -23,7 +23,9 @@ final class BenchProcess {
         .start();
   }
 
-  /** Waits in the child until the parent exits, which closes standard input, and then halts. */
+  /**
+   * Blocks until the parent process exits and thereby closes standard input, then halts this JVM.
+   */
   static void haltWithParent() throws IOException {
     System.in.readAllBytes();
     Runtime.getRuntime().halt(0);

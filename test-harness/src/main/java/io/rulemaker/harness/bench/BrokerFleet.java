@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs executors in two child processes and the leader in this one, all connected to a real Kafka
- * broker. The executors that are to fail share one process, which is killed.
+ * Runs executors in two child processes and the leader in this process, all connected to a real
+ * Kafka broker. The executors that are designated to fail share one process, which is killed.
  */
 final class BrokerFleet implements ExecutorFleet {
   private static final int EXIT_TIMEOUT_S = 10;

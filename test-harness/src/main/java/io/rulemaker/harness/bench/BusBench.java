@@ -39,7 +39,10 @@ public record BusBench(int events, int concurrency, Consumer<String> out) {
   private static final long TIMEOUT_MS = 60_000;
   private static final long POLL_INTERVAL_MS = 100;
 
-  /** Measures direct connections, and then a broker from the Kafka jars on the given class path. */
+  /**
+   * Runs the benchmark over JGroups, and then over a Kafka broker started from the given class
+   * path.
+   */
   public void run(String brokerClassPath) throws IOException, InterruptedException, LinkException {
     out.accept("| bus | events in flight | events | per second | p50 | p99 | longest |");
     out.accept("|---|---|---|---|---|---|---|");
@@ -63,7 +66,7 @@ public record BusBench(int events, int concurrency, Consumer<String> out) {
       ClusterKey.generate(key);
       for (String name : OTHERS) {
         children.add(startMember(bus, key, name, members));
-        TimeUnit.SECONDS.sleep(3); // ensures that the first member is the most senior
+        TimeUnit.SECONDS.sleep(3); // stagger the starts so that the first member is the most senior
       }
       try (BenchNetwork self = BusMember.open(bus, key, SELF, members)) {
         awaitConverged(self);

@@ -19,8 +19,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * A voting member for a benchmark, run in this process or in its own via {@link #main}. Uses the
- * real member, scheduler, executor and bus, but agents are no-ops and nothing is persisted.
+ * A voting member for a benchmark, which runs in this process or in a child process via {@link
+ * #main}. Uses the real member, scheduler, executor and bus, but agents are no-ops and nothing is
+ * persisted.
  */
 final class BusMember {
   private static final int RESOURCES = 20;

@@ -25,10 +25,16 @@ public record ExecutorBench(Size size, long timeoutMs, long idleMs, Consumer<Str
   private static final String LEADER = "v1";
   private static final long POLL_INTERVAL_MS = 250;
 
-  /** The number of executors, how many of them fail, and on how many each resource may run. */
+  /**
+   * The benchmark size: the total number of executors, the number that fail, and the number on
+   * which each resource may run.
+   */
   public record Size(int executors, int lost, int places) {}
 
-  /** Runs without a network, but encodes messages. Returns whether every phase ended in time. */
+  /**
+   * Runs the benchmark in this process, encoding messages but using no network. Returns true if no
+   * phase timed out.
+   */
   public boolean runInProcess() throws IOException, InterruptedException, LinkException {
     return run(new ExecutorFleet.InProcess(new BenchNetwork(null), size.executors(), size.lost()));
   }

@@ -70,7 +70,7 @@ record ExecutorCluster(int executors, int places) {
         """);
     for (int i = 0; i < executors; i++) {
       for (int place = 0; place < places; place++) {
-        // Spread the locations, so that no resource is limited to executors that fail together.
+        // Spread the allowed nodes, so that no resource is limited to executors that fail together.
         int node = (i + place * (executors / places)) % executors;
         constraints.append(
             """
@@ -83,7 +83,10 @@ record ExecutorCluster(int executors, int places) {
     return constraints.toString();
   }
 
-  /** Returns the number of resources that are started and monitored outside the excluded nodes. */
+  /**
+   * Returns the number of resources that are started and monitored on nodes other than the excluded
+   * ones.
+   */
   static int monitored(Element cib, Collection<String> excludedNodes) {
     Set<String> found = new HashSet<>();
     for (Element state : cib.child("status").children("node_state")) {

@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/** The executors of a benchmark. Those with the lowest indexes can be killed all at once. */
+/**
+ * The executors of a benchmark. The executors with the lowest indexes can be killed all at once.
+ */
 interface ExecutorFleet extends AutoCloseable {
 
   /** Returns the network to which the leader must be attached before {@link #start}. */
@@ -33,7 +35,7 @@ interface ExecutorFleet extends AutoCloseable {
     return IntStream.range(from, to).mapToObj(ExecutorCluster::name).toList();
   }
 
-  /** Returns an executor that waits for a leader for longer than the benchmark runs. */
+  /** Creates an executor whose isolation timeout is longer than the benchmark. */
   static ExecutorNode executor(String name, long leaseMs) {
     return new ExecutorNode(ExecutorBench.settings(name, leaseMs), 600_000, null);
   }

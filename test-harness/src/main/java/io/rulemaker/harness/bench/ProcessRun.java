@@ -11,9 +11,9 @@ import java.util.concurrent.TimeUnit;
  * The measurements of one run of a process.
  *
  * @param wallSeconds the time from start to exit
- * @param cpuSeconds user and system time, as last sampled while it ran
+ * @param cpuSeconds user and system time, as last sampled while the process ran
  * @param peakMegabytes the high-water mark of resident memory
- * @param exit the exit status, or -1 if it was killed at the time limit
+ * @param exit the exit status, or -1 if the process was killed at the time limit
  */
 record ProcessRun(double wallSeconds, double cpuSeconds, long peakMegabytes, int exit) {
   private static final int POLL_MS = 5;
@@ -43,7 +43,7 @@ record ProcessRun(double wallSeconds, double cpuSeconds, long peakMegabytes, int
         wall, cpu.toMillis() / 1e3, peak / 1024, stopped ? -1 : process.exitValue());
   }
 
-  /** Returns a memory field of {@code /proc/PID/status}; 0 if the process has exited. */
+  /** Returns a memory field of {@code /proc/PID/status} in kB, or 0 if the process has exited. */
   static long kilobytes(long pid, String field) {
     try {
       return Files.readAllLines(Path.of("/proc/" + pid + "/status")).stream()

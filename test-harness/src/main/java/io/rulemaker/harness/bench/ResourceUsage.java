@@ -28,7 +28,7 @@ final class ResourceUsage {
     return (System.nanoTime() - startedNanos) / 1_000_000;
   }
 
-  /** Prints a line for this process, and one for each child process. */
+  /** Prints the usage of this process and of each child process, one line each. */
   void report(String phase) {
     Runtime runtime = Runtime.getRuntime();
     Map<String, Long> counts = new HashMap<>(fleet.network().counts());

@@ -41,7 +41,9 @@ import java.util.regex.Pattern;
 public record SchedulerBench(List<String> simulate, PrintWriter out, int runs, Duration limit) {
   private static final long NOW = 1_700_000_000L;
 
-  /** Above this number of elements and probes, the graph is streamed instead of stored. */
+  /**
+   * The cluster size, in elements and probes, above which the graph is streamed instead of stored.
+   */
   private static final long STREAMING_THRESHOLD = 1_000_000;
 
   /** The CPU time allowed for JIT warm-up, in seconds. */
@@ -54,7 +56,7 @@ public record SchedulerBench(List<String> simulate, PrintWriter out, int runs, D
 
   /** The size and initial state of a generated cluster. */
   public record Size(boolean running, int nodes, int resources) {
-    /** Parses {@code start-64x1000} or {@code running-64x1000}. */
+    /** Parses a size such as {@code start-64x1000} or {@code running-64x1000}. */
     public static Size parse(String text) {
       Matcher matcher = Pattern.compile("(start|running)-(\\d+)x(\\d+)").matcher(text);
       if (!matcher.matches()) {
@@ -95,7 +97,10 @@ public record SchedulerBench(List<String> simulate, PrintWriter out, int runs, D
     }
   }
 
-  /** Measures cold processes of this scheduler and, if it is installed, of crm_simulate. */
+  /**
+   * Measures decisions in newly started processes, both for Rulemaker and, if installed, for
+   * crm_simulate.
+   */
   public void processes(List<Size> sizes, Path directory) throws IOException, InterruptedException {
     out.printf("%-18s %-14s %9s %9s %9s%n", "cluster", "scheduler", "wall s", "cpu s", "peak MB");
     for (Size size : sizes) {
@@ -158,7 +163,7 @@ public record SchedulerBench(List<String> simulate, PrintWriter out, int runs, D
       if (size.elements() + (long) size.nodes() * size.resources() < STREAMING_THRESHOLD) {
         printWarmRow(size, "from scratch", run -> {}, () -> scheduler.schedule(snapshot));
       } else {
-        // A cluster start has an action for every resource and node: too many to store.
+        // Stream the graph: one probe per resource and node is too much to keep in memory.
         printWarmRow(
             size,
             "graph not kept",

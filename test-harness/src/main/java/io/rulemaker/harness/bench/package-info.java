@@ -1,2 +1,2 @@
-/** Benchmarks decisions in cold processes, compared with another scheduler, and in a warm JVM. */
+/** Benchmarks for the scheduler, the message bus and clusters with many executors. */
 package io.rulemaker.harness.bench;

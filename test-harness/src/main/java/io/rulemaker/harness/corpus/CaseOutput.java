@@ -3,8 +3,8 @@ package io.rulemaker.harness.corpus;
 /**
  * The output of simulating a case.
  *
- * @param summary the status before, the transition summary, the executed actions, and the status
- *     after
+ * @param summary the initial status, the transition summary, the executed actions, and the final
+ *     status
  * @param graph the transition graph as XML; empty if the simulation failed before producing it
  * @param scores the sorted score lines; empty if the simulation failed before producing them
  * @param error the error, or null if there was none

@@ -2,7 +2,7 @@ package io.rulemaker.harness.corpus;
 
 import java.util.stream.Stream;
 
-/** The output of a case, compared with the expected one. */
+/** The output of a corpus case and its comparison with the expected output. */
 public record CaseResult(
     CorpusCase corpusCase, CaseOutput output, OutputComparison verdict, long milliseconds) {
   /** Returns whether the case ran without error and matches at every level. */

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 
 /**
  * A directory of recorded clusters. {@code xml/}, {@code summary/}, {@code exp/} and {@code
- * scores/} hold their input and expected output. An optional {@code cases.tsv} lists the cases with
- * their tier and arguments.
+ * scores/} hold each cluster's input and expected output. An optional {@code cases.tsv} lists the
+ * cases with their tier and arguments.
  */
 public record Corpus(Path directory, List<CorpusCase> cases) {
   private static final Pattern TIME = Pattern.compile("-t\\s+(\"[^\"]*\"|'[^']*'|\\S+)");
@@ -32,8 +32,8 @@ public record Corpus(Path directory, List<CorpusCase> cases) {
   }
 
   /**
-   * Returns every input that has all its expected output, in tier 0. Omits inputs with date rules
-   * and no recorded time, because their output depends on an argument that only the index has.
+   * Returns a tier 0 case for every input whose expected output files all exist. Omits inputs that
+   * have date rules but no recorded time, because only {@code cases.tsv} can supply the time.
    */
   private static List<CorpusCase> discoveredCases(Path directory) throws IOException {
     List<CorpusCase> cases = new ArrayList<>();

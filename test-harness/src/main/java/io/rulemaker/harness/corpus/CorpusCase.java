@@ -5,6 +5,6 @@ package io.rulemaker.harness.corpus;
  *
  * @param name the case name, which is also the base name of its files
  * @param tier the highest feature tier that the case needs
- * @param time the time at which to simulate it, or null if none is specified
+ * @param time the time at which to simulate the cluster, or null if none is specified
  */
 public record CorpusCase(String name, int tier, String time) {}

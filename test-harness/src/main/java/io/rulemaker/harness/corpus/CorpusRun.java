@@ -31,7 +31,8 @@ public record CorpusRun(Corpus corpus, Scheduler scheduler, long clockSeconds) {
   private static final long CASE_TIMEOUT_MS = 60_000;
 
   /**
-   * Runs the cases and compares their output with the expected one; keeps the order of the cases.
+   * Runs the cases and compares their output with the expected output. Returns the results in the
+   * order of the cases.
    */
   public List<CaseResult> run(List<CorpusCase> cases, int threads)
       throws InterruptedException, ExecutionException {
@@ -72,8 +73,8 @@ public record CorpusRun(Corpus corpus, Scheduler scheduler, long clockSeconds) {
   }
 
   /**
-   * Follows the regression procedure (SO-43), but combines its two runs into one. After a failure,
-   * the output contains the error and everything written before it.
+   * Simulates a case as in the regression procedure (SO-43), but in one run instead of two. If the
+   * simulation fails, the result contains the error and the output written so far.
    */
   private CaseOutput simulate(CorpusCase corpusCase) {
     List<String> summary = new ArrayList<>();

@@ -26,7 +26,7 @@ public final class Difference {
     return truncate(lines, MAX_SHOWN);
   }
 
-  /** Returns, for each line whose count differs, the actual count minus the expected one. */
+  /** Returns, for each line whose count differs, the actual count minus the expected count. */
   public static Map<String, Integer> surplus(
       Collection<String> expected, Collection<String> actual) {
     Map<String, Integer> surplus = new TreeMap<>();
@@ -50,7 +50,7 @@ public final class Difference {
         "order differs from line " + (at + 1), "- " + expected.get(at), "+ " + actual.get(at));
   }
 
-  /** Returns the first {@code max} lines, followed by the number of omitted ones. */
+  /** Returns the first {@code max} lines, followed by the number of omitted lines. */
   public static List<String> truncate(List<String> lines, int max) {
     return lines.size() <= max
         ? lines

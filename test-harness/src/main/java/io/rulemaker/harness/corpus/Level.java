@@ -2,7 +2,7 @@ package io.rulemaker.harness.corpus;
 
 import java.util.Locale;
 
-/** The parts of a decision that are compared. */
+/** The comparison levels. Each level compares one part of a decision. */
 public enum Level {
   L1("transition summary, as a set"),
   L2("executed actions, as a multiset"),

@@ -13,7 +13,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The differences between an actual output and the expected one.
+ * The differences between the actual and the expected output.
  *
  * @param differences the differences at each level; an empty list if the level matches
  */
@@ -24,7 +24,7 @@ public record OutputComparison(Map<Level, List<String>> differences) {
     return differences.get(level).isEmpty();
   }
 
-  /** Compares an actual output with the expected one at every level. */
+  /** Compares the actual output with the expected output at every level. */
   public static OutputComparison of(CaseOutput expected, CaseOutput actual) {
     Map<Level, List<String>> differences = new EnumMap<>(Level.class);
     compareSummaries(expected.summary(), actual.summary(), differences);

@@ -1,2 +1,2 @@
-/** Simulates recorded clusters and compares the decisions with the expected ones. */
+/** Simulates recorded clusters and compares the decisions with the expected results. */
 package io.rulemaker.harness.corpus;

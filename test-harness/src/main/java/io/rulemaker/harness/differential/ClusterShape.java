@@ -44,7 +44,7 @@ final class ClusterShape {
     switch (element.name()) {
       case "cib" -> inquorate = List.of("0", "false").contains(element.get("have-quorum", "0"));
       case "node_state" -> {
-        // "true" or, in newer releases, the time at which the node joined
+        // in_ccm is "true" or, in newer releases, the time at which the node joined.
         boolean present = element.get("in_ccm", "").matches("true|[1-9]\\d*");
         if (present && !"member".equals(element.get("join"))) {
           joining.add(element.get("uname", ""));
@@ -95,7 +95,10 @@ final class ClusterShape {
         .orElse("");
   }
 
-  /** Returns an element and its ancestors, innermost first; nothing for null. */
+  /**
+   * Returns an element and its ancestors, innermost first, or an empty stream if the element is
+   * null.
+   */
   private static Stream<Element> selfAndAncestors(Element element) {
     return Stream.iterate(element, Objects::nonNull, Element::parent);
   }
@@ -144,7 +147,10 @@ final class ClusterShape {
         .sum();
   }
 
-  /** Returns whether this scheduler tries more than once to keep an instance on its node. */
+  /**
+   * Returns whether Rulemaker's scheduler makes more than one attempt to place an instance of the
+   * given resource.
+   */
   boolean isRetried(String id) {
     return own.retried().contains(id);
   }
@@ -191,7 +197,7 @@ final class ClusterShape {
     return joining.contains(node);
   }
 
-  /** Returns whether a resource is a member of a group, possibly a cloned one. */
+  /** Returns whether a resource is a member of a group, including a cloned group. */
   boolean isMember(String id) {
     return resources.containsKey(id) && resources.get(id).parent().is("group");
   }
@@ -210,7 +216,10 @@ final class ClusterShape {
         .anyMatch(member -> !active.contains(activity(node, member.id())));
   }
 
-  /** Returns whether a resource is, or belongs to, a bundle that is the primary of a colocation. */
+  /**
+   * Returns whether a resource is a bundle, or part of a bundle, that is the primary of a
+   * colocation.
+   */
   boolean isPartOfPrimaryBundle(String id) {
     return resources.values().stream()
         .anyMatch(
@@ -287,8 +296,8 @@ final class ClusterShape {
   }
 
   /**
-   * Returns whether a resource is, or belongs to, a group that is a colocation primary or has a
-   * member that is one.
+   * Returns whether a resource is a group or group member, and that group or one of its members is
+   * the primary of a colocation.
    */
   boolean isGroupWithDependents(String id) {
     Element resource = resources.get(id);
@@ -331,8 +340,8 @@ final class ClusterShape {
   }
 
   /**
-   * Returns whether a resource, or any of its parts or dependents, is a bundle or is pinned to one
-   * node.
+   * Returns whether a resource, or any resource in {@link #withTransitiveDependents}, is a bundle
+   * or is pinned to one node.
    */
   boolean mayRunOnOneNodeOnly(String id) {
     return withTransitiveDependents(id).stream()

@@ -40,7 +40,7 @@ public final class DifferentialRun {
    * The result of a run.
    *
    * @param decided the number of clusters that both schedulers decided
-   * @param equal the number of those with identical decisions
+   * @param equal the number of clusters with identical decisions
    * @param rejected the number of clusters that the peer rejected
    * @param known the number of clusters with a known difference, by reason; a cluster may count
    *     under several reasons
@@ -52,7 +52,8 @@ public final class DifferentialRun {
   /**
    * Creates a run that writes minimized clusters to a directory.
    *
-   * @param minimize whether to reduce each differing cluster to a minimal one that still differs
+   * @param minimize whether to reduce each differing cluster to a minimal cluster that still shows
+   *     a difference
    * @param now the decision time for clusters that do not record one, in seconds since the Unix
    *     epoch
    */
@@ -98,7 +99,10 @@ public final class DifferentialRun {
     return file.getFileName().toString().replaceFirst("\\.xml$", "");
   }
 
-  /** Returns whether the corpus has a decision for a file, and this scheduler's is the same. */
+  /**
+   * Returns whether the corpus has a recorded decision for a file and Rulemaker makes the same
+   * decision.
+   */
   private static boolean matchesRecording(Path file, Element cib) {
     Path graph = file.resolveSibling("../exp/" + nameOf(file) + ".exp");
     Path scores = file.resolveSibling("../scores/" + nameOf(file) + ".scores");
@@ -175,7 +179,7 @@ public final class DifferentialRun {
     show(name + ": " + file, unexplained(small));
   }
 
-  /** Appends one line for a cluster with a known difference, so that the reasons can be counted. */
+  /** Appends a cluster's name and the reasons for its known differences to {@code reasons.txt}. */
   private void appendReasons(String name, Set<String> reasons) throws IOException {
     Files.writeString(
         directory.resolve("reasons.txt"),

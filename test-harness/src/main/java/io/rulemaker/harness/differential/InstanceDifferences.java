@@ -95,10 +95,10 @@ final class InstanceDifferences {
   private InstanceDifferences() {}
 
   /**
-   * Returns whether a line results from this scheduler's repeated placement attempts for an
-   * instance: either the cancellation of an unconfigured monitor, because members of a cloned group
-   * keep state from an earlier attempt, or a score line that the peer prints fewer times. No other
-   * kind of difference may be present.
+   * Returns whether a difference line results from Rulemaker's repeated attempts to place an
+   * instance. The line must be either a score that the peer prints fewer times, or the cancellation
+   * of an unconfigured monitor (members of a cloned group keep state from an earlier attempt).
+   * Returns false if any other kind of difference is present.
    */
   private static boolean isRepeatedPlacementAttempt(
       ClusterShape cluster, MatchResult line, List<String> all) {
@@ -112,7 +112,10 @@ final class InstanceDifferences {
         && all.stream().noneMatch(other -> other.startsWith("score - " + line.group(2) + " "));
   }
 
-  /** Matches the locations of clones and bundles, and node health, which scores every resource. */
+  /**
+   * Returns whether an element can give a clone or bundle a node preference: a location constraint,
+   * or a node health attribute, which applies to every resource.
+   */
   private static boolean isClonePreference(ClusterShape cluster, Element element) {
     String resource = element.get("rsc");
     return element.is("rsc_location")
@@ -121,7 +124,8 @@ final class InstanceDifferences {
   }
 
   /**
-   * Both schedulers agree on negative colocations, and on clones with fewer instances than nodes.
+   * Returns whether a positive colocation involves a clone that runs on all nodes. Both schedulers
+   * agree on negative colocations and on clones with fewer instances than nodes.
    */
   private static boolean isColocationWithClone(ClusterShape cluster, Colocation colocation) {
     return colocation.anyScore(score -> score > 0)

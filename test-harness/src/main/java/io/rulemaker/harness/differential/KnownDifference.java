@@ -12,11 +12,12 @@ import java.util.regex.Pattern;
 
 /**
  * Explains why release 2.1.5 of the peer scheduler deviates from the specification, which describes
- * a later release. Some differences appear only in lines of a certain form. Others can affect the
- * entire decision, and are recognized because they disappear when their cause is removed.
+ * a later release. Some differences are recognized by the form of their lines. Others can affect
+ * the entire decision and are recognized because they disappear when their cause is removed from
+ * the CIB.
  *
- * @param reason a short description; it names a conformance corpus case that shows that the later
- *     release behaves as specified, or notes that no such case exists
+ * @param reason a short description that names the corpus case confirming the specified behavior,
+ *     if there is one
  * @param unexplained returns the difference lines of a CIB that this reason does not explain
  * @param removeCause removes the cause from a CIB, and returns whether the CIB contained it
  */
@@ -24,7 +25,10 @@ record KnownDifference(
     String reason,
     BiFunction<Element, List<String>, List<String>> unexplained,
     Predicate<Element> removeCause) {
-  /** Decides whether a reason explains a matching line, given all lines that are unexplained. */
+  /**
+   * Decides whether a known difference explains a line that matches its pattern. {@code all} holds
+   * all lines that are still unexplained.
+   */
   interface LineCondition {
     boolean holds(ClusterShape cluster, MatchResult line, List<String> all);
   }

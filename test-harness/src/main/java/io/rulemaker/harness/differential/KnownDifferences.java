@@ -9,9 +9,9 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Classifies differences from release 2.1.5 of the peer scheduler. They are known if every line
- * matches a known reason, or if they disappear when the causes of known differences are removed
- * from the CIB.
+ * Classifies differences from release 2.1.5 of the peer scheduler. The differences count as known
+ * if every line matches a known reason, or if they disappear when the causes of known differences
+ * are removed from the CIB.
  */
 record KnownDifferences(Comparison comparison) {
   private static final List<KnownDifference> EXPLANATIONS =
@@ -42,7 +42,7 @@ record KnownDifferences(Comparison comparison) {
     if (causes.isEmpty() || !isResolvedByRemoving(cib, causes, reasons)) {
       return Optional.empty();
     }
-    // Keep only the causes that are needed.
+    // Keep only the causes that must be removed for the differences to disappear.
     for (KnownDifference cause : List.copyOf(causes)) {
       List<KnownDifference> fewer = new ArrayList<>(causes);
       fewer.remove(cause);

@@ -30,7 +30,9 @@ final class LocalDecisionFacts {
   private Set<String> retried;
   private Set<String> pinned;
 
-  /** A decision, or empty lists if scheduling failed. */
+  /**
+   * The nodes, resources and score lines of a decision. The lists are empty if scheduling failed.
+   */
   private record Decided(
       List<Node> nodes, List<? extends Resource> resources, List<String> scores) {}
 
@@ -95,7 +97,7 @@ final class LocalDecisionFacts {
 
   /**
    * Returns the IDs, without instance numbers, of primitives that can run on exactly one node and
-   * have a negative score on at least one other, ignoring colocations.
+   * have a negative score on at least one other node, ignoring colocations.
    */
   Set<String> pinned() {
     if (pinned == null) {

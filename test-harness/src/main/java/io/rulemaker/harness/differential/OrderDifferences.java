@@ -74,7 +74,10 @@ final class OrderDifferences {
 
   private OrderDifferences() {}
 
-  /** A clone instance waits for the container (peer) or the resource inside it (this scheduler). */
+  /**
+   * Returns whether a line orders a clone instance after a bundle. The peer waits for the
+   * container, whereas Rulemaker waits for the resource inside the container.
+   */
   private static boolean isOrderAfterContainer(
       ClusterShape cluster, MatchResult line, List<String> all) {
     boolean ours = line.group(1).equals("+");
@@ -83,7 +86,10 @@ final class OrderDifferences {
         && (ours ? cluster.isInBundle(withoutInstance(first)) : cluster.isContainer(first));
   }
 
-  /** Returns whether an ordering constraint shares at least two resources with a later one. */
+  /**
+   * Returns whether an ordering constraint shares at least two resources with a later ordering
+   * constraint.
+   */
   private static boolean overlapsLaterOrder(Element order) {
     Set<String> own = resources(order);
     List<Element> orders = order.parent().children("rsc_order");

@@ -30,7 +30,8 @@ final class PlacementDifferences {
               (cluster, colocation) ->
                   !colocation.isMandatory()
                       && colocation.anyResource(cluster::hasMandatoryColocation)),
-          // The peer neither multiplies finite factors nor propagates preferences through groups.
+          // The peer does not multiply finite score factors or propagate preferences through
+          // groups.
           causedByColocation(
               "chained colocations, including those of groups, are scored differently"
                   + " (corpus: coloc-dependee-should-stay, group-dependents)",

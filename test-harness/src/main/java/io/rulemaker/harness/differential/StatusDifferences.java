@@ -101,7 +101,10 @@ final class StatusDifferences {
     return operation.id().endsWith("_last_failure_0");
   }
 
-  /** Matches a failed stop, or a failure while promoted, of a resource with a failure timeout. */
+  /**
+   * Returns whether an operation is a failed stop or a failure in the promoted role, and its
+   * resource has a failure timeout.
+   */
   private static boolean isExpiringFailure(ClusterShape cluster, Element operation) {
     boolean failedStop =
         "stop".equals(operation.get("operation")) && !"0".equals(operation.get("rc-code"));
@@ -118,7 +121,10 @@ final class StatusDifferences {
         .startsWith(operation.parent().id() + "_");
   }
 
-  /** Returns whether the history also contains a failure of the same task. */
+  /**
+   * Returns whether the resource's history contains a failure of the same task as the given
+   * operation.
+   */
   private static boolean hasFailed(Element operation) {
     String task = operation.get("operation", "");
     return operation.parent().children("lrm_rsc_op").stream()

@@ -76,7 +76,10 @@ final class HistoryEntries {
     return element;
   }
 
-  /** Operation digests are known only for agents without parameters. */
+  /**
+   * Returns whether a history entry belongs to an agent without parameters. Operation digests are
+   * known only for such agents.
+   */
   private static boolean hasKnownParameters(Element entry) {
     String type = entry.get("type");
     return type.equals("Dummy") || type.equals("Stateful") || type.equals("fence_xvm");

@@ -4,13 +4,13 @@ import io.rulemaker.cib.Element;
 
 /**
  * Generates valid random clusters of one to twelve nodes; the same seed yields the same cluster.
- * All features are covered, but rare ones are seldom combined, so that a difference can be traced
- * to a single feature.
+ * All features are covered, but rare features are seldom combined, so that a difference can be
+ * traced to a single feature.
  */
 public final class RandomClusters {
   /**
-   * The first seed that uses {@code RandomEdgeCases}. Earlier seeds do not, so that findings made
-   * with them stay reproducible.
+   * The first seed that uses {@code RandomEdgeCases}. Lower seeds omit edge cases so that earlier
+   * findings stay reproducible.
    */
   private static final long FIRST_EDGE_CASE_SEED = 2001;
 

@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 /**
  * Adds uncommon features to a cluster: changed parameters, rare agent failures, joining or leaving
  * nodes, sets with roles and actions, tags in constraints, unfencing and old schemas. Each cluster
- * gets only a few of them.
+ * gets only a few of these features.
  */
 final class RandomEdgeCases extends RandomPicker {
 
@@ -78,8 +78,8 @@ final class RandomEdgeCases extends RandomPicker {
   }
 
   /**
-   * Changes the digests of a recorded start to simulate a change of reloadable, non-reloadable or
-   * only private parameters.
+   * Changes the digests of a recorded start to simulate a change to reloadable, non-reloadable or
+   * private parameters.
    */
   private void changeParameters(Element start) {
     start.set("op-digest", OTHER_DIGEST);

@@ -69,7 +69,7 @@ final class RandomOptions {
       cib.property("shutdown-lock", "true");
       option(50, "shutdown-lock-limit", "1h", "10000d");
     }
-    // Always set explicitly, because the default differs between releases.
+    // Always set this option, because its default differs between releases.
     cib.property("concurrent-fencing", Boolean.toString(!draft.percent(15)));
   }
 

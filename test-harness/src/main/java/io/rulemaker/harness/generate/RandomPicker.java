@@ -31,7 +31,10 @@ class RandomPicker {
     return pick(List.of(choices));
   }
 
-  /** Returns a random element of a tree that matches a condition; empty if none does. */
+  /**
+   * Returns a random element that matches a condition, or an empty optional if the tree has no such
+   * element.
+   */
   Optional<Element> any(Element root, Predicate<Element> condition) {
     List<Element> found = Elements.find(root, condition);
     return found.isEmpty() ? Optional.empty() : Optional.of(pick(found));

@@ -10,13 +10,13 @@ import java.util.List;
 
 /**
  * Generates large, regular clusters for benchmarks. Each primitive prefers one node, and every
- * fourth is colocated with and ordered after its predecessor.
+ * fourth primitive is colocated with and ordered after its predecessor.
  */
 public final class ScaleClusters {
 
   private ScaleClusters() {}
 
-  /** Returns a cluster in which no resource runs or was probed. */
+  /** Returns a cluster in which no resource has been probed or started. */
   public static Element starting(int nodes, int resources) {
     return build(nodes, resources, false).finish();
   }
@@ -118,7 +118,10 @@ public final class ScaleClusters {
     }
   }
 
-  /** Interns all values, because up to ten million history entries repeat the same few. */
+  /**
+   * Adds an operation to a history. Interns all values, because up to ten million history entries
+   * share a few distinct strings.
+   */
   private static void addOperation(Element entry, int node, int call, Operation operation) {
     boolean recurring = operation.interval() > 0;
     String name = entry.id() + "_" + operation.task() + "_" + operation.interval();

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Generates small clusters from a seed in which every resource can run once all nodes are healthy.
- * Each has a few primitives and optionally a group, a clone and a promotable clone, with acyclic
+ * Generates small clusters from a seed. Every resource can run once all nodes are healthy. Each
+ * cluster has a few primitives and optionally a group, a clone and a promotable clone, with acyclic
  * dependencies between them.
  */
 public final class SmallClusters extends RandomPicker {
@@ -161,7 +161,7 @@ public final class SmallClusters extends RandomPicker {
     if (clone != null && percent(50)) {
       order(clone, pick(singles));
     }
-    // The first resource has no other colocation that could conflict with this one.
+    // Use the first resource, which has no other colocation that could conflict.
     String dependent = singles.get(0);
     if (promotable != null && percent(60)) {
       colocate(dependent, promotable, "INFINITY").set("with-rsc-role", "Promoted");

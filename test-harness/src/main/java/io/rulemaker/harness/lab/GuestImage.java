@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /** Builds the root file system image for guests: Debian with the Rulemaker packages installed. */
 public final class GuestImage {
-  /** Where {@code ./package} writes the packages, relative to the checkout. */
+  /** The directory to which {@code ./package} writes the packages, relative to the checkout. */
   public static final String DEFAULT_PACKAGES = "target/packages";
 
   private static final Path CACHE = Path.of("/var/cache/rulemaker-lab");

@@ -76,7 +76,7 @@ public final class Guests {
   List<String> inside(String host, List<String> command) {
     String socket = lab.hostDirectory(host).resolve("ssh.sock").toString();
     String quoted = LabFiles.quote(command);
-    // Without ProxyCommand, ssh would try the network of this machine once the guest is off.
+    // Without ProxyCommand, ssh would fall back to this machine's network when the guest is off.
     return List.of(
         "ssh",
         "-Fnone",

@@ -18,7 +18,7 @@ record HostProcesses(Path namespace) {
   /** Returns the PID of the init process of the host with this directory, if it is running. */
   static Optional<String> runningInit(Path hostDirectory) {
     try {
-      // The file also holds the start time, which distinguishes a process that reuses the PID.
+      // The file holds the PID and the start time, so that a reused PID can be detected.
       String[] init = Files.readString(hostDirectory.resolve("init")).strip().split(" ");
       if (init.length != 2) {
         return Optional.empty();
@@ -39,8 +39,8 @@ record HostProcesses(Path namespace) {
   }
 
   /**
-   * Resumes all processes, including those outside the host that wait for one of them and were
-   * therefore stopped too.
+   * Resumes all processes of the host. Also resumes outside processes that were stopped because
+   * they wait for a process of the host.
    */
   void thaw() throws LabException {
     signal("CONT", "ns/pid_for_children");

@@ -12,13 +12,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A set of simulated hosts on one machine. Each has its own processes, network and files, and all
- * are connected to one switch together with a client. Requires root on Linux; see {@link
+ * A set of simulated hosts on one machine. Each host has its own processes, network and files, and
+ * all are connected to one switch together with a client. Requires root on Linux; see {@link
  * LabRequirements}.
  *
- * <p>A host sees the machine's files. Its own changes survive a power-off; its processes, {@code
- * /run}, {@code /tmp}, addresses and connections do not. If the plan has a guest image, hosts run
- * their own kernel and file system instead; see {@link Guests}.
+ * <p>A host sees the machine's files. The host's own file changes survive a power-off; its
+ * processes, {@code /run}, {@code /tmp}, addresses and connections do not. If the plan has a guest
+ * image, hosts run their own kernel and file system instead; see {@link Guests}.
  */
 public final class Lab implements AutoCloseable {
   /** The host name that selects the client when running commands. */
@@ -140,7 +140,7 @@ public final class Lab implements AutoCloseable {
     return new LabFaults(this);
   }
 
-  /** Boots a host; does nothing if it is on. */
+  /** Boots a host; does nothing if the host is already on. */
   public void powerOn(String host) throws LabException {
     power("on", host);
     awaitBoot(host);
@@ -157,7 +157,7 @@ public final class Lab implements AutoCloseable {
   }
 
   /**
-   * Reboots a host with systemd as its init process, which also applies to later boots. Services
+   * Reboots a host with systemd as its init process, and keeps systemd for later boots. Services
    * that are enabled on this machine are not started on the host.
    */
   public void useSystemd(String host) throws LabException {
@@ -176,7 +176,7 @@ public final class Lab implements AutoCloseable {
 
   /** Returns whether a host is powered on and has booted, so that commands can run on it. */
   public boolean isOn(String host) throws LabException {
-    // Does not ask the power script, because every command and every poll checks this first.
+    // Read the state files directly: this check is too frequent to run the power script.
     Path directory = hostDirectory(plan.host(host).name());
     return Files.exists(directory.resolve("booted"))
         && HostProcesses.runningInit(directory).isPresent();
@@ -220,7 +220,7 @@ public final class Lab implements AutoCloseable {
     return attempt(host, command).outputOrThrow(host + ": '" + String.join(" ", command) + "'");
   }
 
-  /** Like {@link #run}, for a bash script that fails if any of its commands fails. */
+  /** Runs a bash script like {@link #run}. The script fails if any of its commands fails. */
   public String script(String host, String text) throws LabException {
     String firstLine = text.strip().lines().findFirst().orElse("");
     return attempt(host, "bash", "-ec", text)

@@ -11,7 +11,7 @@ public record LabFaults(Lab lab) {
 
   /**
    * Kills the cluster service of a host, leaving its resources running. Waits until the process has
-   * exited, so that a new instance does not find it still running.
+   * exited, so that a new instance does not find the old instance still running.
    */
   public void killService(String host) throws LabException {
     String pid = lab.run(host, "lab-service", "pid").strip();
@@ -50,7 +50,7 @@ public record LabFaults(Lab lab) {
     lab.attempt(host, "sh", "-c", "head -c 1000G /dev/zero > " + FILLER_FILE);
   }
 
-  /** Frees the space that {@link #fillDisk} took. */
+  /** Frees the space that {@link #fillDisk} consumed. */
   public void freeDiskSpace(String host) throws LabException {
     lab.run(host, "rm", "-f", FILLER_FILE);
   }
@@ -60,7 +60,7 @@ public record LabFaults(Lab lab) {
    * actions and other hosts are not affected. The fault is cleared when the host is powered off.
    *
    * @param agent {@code ocf:PROVIDER:TYPE} or {@code lsb:TYPE}
-   * @param action such as {@code stop}
+   * @param action the agent action, such as {@code stop}
    * @param behavior {@code fail}, {@code hang}, an exit code, or {@code ok} to clear the fault
    */
   public void agent(String host, String agent, String action, String behavior) throws LabException {
@@ -85,14 +85,14 @@ public record LabFaults(Lab lab) {
   }
 
   private void installAgentWrapper(String host, String path) throws LabException {
-    // Move the real agent only once, and keep its full path, from which it derives its name.
+    // Move the real agent only once. Keep its full path, from which the agent derives its own name.
     String script =
         "real=/var/lib/lab/agents$0; [ -e \"$real\" ] || { mkdir -p \"${real%/*}\" && mv \"$0\""
             + " \"$real\" && cp /var/lib/lab/faulty-agent \"$0\"; }";
     lab.run(host, "sh", "-c", script, path);
   }
 
-  /** Like {@link #agent}, for the fence agent when it runs on the given host. */
+  /** Like {@link #agent}, but injects the fault into the fence agent on the given host. */
   public void fenceAgent(String host, String action, String behavior) throws LabException {
     setFault(host, "fence_lab-" + action, behavior);
   }

@@ -53,7 +53,9 @@ final class LabFiles {
     new ObjectMapper().writeValue(directory.resolve("lab.json").toFile(), plan);
   }
 
-  /** Returns the entries of a directory, sorted; none if it does not exist. */
+  /**
+   * Returns the sorted entries of a directory, or an empty list if the directory does not exist.
+   */
   static List<Path> list(Path directory) throws LabException {
     if (!Files.isDirectory(directory)) {
       return List.of();
@@ -112,7 +114,7 @@ final class LabFiles {
 
   /**
    * Returns the mount points, other than the root, that contain the program or its runtime. A host
-   * sees only the root file system and these.
+   * sees only the root file system and these mounts.
    */
   private static Set<String> otherFileSystems(List<String> program) throws IOException {
     Set<String> used = new TreeSet<>();

@@ -18,7 +18,10 @@ public final class LabIo {
     void run() throws Exception;
   }
 
-  /** Returns the result of a task. If it fails, the message is "cannot {@code what}: cause". */
+  /**
+   * Runs a task and returns its result. A checked exception is rethrown with the message "cannot
+   * {@code what}: cause".
+   */
   public static <T> T get(String what, Callable<T> task) throws LabException {
     try {
       return task.call();

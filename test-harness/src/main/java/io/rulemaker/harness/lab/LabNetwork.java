@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The networks of a lab: a switch for each, and the cables to the hosts. A network fault affects
- * all links of a host unless a link number, starting at 0, is given.
+ * The networks of a lab, each with a switch and cables to the hosts. A network fault affects all
+ * links of a host unless a 0-based link number is given.
  */
 public final class LabNetwork {
   /** An unused MAC address; packets sent to it are lost. */
@@ -68,7 +68,9 @@ public final class LabNetwork {
     lab.setCablePlugged(host, link, plugged);
   }
 
-  /** Drops the packets from one host to another; those in the other direction arrive. */
+  /**
+   * Drops the packets from one host to another. Packets in the opposite direction are not affected.
+   */
   public void cutOneWay(String from, String to) throws LabException {
     for (int link = 0; link < plan.links(); link++) {
       cutOneWay(from, to, link);
@@ -80,7 +82,9 @@ public final class LabNetwork {
     blackhole(from, to, link, "replace");
   }
 
-  /** Drops all packets between two hosts; the client and other hosts reach both. */
+  /**
+   * Drops all packets between two hosts. The client and the other hosts can still reach both hosts.
+   */
   public void cut(String one, String other) throws LabException {
     cutOneWay(one, other);
     cutOneWay(other, one);
@@ -141,7 +145,7 @@ public final class LabNetwork {
   private void blackhole(String from, String to, int link, String change) throws LabException {
     LabHost target = plan.host(to);
     String namespace = plan.namespace(plan.host(from).name());
-    // A bridge drops a frame whose destination is on the port from which it came.
+    // A bridge drops a frame if its destination is on the port on which the frame arrived.
     String command =
         plan.hasGuests()
             ? "bridge -n %s fdb %s %s dev tap%d master static sticky"

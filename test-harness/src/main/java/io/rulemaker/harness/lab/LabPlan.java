@@ -12,10 +12,10 @@ import java.util.stream.IntStream;
  * @param hosts the hosts, ordered by number; all in one /24 network
  * @param diskMegabytes the disk space available to each host
  * @param program the command and leading arguments that start Rulemaker on a host
- * @param owner the PID of the process whose lifetime bounds the lab's; 0 if the lab persists until
- *     it is removed
- * @param links the number of networks to which each host is connected; the client is connected to
- *     the first only
+ * @param owner the PID of the owning process, after whose exit the lab counts as abandoned; 0 if
+ *     the lab persists until it is removed
+ * @param links the number of networks to which each host is connected; the client is connected only
+ *     to the first network
  * @param guestImage the root image ({@link GuestImage}) if each host runs its own kernel; null if
  *     hosts are namespaces of this machine's kernel
  */
@@ -35,7 +35,10 @@ public record LabPlan(
   private static final int FIRST_EXECUTOR = 211;
   private static final int MAX_LINKS = 4;
 
-  /** Returns the plan of a lab with one network that this process owns; its PID ends the name. */
+  /**
+   * Returns the plan of a single-network lab that is owned by this process. The lab name is the
+   * prefix followed by the PID.
+   */
   public static LabPlan temporary(
       String prefix, List<LabHost> hosts, int diskMegabytes, List<String> program) {
     long pid = ProcessHandle.current().pid();
@@ -127,7 +130,7 @@ public record LabPlan(
     return hosts.stream().map(LabHost::name).toList();
   }
 
-  /** Returns the names of all hosts but one. */
+  /** Returns the names of all hosts except the given one. */
   public List<String> hostsExcept(String excluded) {
     return hostNames().stream().filter(host -> !host.equals(excluded)).toList();
   }

@@ -7,7 +7,10 @@ import java.nio.file.Path;
 
 /** Removes a lab in any state, including a partly built or abandoned one. */
 final class LabTeardown {
-  /** On a busy machine, a process with idle priority can take many seconds to exit. */
+  /**
+   * The maximum number of attempts to kill a host's init process. The limit is high because an
+   * idle-priority process can take many seconds to exit on a busy machine.
+   */
   private static final int ATTEMPTS = 6_000;
 
   private LabTeardown() {}
@@ -16,7 +19,7 @@ final class LabTeardown {
     try {
       stopPowerSwitch(directory);
       for (Path host : LabFiles.list(directory.resolve("hosts"))) {
-        // Does not use the lab's scripts, which may not exist yet.
+        // Do not use the lab's scripts, which may not exist in a partly built lab.
         killInitProcess(host);
         unmount(host.resolve("disk"));
       }
@@ -24,7 +27,7 @@ final class LabTeardown {
       for (String line : LocalCommandRunner.run("ip", "netns", "list").lines().toList()) {
         String namespace = line.split(" ")[0];
         if (namespace.startsWith(prefix)) {
-          // Processes on the client do not belong to a host.
+          // Kill any remaining processes, such as those on the client, which has no init process.
           for (String pid :
               LocalCommandRunner.run("ip", "netns", "pids", namespace).lines().toList()) {
             LocalCommandRunner.attempt("kill", "-KILL", pid);
@@ -73,8 +76,8 @@ final class LabTeardown {
         throw new LabException("process " + pid + " did not exit after SIGKILL");
       }
       LocalCommandRunner.attempt("kill", "-KILL", pid);
-      // Outside processes that wait for a process of a frozen host were stopped with it and must be
-      // resumed to see it exit.
+      // Outside processes that wait for a process of a frozen host are stopped too. Resume them so
+      // that they can observe its exit.
       processes.thaw();
       Lab.pause(10);
     }

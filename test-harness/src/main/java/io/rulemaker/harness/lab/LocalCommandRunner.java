@@ -54,7 +54,7 @@ final class LocalCommandRunner {
 
   /** Like {@link #attempt(String...)}, but kills the program and throws after a timeout. */
   static Outcome attempt(List<String> command, Duration limit) throws LabException {
-    // Uses files, not pipes: a daemon that the program leaves behind would keep a pipe open.
+    // Use files, not pipes: a daemon that the program leaves behind would keep a pipe open.
     try (TemporaryDirectory directory = new TemporaryDirectory()) {
       Path output = directory.file("output");
       Path errors = directory.file("errors");

@@ -28,7 +28,7 @@ record BackupRestoreDrill(
     Consumer<String> converge) {
   private static final long TIMEOUT_MS = 120_000;
 
-  /** Runs the drill in half of the clusters with a witness, and in a few others. */
+  /** Runs the drill with a probability of 50% if the cluster has a witness, and 5% otherwise. */
   void maybeRun() {
     if (!random.percent(hasWitness() ? 50 : 5)) {
       return;

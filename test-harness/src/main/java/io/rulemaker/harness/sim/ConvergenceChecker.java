@@ -54,7 +54,7 @@ final class ConvergenceChecker {
    * Advances time until the cluster has converged.
    *
    * @param when the phase name for messages
-   * @param intervene an operator intervention that runs every 20 s until then
+   * @param intervene an operator intervention that runs every 20 s until the cluster converges
    * @throws InvariantViolation if convergence takes more than 300 s
    */
   static ConvergenceChecker await(
@@ -145,7 +145,10 @@ final class ConvergenceChecker {
     return null;
   }
 
-  /** Checks the executors, whose state comes from the leader and may lag slightly. */
+  /**
+   * Describes an executor that is down or lags behind the leader, or returns null if there is none.
+   * Executors receive their state from the leader with a short delay.
+   */
   private String findLaggingExecutor() {
     for (SimulatedMachine executor : cluster.executors()) {
       if (!executor.serves()) {
@@ -170,8 +173,8 @@ final class ConvergenceChecker {
   }
 
   /**
-   * Compares the CIB replicas of all members, which may differ while messages and disk writes are
-   * in flight.
+   * Describes a difference between the members' CIB replicas, or returns null if there is none.
+   * Replicas may differ while messages and disk writes are in flight.
    */
   private String findDivergentReplica() {
     Reply.State leading = leading();
@@ -336,12 +339,11 @@ final class ConvergenceChecker {
   }
 
   /**
-   * Describes the pending actions, if any, except those that the scheduler itself defers to its
-   * next decision: when resources prefer one another, moving one can make moving another
-   * worthwhile, which the first decision cannot foresee. The leader's last decision is therefore
-   * simulated on a copy of the CIB, and the real state must require the same actions as the
-   * simulated one. The simulated state may additionally require restarts, because it keeps the
-   * history of deleted resources.
+   * Describes unexpected pending actions, or returns null if there are none. The scheduler
+   * legitimately defers some actions to its next decision, because moving one resource can make it
+   * worthwhile to move another. To allow for this, the leader's last decision is simulated on a
+   * copy of the CIB, and the real state must require the same actions as the simulated state. The
+   * simulated state may also require restarts, because it keeps the history of deleted resources.
    */
   private String findUnexplainedActions() {
     Reply.State state = leading();

@@ -13,7 +13,7 @@ import java.util.List;
  * other disks stay intact, so no acknowledged change may be lost.
  */
 final class DiskLossFaults {
-  /** How long a cluster that may need disaster recovery gets to converge without it, in ms. */
+  /** How long to wait for the cluster to converge before requesting disaster recovery, in ms. */
   private static final long RECOVER_AFTER_MS = 100_000;
 
   private final VirtualCluster cluster;
@@ -53,7 +53,10 @@ final class DiskLossFaults {
     }
   }
 
-  /** Commits a change that one member misses. That member and the victim then restart first. */
+  /**
+   * Commits a change while one member is off, and then wipes the victim's disk. The outdated member
+   * and the victim restart before the other members.
+   */
   private void wipeDiskAfterChange() {
     List<SimulatedMachine> others = others();
     SimulatedMachine outdated = random.pick(others);
@@ -73,7 +76,8 @@ final class DiskLossFaults {
 
   private void wipeDisk() {
     victim.powerOff("its disk fails");
-    // With two members or lowered expected votes, a single disk can commit a change.
+    // Destroy the disk only if another member has its changes. With two members or lowered expected
+    // votes, a change can be committed on a single disk.
     if (others().stream().anyMatch(this::hasVictimsChanges)) {
       boolean wipe = random.percent(50);
       cluster.trace().log(victim.name(), () -> wipe ? "is wiped" : "is restored from a backup");
@@ -101,7 +105,8 @@ final class DiskLossFaults {
 
   /**
    * Requests disaster recovery if the intact members may not form a quorum. Clusters of three or
-   * more members with fixed votes are excluded: there the victim must catch up on its own.
+   * more members with fixed votes are excluded: in those clusters, the victim must catch up on its
+   * own.
    */
   void recoverIfStuck() {
     boolean fixedMajority =

@@ -24,9 +24,9 @@ final class HostFault {
     ISOLATED,
     /** The host alternates between isolated and connected. */
     FLAPPING_LINK,
-    /** The host sends, but does not receive. */
+    /** The host can send messages but cannot receive them. */
     DEAF,
-    /** The host receives, but does not send. */
+    /** The host can receive messages but cannot send them. */
     MUTE,
     /** The host cannot reach one other host. */
     BROKEN_PATH;
@@ -68,9 +68,9 @@ final class HostFault {
   }
 
   /**
-   * Returns whether this fault justifies a leader with quorum fencing a node. It is impossible to
-   * determine which end of a broken path is at fault, and a leader cannot distinguish a short
-   * outage of its own link from an outage of the follower's.
+   * Returns whether this fault justifies the fencing of {@code target} by the quorate leader {@code
+   * fencer}. A leader cannot determine which end of a broken path is at fault, nor distinguish a
+   * short outage of its own link from an outage of a follower's link.
    */
   boolean justifiesFencing(String target, String fencer) {
     return target.equals(peer) || (kind == Kind.FLAPPING_LINK && fencer.equals(machine.name()));
@@ -98,7 +98,8 @@ final class HostFault {
         repairs.add(machine::start);
       }
       case SERVICE_PAUSED, HOST_FROZEN -> {
-        // A software watchdog would freeze with its host: a documented limit of watchdog fencing.
+        // With watchdog fencing, pause only the service. A software watchdog freezes with its host,
+        // which is a documented limitation.
         machine.freeze(true, kind == Kind.HOST_FROZEN && !cluster.hasWatchdogs());
         repairs.add(() -> machine.freeze(false, true));
       }
@@ -141,7 +142,10 @@ final class HostFault {
     }
   }
 
-  /** Outages last up to five failure timeouts; the link then works for up to twenty. */
+  /**
+   * Isolates the host repeatedly. Each outage lasts up to five times the failure timeout, and the
+   * link then works for up to twenty times that timeout.
+   */
   private void flap() {
     int timeoutMs = (int) cluster.failureTimeoutMs();
     long downMs = random.between(timeoutMs / 4, 5 * timeoutMs);

@@ -31,7 +31,7 @@ import java.util.function.Consumer;
 /**
  * Fuzzes a simulated cluster with malformed or unusual inputs: commands, peer messages,
  * configurations, attributes, agent results, policies, persisted CIBs and corrupted recordings. No
- * input may crash a service, stall the cluster or split it, and the cluster must converge
+ * input may crash a service, stall the cluster or cause split brain, and the cluster must converge
  * afterwards. A run is fully determined by its seed.
  */
 public final class InputFuzzer {
@@ -78,7 +78,10 @@ public final class InputFuzzer {
     this.policies = new PolicyFuzzer(rng.split());
   }
 
-  /** Sends a number of inputs for one seed. {@code trace} receives each event, or is null. */
+  /**
+   * Runs the fuzzer with the given seed and number of inputs. {@code trace} receives each event;
+   * null disables tracing.
+   */
   public static SimulationVerdict run(long seed, int inputs, Consumer<String> trace) {
     InputFuzzer fuzzer = new InputFuzzer(seed, inputs, trace);
     return SimulationVerdict.of(

@@ -22,16 +22,16 @@ import java.util.stream.Stream;
 
 /**
  * Simulates one fault in a small cluster repeatedly, once for each message interleaving up to a
- * bound. Messages are delivered instantly, except that a bounded number of messages between members
- * after the fault are delayed, along with later messages from the same sender to the same receiver.
- * If every member receives the same sequence of input types and senders as in an earlier
- * interleaving, the two are equivalent and the new one is not explored further.
+ * bound. Messages are normally delivered instantly. After the fault, a bounded number of messages
+ * between members are delayed, which also delays later messages between the same sender and
+ * receiver. An interleaving is not explored further if every member receives the same sequence of
+ * input types and senders as in an earlier interleaving.
  */
 public final class InterleavingExplorer {
 
   /**
-   * The possible message delays in ms: long enough to be overtaken by other in-flight messages, or
-   * by the next heartbeats too.
+   * The possible message delays, in ms. The short delay lets other in-flight messages overtake a
+   * message, and the long delay also lets the next heartbeats overtake it.
    */
   private static final List<Long> MESSAGE_DELAYS_MS = List.of(50L, 1_200L);
 
@@ -77,8 +77,8 @@ public final class InterleavingExplorer {
    * The results of exploring one case.
    *
    * @param orderings the number of interleavings tried
-   * @param distinct the number of those that were not equivalent to an earlier one
-   * @param failed the number of those with a violation
+   * @param distinct the number of interleavings that were not equivalent to an earlier one
+   * @param failed the number of interleavings with a violation
    */
   public record Result(long orderings, long distinct, long failed) {
     Result plus(Result other) {

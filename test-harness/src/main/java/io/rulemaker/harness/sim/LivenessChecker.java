@@ -32,7 +32,7 @@ final class LivenessChecker implements Watcher {
   /**
    * Creates a checker.
    *
-   * @param core the healthy members, which are a quorum
+   * @param core the healthy members, which form a quorum
    * @param resources the primitives that must run
    * @param maxOutageMs the longest acceptable outage of a resource
    */
@@ -48,7 +48,7 @@ final class LivenessChecker implements Watcher {
     resources.forEach(resource -> lastAvailableMs.put(resource, cluster.time().nowMs()));
   }
 
-  /** Makes it a violation to power off a member of the core, or to stop a resource on one. */
+  /** From now on, reports a violation if a core member is powered off or stops a resource. */
   void forbidDisruption() {
     forbidsDisruption = true;
   }
@@ -80,13 +80,16 @@ final class LivenessChecker implements Watcher {
     }
   }
 
-  /** Returns whether a host is reachable by a client located with one of the healthy members. */
+  /** Returns whether a host is not frozen and is connected to at least one core member. */
   private boolean isReachable(String host) {
     return !cluster.machine(host).isFrozen()
         && core.stream().anyMatch(healthy -> cluster.network().areConnected(healthy.name(), host));
   }
 
-  /** Once a member of the core is excluded for a valid reason, the rest may not be a quorum. */
+  /**
+   * Allows disruption once a core member is excluded for a valid reason, because the remaining core
+   * members may lack quorum.
+   */
   @Override
   public void sent(SimulatedService leader, Message message) {
     if (message instanceof MemberMessage.Heartbeat beat && beat.quorate()) {

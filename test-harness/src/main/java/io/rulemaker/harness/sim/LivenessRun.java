@@ -18,13 +18,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Checks that a healthy quorum, the <i>core</i>, provides service while the faults of all other
- * members are permanent and no operator helps. The seed determines everything.
+ * Checks that a healthy quorum, the <i>core</i>, provides service without operator intervention
+ * while all other members have permanent faults. A run is fully determined by its seed.
  *
- * <p>In a <i>stability</i> run the core is healthy from the start, so it must not be disturbed
- * either. In a <i>recovery</i> run all members suffer faults first, and only those of the core are
- * repaired. In some runs the disks of the core are slower than the failure timeout; it must then
- * still provide service, but may be disturbed. The safety checkers are always active.
+ * <p>In a <i>stability</i> run the core is healthy from the start, so no core member may be fenced
+ * or stop a resource. In a <i>recovery</i> run all members suffer faults first, and only the core
+ * members are repaired. In some runs, disk writes on the core members take about as long as the
+ * failure timeout; the core must still provide service, but its members may be disrupted. The
+ * safety checkers are always active.
  */
 public final class LivenessRun {
 
@@ -73,7 +74,10 @@ public final class LivenessRun {
     }
   }
 
-  /** Resources are sticky and independent, so only the failure of its own host may stop one. */
+  /**
+   * Generates a CIB whose resources are sticky and independent, so that a resource stops only if
+   * its own host fails.
+   */
   private Element configuration(List<String> nodes) {
     Element cib = SmallClusters.independent(seed, nodes, fencing != Fencing.DISABLED);
     if (fencing == Fencing.WATCHDOG) {
@@ -89,7 +93,7 @@ public final class LivenessRun {
     return cib;
   }
 
-  /** Runs the simulation for one seed. {@code trace} receives each event, or is null. */
+  /** Runs the simulation for one seed. {@code trace} receives each event; null disables tracing. */
   public static SimulationVerdict run(long seed, Consumer<String> trace) {
     LivenessRun run = new LivenessRun(seed, trace);
     return SimulationVerdict.of(
@@ -126,7 +130,7 @@ public final class LivenessRun {
     liveness.observe(withinMs + maxOutageMs() + maxOutageMs() / 2);
   }
 
-  /** Injects faults into all members, and then repairs those of the core. */
+  /** Injects faults into random members, and then repairs the faults of the core members. */
   private void injectTransientFaults() {
     int periodMs = random.between(10, 40) * (int) timeout.ms();
     List<HostFault> coreFaults = new ArrayList<>();
@@ -150,8 +154,9 @@ public final class LivenessRun {
   }
 
   /**
-   * Of two members without a witness, each has quorum when the network fails, so neither is the
-   * core. With a witness, the same holds for a fault that leaves both connected to the witness.
+   * Returns the fault kinds that may be permanent in this run. In a two-member cluster, a network
+   * fault leaves both members with quorum and no defined core, so such faults are excluded unless
+   * they also disconnect the faulty member from a witness.
    */
   private List<Kind> permanentFaults(boolean slowCore) {
     boolean two = cluster.machines().size() == 2;
@@ -159,15 +164,15 @@ public final class LivenessRun {
         cluster.witness() == null ? Set.of() : Set.of(Kind.ISOLATED, Kind.FLAPPING_LINK);
     return Stream.of(Kind.values())
         .filter(kind -> !two || !kind.affectsNetwork() || decidedByWitness.contains(kind))
-        // These faults can interrupt each election before slow disks have stored its votes.
+        // With slow disks, these faults can interrupt every election before votes are stored.
         .filter(kind -> !slowCore || !(kind == Kind.CRASH_LOOP || kind.affectsNetwork()))
         .toList();
   }
 
   /**
-   * Returns the longest acceptable outage, in ms. It allows for a reboot, the wait for missing
-   * members after a start, and agents (60 s), for several slow elections, and for two watchdog
-   * waits, because a new leader starts the wait again.
+   * Returns the longest acceptable outage, in ms. The limit is the sum of 60 s (for a reboot, the
+   * startup wait for missing members, and agents), several slow elections, and two watchdog waits,
+   * because a new leader restarts the wait.
    */
   private long maxOutageMs() {
     long deviceMs =

@@ -120,7 +120,7 @@ final class MembershipChanger {
               machine,
               () -> {
                 broken = null;
-                machine.setBroken(true); // it may have been repaired meanwhile
+                machine.setBroken(true); // the machine may have been repaired in the meantime
                 add(machine.name());
               });
         }
@@ -129,9 +129,9 @@ final class MembershipChanger {
   }
 
   /**
-   * Returns whether the other members have the machine's configuration. One of two members can
-   * change it alone while the other one is known to be off; changes that only a scrapped disk
-   * contains are lost with it (docs/reference/node.md).
+   * Returns whether all other members have a configuration at least as recent as this machine's. In
+   * a two-node cluster, one member can commit changes while the other is known to be off, and those
+   * changes are lost if its disk is discarded (docs/reference/node.md).
    */
   private boolean isSafeToRemove(SimulatedMachine machine) {
     MemberDocument own = machine.disk().durable();
@@ -145,7 +145,10 @@ final class MembershipChanger {
     return ConfigurationVersion.of(copy).compareTo(ConfigurationVersion.of(other)) >= 0;
   }
 
-  /** A member that missed all later additions could not find the cluster without this machine. */
+  /**
+   * Returns whether the machine is the only remaining peer in another member's member list. That
+   * member could not find the cluster if the machine were removed.
+   */
   private boolean isOnlyContact(SimulatedMachine machine) {
     for (SimulatedMachine member : cluster.machines()) {
       List<SimulatedMachine> rest =

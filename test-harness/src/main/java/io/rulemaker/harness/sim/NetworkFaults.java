@@ -21,7 +21,7 @@ final class NetworkFaults {
     this.random = random;
   }
 
-  /** Drops all messages from and to a machine for a period, unless the faults have ended. */
+  /** Drops all messages from and to a machine for a period, unless fault injection has ended. */
   void isolate(SimulatedMachine machine, long forMs) {
     if (!ended) {
       log(machine.name() + " is isolated for " + forMs + " ms");
@@ -72,7 +72,7 @@ final class NetworkFaults {
     log("is partitioned into " + side + " and " + rest);
     long forMs = random.skewedLow(200, 40_000);
     if (cluster.network().usesBrokers()) {
-      // Only the other partition can reach the brokers.
+      // With brokers, isolate one side so that only the other side can reach them.
       side.forEach(name -> isolate(cluster.machine(name), forMs));
     }
     for (String one : side) {
@@ -82,7 +82,7 @@ final class NetworkFaults {
     }
   }
 
-  /** Cuts the path between a machine and a random other one. */
+  /** Cuts the path between a machine and another, randomly chosen machine. */
   void cutPath(SimulatedMachine machine) {
     SimulatedMachine other = random.pick(cluster.all());
     if (other != machine) {

@@ -10,16 +10,16 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Decides whether a leader can have quorum, following votequorum(5). It reads the stored attributes
- * and does the arithmetic itself, so that it cannot share a defect with the production vote count.
+ * Decides whether a leader can have quorum, following votequorum(5). Counts the votes from the
+ * stored attributes independently, so that it cannot share a defect with the production code.
  */
 record QuorumOracle(VirtualCluster cluster, SimulatedService leader) {
   private static final String WITNESS = "witness:";
 
   /**
-   * Returns whether the members in a leader's view are a quorum according to any configuration on
-   * their disks. Which of those is committed is known only to the members, and so is {@code
-   * wait_for_all}.
+   * Returns whether the members in a leader's view form a quorum under any configuration on their
+   * disks. The check is lenient because only the members know which configuration is committed and
+   * whether {@code wait_for_all} applies.
    */
   static boolean hasQuorum(SimulatedService leader) {
     VirtualCluster cluster = leader.machine().cluster();

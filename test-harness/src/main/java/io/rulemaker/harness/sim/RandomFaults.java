@@ -195,7 +195,7 @@ final class RandomFaults {
     }
   }
 
-  /** Temporarily slows decisions down, to as much as three times the failure timeout. */
+  /** Temporarily makes each decision take up to three times the failure timeout. */
   private void slowDownDecisions() {
     long ms = random.between(500, 3 * (int) cluster.failureTimeoutMs());
     log("world", "decisions take " + ms + " ms");
@@ -226,9 +226,9 @@ final class RandomFaults {
   }
 
   /**
-   * Injects this sequence within seconds: one machine joins while another is isolated; the leader
-   * is killed and restarted; the machine that joined is isolated while the other reconnects. The
-   * remaining members may then have no record of the join.
+   * Injects the following faults within a few seconds: one machine joins while a second machine is
+   * isolated, the leader is killed and restarted, and the first machine is isolated while the
+   * second reconnects. The remaining members may then have no record of the join.
    */
   private void joinDuringIsolation() {
     SimulatedMachine joins = random.pick(cluster.all());
@@ -261,8 +261,8 @@ final class RandomFaults {
   }
 
   /**
-   * Restarts all members, so that all in-memory state is lost, while executors keep running, some
-   * of them isolated.
+   * Restarts all members, which loses all their in-memory state. Executors keep running, and some
+   * of them are isolated.
    */
   private void restartMembers() {
     faults++;
@@ -285,8 +285,9 @@ final class RandomFaults {
 
   /**
    * Fails a resource and, at about the same time, partitions the leader from the other members.
-   * Executors either stay connected to all members or lose the leader shortly afterwards. No other
-   * member learns which actions the leader dispatches to them before it detects the partition.
+   * Executors either stay connected to all members or lose the leader shortly afterwards. Until the
+   * leader detects the partition, it dispatches actions to executors without the other members
+   * knowing.
    */
   private void failResourceAndPartitionLeader() {
     faults++;

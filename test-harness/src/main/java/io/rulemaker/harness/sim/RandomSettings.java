@@ -11,7 +11,10 @@ import java.util.TreeMap;
 final class RandomSettings {
   private RandomSettings() {}
 
-  /** Usually returns {@code two_node} for two members, and occasionally less common options. */
+  /**
+   * Returns random quorum settings. Two members usually get {@code two_node}; other clusters
+   * occasionally get less common options.
+   */
   static QuorumCounter.Settings quorum(List<String> names, RandomChoices random) {
     boolean twoNode = names.size() == 2 && random.percent(80);
     boolean majority = names.size() > 1 && !twoNode;

@@ -35,7 +35,9 @@ class SafetyChecker implements Watcher {
       Set.of("start", "promote", "migrate_to", "migrate_from");
   private static final List<String> SELF_INITIATED_TASKS = List.of("stop", "demote");
 
-  /** The action number of actions that an executor initiates itself; no transition uses it. */
+  /**
+   * The action id that marks actions initiated by an executor itself. No transition uses this id.
+   */
   private static final int LOCAL_ACTION_ID = 0;
 
   private final ActualState actualState;
@@ -46,7 +48,10 @@ class SafetyChecker implements Watcher {
   private final Map<String, Long> newestTerm = new HashMap<>();
   private final Map<String, Set<String>> mayRun = new TreeMap<>();
 
-  /** For each primitive, the nodes where a leader may consider it active. Grows for a clone. */
+  /**
+   * For each primitive, the nodes on which a leader may consider it active. For a clone, nodes are
+   * only added, never removed.
+   */
   private final Map<String, Set<String>> lastStartedOn = new HashMap<>();
 
   private final Set<String> unconfirmed = new TreeSet<>();
@@ -98,8 +103,8 @@ class SafetyChecker implements Watcher {
   }
 
   /**
-   * Forgets the state that existed only on a lost disk: its promises, and terms that no other
-   * member promised.
+   * Forgets the state that existed only on a lost disk: the node's own promises, and the terms that
+   * no other member promised.
    *
    * @param remembered the highest term on the disks of the other members
    */
@@ -149,9 +154,9 @@ class SafetyChecker implements Watcher {
   }
 
   /**
-   * Under {@code freeze}, a partition without quorum may restart or move the resources that are
-   * active in it (Q-5), and no others. Under {@code demote} this holds for unpromoted instances
-   * (Q-3).
+   * Returns whether no-quorum-policy permits an operation without quorum. Under {@code freeze}, a
+   * partition may restart or move only the resources that are already active in it (Q-5). Under
+   * {@code demote}, the same applies to unpromoted instances (Q-3).
    */
   private boolean isFrozenRecovery(SimulatedService leader, OperationRequest request) {
     boolean demotable = request.meta().containsKey("promoted_max") && !request.is(Task.PROMOTE);
@@ -208,7 +213,7 @@ class SafetyChecker implements Watcher {
 
   private void checkSingleLeader(long term, TransitionKey key) {
     if (key == null) {
-      return; // Requested by an operator; the leader only forwarded it.
+      return; // an operator requested the action; the leader only forwarded it
     }
     String before = controllers.putIfAbsent(term, key.controller());
     if (before == null) {
@@ -290,8 +295,8 @@ class SafetyChecker implements Watcher {
   }
 
   /**
-   * Records a power-off. The machine's resources have stopped, but the cluster must not rely on
-   * that until fencing is confirmed.
+   * Records a power-off. The machine's resources have stopped, but the cluster must not assume so
+   * until fencing is confirmed.
    */
   @Override
   public void poweredOff(String node) {

@@ -34,16 +34,17 @@ final class SimulatedOperator {
   private int changes;
 
   /**
-   * A change that one member of a two-node cluster acknowledged without the other.
+   * A change that one member of a two-node cluster acknowledged without the other member.
    *
-   * @param run the instance of the service that acknowledged it
-   * @param otherRun the instance of the other service at that time; null if it was not running
+   * @param run the instance of the service that acknowledged the change
+   * @param otherRun the instance of the other member's service at that time; null if it was not
+   *     running
    * @param base the markers of all changes in the acknowledging member's configuration
    */
   private record UnreplicatedChange(String run, String otherRun, Set<String> base) {
     /**
-     * Returns whether two changes were concurrent: neither contains the other, and no restart
-     * separates them.
+     * Returns whether two changes were concurrent: neither change is based on the other, and no
+     * service restart separates them.
      */
     boolean isConcurrentWith(String marker, UnreplicatedChange other, String otherMarker) {
       return !base.contains(otherMarker)
@@ -68,10 +69,10 @@ final class SimulatedOperator {
   }
 
   /**
-   * Returns the acknowledged changes that a configuration lacks but must contain. Two members
-   * without fencing are both quorate during a partition, and each changes its own copy. When they
-   * reconnect, one copy wins (docs/reference/node.md), so one of two concurrent changes may be
-   * lost.
+   * Returns the acknowledged changes that a configuration lacks but must contain. In a two-node
+   * cluster without fencing, both members are quorate during a partition and change their own
+   * copies. When they reconnect, only one copy is kept (docs/reference/node.md), so one of two
+   * concurrent changes may be lost.
    *
    * @param markers all changes that the configuration contains
    */
@@ -228,7 +229,10 @@ final class SimulatedOperator {
     cleanUp(false);
   }
 
-  /** Clears failures, or all operation history. */
+  /**
+   * Clears only the failures if {@code failuresOnly} is true, or the whole operation history
+   * otherwise.
+   */
   void cleanUp(boolean failuresOnly) {
     injectEvent(new Event.HistoryCleared(null, null, failuresOnly));
   }
@@ -272,7 +276,7 @@ final class SimulatedOperator {
               what + " as " + marker,
               Command.ChangeConfiguration.of(state.cib(), edit.result(), what, "operator", 0),
               (machine, reply) -> answered(marker, machine, reply));
-      // The change may be stored and win later even if the member crashes before it responds.
+      // Even if the member crashes before it responds, the change may be stored and prevail later.
       if (asked != null
           && asked.votes()
           && asked.disk().durable() != null
@@ -301,7 +305,7 @@ final class SimulatedOperator {
 
   /**
    * Records a change if one member committed it alone. If the request went to an executor, finds
-   * the member that committed it.
+   * the member that committed the change.
    */
   private void trackIfUnreplicated(String marker, SimulatedMachine asked) {
     cluster.machines().stream()

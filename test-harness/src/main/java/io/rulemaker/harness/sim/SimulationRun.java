@@ -20,7 +20,7 @@ public final class SimulationRun {
   /** The virtual time at which simulations start: 2026-01-01, in ms since the epoch. */
   static final long START_MS = 1_767_225_600_000L;
 
-  // Each aspect of a run has its own random sequence, so that changing one leaves the others alone.
+  // Each aspect has its own random sequence, so that changing one aspect does not affect others.
   private static final long WATCHDOG_SALT = 0x5eed;
   private static final long WITNESS_SALT = 0x317e55;
   private static final long DECISION_SALT = 0xdec1de;
@@ -100,7 +100,7 @@ public final class SimulationRun {
         new DiskLossFaults(cluster, operator, safety, new RandomChoices(seed ^ DISK_SALT));
   }
 
-  /** Adds executors to about a third of the clusters, leaving the other runs unchanged. */
+  /** Adds executors to about a third of the clusters. */
   private void attachExecutors(RandomChoices random) {
     if (random.percent(34)) {
       List<String> names =
@@ -109,7 +109,7 @@ public final class SimulationRun {
     }
   }
 
-  /** Runs the simulation for one seed. {@code trace} receives each event, or is null. */
+  /** Runs the simulation for one seed. {@code trace} receives each event; null disables tracing. */
   public static SimulationVerdict run(long seed, Consumer<String> trace) {
     return run(seed, false, trace);
   }
@@ -142,7 +142,7 @@ public final class SimulationRun {
       awaitConvergence("after it was configured");
     }
     if (start.percent(10)) {
-      cluster.network().loses(start.between(1, 50)); // until all faults end
+      cluster.network().loses(start.between(1, 50)); // the message loss lasts until all faults end
     }
     if (start.percent(15)) {
       cluster.network().setDuplicateRate(start.between(1, 100));
@@ -165,9 +165,10 @@ public final class SimulationRun {
   }
 
   /**
-   * Changes members in half of the runs, unless both of two members accept changes during a
-   * partition, or an isolated member would act without knowing about a new one. In the other runs,
-   * a member may lose its disk.
+   * Schedules membership changes in half of the runs, and possible disk losses in the others.
+   * Membership never changes if both members of a two-node cluster accept changes during a
+   * partition, or if no-quorum-policy is {@code ignore}, because an isolated member would then act
+   * without knowing about new members.
    */
   private void changeMembers(RandomChoices random) {
     boolean bothAcceptChanges = cluster.quorum().twoNode() && !fencing;

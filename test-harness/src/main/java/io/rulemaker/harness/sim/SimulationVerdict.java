@@ -9,7 +9,7 @@ import java.util.function.Supplier;
  * The result of simulating one seed.
  *
  * @param problem the violation, in one line; null if there is none
- * @param atMs when it was found, in ms of virtual time since the start
+ * @param atMs when the violation was found, in ms of virtual time since the start
  * @param defect the exception that caused the problem; null if there was none
  * @param summary a description of the run and its faults
  * @param arguments the arguments of {@code try} that reproduce the run
@@ -42,7 +42,10 @@ public record SimulationVerdict(
     return problem == null;
   }
 
-  /** Returns a one-line report. For a failed run it includes the command that reproduces it. */
+  /**
+   * Returns a one-line report. For a failed run, the report includes the command to reproduce the
+   * failure.
+   */
   public String line() {
     if (clean()) {
       return String.format(Locale.ROOT, "seed %d: passed; %s", seed, summary);

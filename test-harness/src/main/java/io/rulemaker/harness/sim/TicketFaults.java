@@ -22,7 +22,10 @@ final class TicketFaults {
   private final VirtualCluster cluster;
   private final RandomChoices random;
 
-  /** The last change of each ticket, if it was acknowledged; otherwise any state is valid. */
+  /**
+   * The last change of each ticket, if that change was acknowledged. Tickets without an entry may
+   * be in any state.
+   */
   private final Map<String, Acknowledged> acknowledged = new TreeMap<>();
 
   private int tickets;
@@ -43,7 +46,7 @@ final class TicketFaults {
   /** Schedules ticket changes within a period, in ms. */
   void plan(long withinMs) {
     if (cluster.quorum().twoNode() && !cluster.fences()) {
-      return; // both members accept changes during a partition, and one copy wins
+      return; // both members accept changes during a partition, so a change may be lost
     }
     for (int i = random.between(0, 2); i > 0; i--) {
       cluster.time().after(random.between(0, (int) withinMs / 2), this::changeTwice);
@@ -103,7 +106,8 @@ final class TicketFaults {
 
   /**
    * Checks the tickets that each member of a converged cluster reports. A grant may have expired if
-   * a member process has terminated since; no other change may ever be undone.
+   * a member process has terminated since the grant was requested; no other change may ever be
+   * undone.
    *
    * @throws InvariantViolation if an acknowledged change was undone
    */

@@ -14,8 +14,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class ExecutorBenchTest {
   @ParameterizedTest
-  @ValueSource(ints = {0, 3}) // Each resource may run on all executors, or on only three.
-  void startsAllResourcesAndRecoversThoseOfLostExecutors(int places) throws Exception {
+  @ValueSource(ints = {0, 3}) // Each resource may run on all executors (0) or on only three (3).
+  void startsAllResourcesAndRecoversFromExecutorFailures(int places) throws Exception {
     List<String> reported = new ArrayList<>();
     ExecutorBench.Size size = new ExecutorBench.Size(12, 4, places);
     assertTrue(

@@ -20,13 +20,17 @@ import org.xml.sax.helpers.DefaultHandler;
 
 /**
  * Prints the summary that ends {@code ./check}: failed tests, skipped tests with their reasons, and
- * coverage. It must also work when the build fails, so it runs from source and uses only the JDK.
+ * coverage. The summary must also work when the build fails, so this class runs from source and
+ * uses only the JDK.
  */
 public final class CheckSummary {
   private static final String COVERAGE_CSV = "target/coverage/coverage.csv";
   private static final String NO_REASON = "NO REASON GIVEN";
 
-  /** The reason that Testcontainers reports. It is the only one that {@code --all} accepts. */
+  /**
+   * The skip reason that Testcontainers reports without Docker. This is the only skip reason that
+   * {@code --all} accepts.
+   */
   private static final String NO_CONTAINER_ENGINE = "Docker is not available";
 
   private final Path root;
@@ -115,7 +119,7 @@ public final class CheckSummary {
         test.getAttribute("classname").replaceFirst(".*\\.", "")
             + (method.isEmpty() ? "" : "." + method);
     Element skip = child(test, "skipped");
-    // A test that passes only when it is run again has failed.
+    // A test that passes only when it is rerun counts as failed.
     if (Stream.of("failure", "error", "flakyFailure", "flakyError")
         .anyMatch(tag -> child(test, tag) != null)) {
       failed.add(name);
@@ -130,7 +134,10 @@ public final class CheckSummary {
     return (Element) parent.getElementsByTagName(tag).item(0);
   }
 
-  /** A disabled test has a message attribute; a failed assumption has only a stack trace. */
+  /**
+   * Returns the reason why a test was skipped. A disabled test has a message attribute; a failed
+   * assumption has only a stack trace.
+   */
   private static String reason(Element skip) {
     String text =
         skip.hasAttribute("message") ? skip.getAttribute("message") : skip.getTextContent();

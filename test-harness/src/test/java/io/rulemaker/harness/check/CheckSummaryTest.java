@@ -75,7 +75,7 @@ class CheckSummaryTest {
   }
 
   @Test
-  void allSuitesMaySkipOnlyForLackOfContainerEngine() throws Exception {
+  void fullRunAllowsSkipsOnlyIfDockerIsUnavailable() throws Exception {
     report("transport", "ATest", NO_DOCKER);
     assertTrue(passes(0, true));
 

@@ -28,7 +28,7 @@ public final class Baseline {
     return baseline;
   }
 
-  /** Returns the levels that passed before and fail now, one line per case. */
+  /** Returns the levels that passed in the baseline but now fail, one line per case. */
   public List<String> regressions(List<CaseResult> results) {
     List<String> lines = new ArrayList<>();
     for (CaseResult result : results) {

@@ -44,7 +44,7 @@ class CorpusDirectoryTest {
   }
 
   @Test
-  void prefersIndexToDiscovery() throws IOException {
+  void readsCasesFromIndexFileIfPresent() throws IOException {
     add("plain", "<cib/>", OUTPUT);
     add("undated", "<cib><date_expression/></cib>", OUTPUT);
     Files.writeString(

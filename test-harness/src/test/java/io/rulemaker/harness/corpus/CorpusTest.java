@@ -21,7 +21,10 @@ import org.junit.jupiter.api.Test;
 class CorpusTest {
   private static final Path BASELINE = Path.of("src/test/resources/corpus-baseline.txt");
 
-  /** A time later than every failure recorded in cases that have no execution date. */
+  /**
+   * The simulation time for cases that have no execution date. It is later than every failure
+   * recorded in those cases.
+   */
   private static final long CLOCK_SECONDS = 1_750_000_000L;
 
   @Test

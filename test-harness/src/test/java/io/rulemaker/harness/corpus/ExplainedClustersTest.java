@@ -39,7 +39,7 @@ class ExplainedClustersTest {
   private static final long CLOCK_SECONDS = 1_750_000_000L;
 
   @Test
-  void explainsSameLocationsAsSimulation() throws Exception {
+  void explainedLocationsMatchSimulatedLocations() throws Exception {
     Path directory = Path.of(System.getProperty("rulemaker.cts", "../../shared/cts-scheduler"));
     assumeTrue(
         Files.isDirectory(directory.resolve("xml")),
@@ -63,7 +63,7 @@ class ExplainedClustersTest {
         }
       }
       if (unfenced) {
-        continue; // Skip: simulated fencing succeeds even if no device reaches the node.
+        continue; // skip: simulated fencing succeeds even without a device for the node
       }
       Map<String, Set<String>> reported = new TreeMap<>();
       for (Resource resource : explained.decision().cluster().resources) {
@@ -83,7 +83,7 @@ class ExplainedClustersTest {
       reported.forEach(
           (resource, nodes) -> {
             Set<String> runs = new TreeSet<>(simulated.places.getOrDefault(resource, Set.of()));
-            // Resources in a fenced guest are stopped with it, although its history remains.
+            // Fencing a guest stops its resources, although their history remains.
             runs.removeAll(fencedGuests);
             nodes.removeAll(fencedGuests);
             if (!nodes.equals(runs)) {
@@ -102,12 +102,14 @@ class ExplainedClustersTest {
     assertEquals(List.of(), differences, () -> String.join("\n", differences));
   }
 
-  /** Returns whether a start is pending, which remains pending in the simulated history. */
+  /**
+   * Returns whether a resource has a pending start. The simulation does not complete such starts.
+   */
   private static boolean isLeftPending(Resource resource) {
     return resource.primitives().stream().anyMatch(primitive -> primitive.seen.startPending());
   }
 
-  /** The nodes of every resource after the transition. */
+  /** Collects the nodes on which each resource runs after the simulated transition. */
   private static final class Simulated implements SimulationListener {
     final Map<String, Set<String>> places = new TreeMap<>();
     long now;

@@ -15,11 +15,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Compares decisions with those that {@code crm_simulate} 2.1.5 made for generated clusters. Unlike
- * the corpus and differential tests, it needs nothing outside the repository.
+ * the corpus and differential tests, this test needs nothing outside the repository.
  *
  * <p>Each {@code NAME.xml} is a test, and {@code NAME.expected} holds the actions, dependencies and
- * scores. {@code -Drulemaker.golden.record=true} records them from the installed {@code
- * crm_simulate}, never from this scheduler.
+ * scores. {@code -Drulemaker.golden.record=true} records the expected files from the installed
+ * {@code crm_simulate}, never from this scheduler.
  */
 class GoldenDecisionsTest {
   private static final Path DIRECTORY = Path.of("src/test/resources/golden");

@@ -41,7 +41,10 @@ final class HeldBoot implements AutoCloseable {
     return process;
   }
 
-  /** Returns the process that launched the host. It runs outside the host and exits with it. */
+  /**
+   * Returns the process that launched the host. That process runs outside the host and exits when
+   * the host does.
+   */
   ProcessHandle starter(String host) throws IOException {
     String known = Files.readString(lab.hostDirectory(host).resolve("starter"));
     return ProcessHandle.of(Long.parseLong(known.split(" ")[0])).orElseThrow();
@@ -49,7 +52,7 @@ final class HeldBoot implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    // Blocked boots continue with the copy of the script, so it must not be deleted.
+    // Keep the copy of the script, because the blocked boots still run it.
     Files.copy(
         real, script, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.COPY_ATTRIBUTES);
     Files.createFile(go);

@@ -35,7 +35,7 @@ class LibraryTest {
 
   @ParameterizedTest
   @MethodSource("policies")
-  void passesOwnTestsAndScenario(Path directory) throws Exception {
+  void libraryPolicyPassesItsTestsAndScenario(Path directory) throws Exception {
     UserPolicies user =
         UserPolicies.compile(PolicySource.read(List.of(directory.resolve("policy.drl"))));
     assertEquals(List.of(), user.warnings());
@@ -53,7 +53,7 @@ class LibraryTest {
 
   @ParameterizedTest
   @MethodSource("policies")
-  void isLinkedFromPolicyGuide(Path directory) throws IOException {
+  void libraryPolicyIsLinkedFromPolicyGuide(Path directory) throws IOException {
     String link = "(../library/" + directory.getFileName() + "/policy.drl)";
     assertTrue(Files.readString(Path.of("../docs/reference/policies.md")).contains(link), link);
   }

@@ -34,8 +34,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Verifies the effect of built-in policies by omitting them one at a time: among random clusters,
- * only those that use the feature a policy governs may be scheduled differently.
+ * Verifies the effect of built-in policies by omitting them one at a time. Omitting a policy may
+ * change the decision only for random clusters that use the feature it governs.
  */
 class PolicyEffectTest {
   private static final int CLUSTERS = 60;
@@ -104,7 +104,10 @@ class PolicyEffectTest {
     assertNotEquals(0, changed, "omitting the policy changed no decision");
   }
 
-  /** Alters the text of each rule, but not its meaning, so that it counts as an override. */
+  /**
+   * Each copy changes the text of a rule but not its meaning, so that the copy counts as an
+   * override.
+   */
   @Test
   void copiedRulesProduceSameDecisionsAsBuiltInRules() throws CibException, PolicyException {
     List<PolicySource> copies = new ArrayList<>();
@@ -127,7 +130,8 @@ class PolicyEffectTest {
 
   /** User rules often score every node, including the nodes that bundles create. */
   @Test
-  void ruleScoringAllNodesPlacesNoOutsideResourceInBundle() throws CibException, PolicyException {
+  void scoringAllNodesDoesNotPlaceUnrelatedResourcesOnBundleNodes()
+      throws CibException, PolicyException {
     String text =
         """
         package site;

@@ -19,8 +19,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks that {@code docs/reference/vocabulary.md} agrees with the records: {@code
- * -Drulemaker.docs.rewrite=true} generates it from their signatures and documentation comments.
+ * Checks that {@code docs/reference/vocabulary.md} matches the vocabulary records. {@code
+ * -Drulemaker.docs.rewrite=true} regenerates the page from their signatures and Javadoc.
  */
 class VocabularyReferenceTest {
   private static final Path REFERENCE = Path.of("../docs/reference/vocabulary.md");

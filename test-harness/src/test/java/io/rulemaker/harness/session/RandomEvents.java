@@ -11,7 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/** Sends random events to a controller, most of them results of the actions it dispatched. */
+/**
+ * Sends random events to a controller. Most events are results of the actions that the controller
+ * dispatched.
+ */
 final class RandomEvents {
   private final Random random;
   private final Controller controller;
@@ -37,7 +40,7 @@ final class RandomEvents {
             decider, PolicySet.builtIn(), new Controller.Identity("test", nodes.get(0), 1), cib);
   }
 
-  /** Sends a number of events. */
+  /** Sends an initial membership event, followed by the given number of random events. */
   void run(int events) {
     step(new Event.MembershipChanged(leader(), List.of(), List.of(), List.of(), true));
     for (int i = 0; i < events; i++) {

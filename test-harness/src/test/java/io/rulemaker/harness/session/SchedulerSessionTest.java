@@ -35,7 +35,10 @@ import org.junit.jupiter.api.Test;
 class SchedulerSessionTest {
   private static final long NOW = 1_700_000_000L;
 
-  /** Rules that depend on the status: facts of each kind are added, changed and removed. */
+  /**
+   * User rules that depend on the status, so that facts of each kind are added, changed and
+   * removed.
+   */
   private static final String RULES =
       """
       package site.session;
@@ -120,7 +123,7 @@ class SchedulerSessionTest {
   }
 
   @Test
-  void matchesFreshSchedulerForStatusRecordedByController() throws CibException {
+  void matchesFreshSchedulerAfterRandomControllerEvents() throws CibException {
     int decisions = 0;
     for (long seed = 0; seed < 80; seed++) {
       Element cib = cluster(seed);

@@ -16,8 +16,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
- * Verifies that an executor that cannot persist which leader it follows stays out of the cluster
- * without blocking it.
+ * Verifies that an executor with a full disk, which cannot persist the leader's term, stays out of
+ * the cluster and does not block recovery.
  */
 class ExecutorWithFullDiskTest {
   private static final List<String> MEMBERS = List.of("n1", "n2", "n3");
@@ -25,7 +25,8 @@ class ExecutorWithFullDiskTest {
   private final List<String> starts = new ArrayList<>();
 
   /**
-   * After the restart no member knows what the executor runs, and the executor does not report it.
+   * After the restart, no member knows which resources the executor runs, and the executor does not
+   * report them.
    */
   @Test
   void startsResourcesAfterAllMembersRestart() {

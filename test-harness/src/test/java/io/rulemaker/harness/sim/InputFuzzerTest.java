@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Verifies that fuzzed inputs do not crash a service, stall the cluster or split it. */
+/** Verifies that fuzzed inputs do not crash a service, stall the cluster or cause split brain. */
 class InputFuzzerTest {
 
   @ParameterizedTest

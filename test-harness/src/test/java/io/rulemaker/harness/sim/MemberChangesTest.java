@@ -196,7 +196,7 @@ class MemberChangesTest {
   }
 
   @Test
-  void doesNotWaitForFencingOfRemovedMemberThatJoinedOutdatedMinority() {
+  void startsResourcesWithoutFencingRemovedMemberThatRejoinedMinority() {
     VirtualCluster cluster = start(List.of("n1", "n2", "n3", "n4", "n5"), false);
     List<SimulatedMachine> minority = List.of(cluster.machine("n4"), cluster.machine("n5"));
     List<SimulatedMachine> majority = THREE.stream().map(cluster::machine).toList();
@@ -207,7 +207,7 @@ class MemberChangesTest {
     restart(cluster, minority);
 
     cluster.retire(cluster.machine("n4"));
-    cluster.setDecisionDuration(500); // the new leader first stores the list of active nodes
+    cluster.setDecisionDuration(500); // lets the new leader store the list of active nodes first
     restart(cluster, majority);
 
     assertEquals(1, cluster.actualState().nodesOf("p1").size());

@@ -43,7 +43,7 @@ class PendingDemoteTest {
     cluster.all().forEach(cluster::boot);
     cluster.pass(30_000);
     assertEquals("n1", cluster.leader().name());
-    // The restart leaves the result of an unpromoted monitor in the history of n2.
+    // Restart db on n2, so that its history contains the result of an unpromoted monitor.
     setAttribute("n2", "standby", "on");
 
     setAttribute("n2", "rank", "100");

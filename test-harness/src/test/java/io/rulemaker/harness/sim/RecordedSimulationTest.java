@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Records whole clusters under faults, through arbitrary members, and verifies that a replay makes
- * the same decisions.
+ * Records simulated clusters under faults, and verifies that replaying each recording produces the
+ * same decisions.
  */
 class RecordedSimulationTest {
   private static final long START_MS = 1_767_225_600_000L;
@@ -87,7 +87,9 @@ class RecordedSimulationTest {
     }
   }
 
-  /** A cluster with faults that is recorded through any running member. */
+  /**
+   * A simulated cluster with injected faults, whose recording is fetched from any running member.
+   */
   private static final class RecordedCluster {
     private final RandomChoices random;
     private final VirtualCluster cluster;

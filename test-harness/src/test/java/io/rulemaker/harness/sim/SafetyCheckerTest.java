@@ -107,12 +107,12 @@ class SafetyCheckerTest {
   }
 
   @Test
-  void detectsActionsThatOnlyResembleExecutorInitiatedOnes() {
+  void doesNotMistakeForeignActionsForExecutorInitiatedActions() {
     safety.ordered("x1-2", action("x1", 64, "one"));
-    assertTwoLeaders("x1-2", own("stop", "x2-2")); // from another node
-    assertTwoLeaders("x1-2", own("stop", "x1-1")); // from an earlier instance
+    assertTwoLeaders("x1-2", own("stop", "x2-2")); // the action comes from another node
+    assertTwoLeaders("x1-2", own("stop", "x1-1")); // the action comes from an earlier instance
     assertTwoLeaders(
-        "x1-2~2", own("stop", "x1-2")); // from before the executor started a new session
+        "x1-2~2", own("stop", "x1-2")); // the action predates the executor's new session
     assertTwoLeaders("x1-2", own("stop", "x1-2-3"));
     assertTwoLeaders(null, own("stop", "x1-2")); // members never initiate actions themselves
     PerformOperation counted =

@@ -8,7 +8,7 @@ import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Simulates whole clusters with random faults. {@code rulemaker try faults} runs more of them. */
+/** Simulates whole clusters with random faults. {@code rulemaker try faults} runs more seeds. */
 class SimulationRunTest {
   private static final long FIRST = 1;
   private static final long COUNT = 400;

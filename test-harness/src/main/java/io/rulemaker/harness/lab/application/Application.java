@@ -39,18 +39,21 @@ public record Application(String name, String configuration, Descriptor descript
    * @param recipe the values of the recipe's parameters
    * @param packages the required Debian packages
    * @param needs programs and files that must exist on this machine
-   * @param prepare run on every host before the test; optional
-   * @param repair run on a host where the application does not recover by itself; optional
+   * @param prepare a command to run on every host before the test; optional
+   * @param repair a command to run on a host where the application does not recover by itself;
+   *     optional
    * @param active for each resource, a command that succeeds only on hosts where it is active
    * @param promoted for each promotable resource, a command that succeeds on the host where it is
    *     promoted
    * @param attributes for each node attribute, a pattern that its value matches on every node where
    *     the application is ready, for example as a replica that could take over
    * @param moves the resource that the test moves
-   * @param fault kills the application on the host where that resource is active
+   * @param fault a command that kills the application on the host where the moved resource is
+   *     active
    * @param change a parameter that is changed while the application runs
-   * @param write run on the client to make the application store data; optional
-   * @param check run on the client; succeeds if the application responds and has the stored data
+   * @param write a command to run on the client to make the application store data; optional
+   * @param check a command to run on the client, which succeeds if the application responds and has
+   *     the stored data
    */
   public record Descriptor(
       String title,
@@ -83,8 +86,8 @@ public record Application(String name, String configuration, Descriptor descript
   }
 
   /**
-   * A parameter change. The new value also replaces the old one in the commands of {@link
-   * ApplicationDescriptor}.
+   * A parameter change. The new value also replaces the old value in the commands of the {@link
+   * Descriptor}.
    */
   public record Change(String resource, String parameter, String from, String to) {}
 

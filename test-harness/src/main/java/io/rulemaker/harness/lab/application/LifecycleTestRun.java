@@ -16,8 +16,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Runs the lifecycle test of an application on a cluster. After each step it waits until the hosts
- * are in the expected state and the status on every node agrees with it.
+ * Runs the lifecycle test of an application on a cluster. After each step, waits until the hosts
+ * are in the expected state and every node reports that state.
  */
 final class LifecycleTestRun {
   private static final long LIMIT_MS = 60_000;
@@ -135,8 +135,8 @@ final class LifecycleTestRun {
   }
 
   /**
-   * Runs the repair command, which is possible only once the application is running again and the
-   * cluster is idle. Returns whether it was run.
+   * Runs the repair command if the application is running again and the cluster is idle. Returns
+   * true if the command was run.
    */
   private boolean repair() throws LabException {
     String location = location();

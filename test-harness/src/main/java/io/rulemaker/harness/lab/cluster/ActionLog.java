@@ -15,7 +15,7 @@ import java.util.Set;
  * cluster services. Checks that no action runs twice or on behalf of a superseded leader.
  */
 public final class ActionLog {
-  /** Actions that need quorum, which at most one leader has at a time. */
+  /** Actions that require quorum. At most one leader has quorum at any time. */
   private static final Set<String> NEEDS_QUORUM = Set.of("start", "promote", "migrate_to");
 
   private static final String NO_KEY = "-";

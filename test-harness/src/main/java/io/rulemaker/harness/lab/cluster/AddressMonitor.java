@@ -57,7 +57,7 @@ public final class AddressMonitor implements AutoCloseable {
   }
 
   private synchronized void watch(String host) throws LabException {
-    // Does not use Lab.inside: this process must not belong to the host.
+    // Do not use Lab.inside: the monitor must not be one of the host's own processes.
     String namespace = lab.plan().namespace(host);
     ProcessBuilder monitor =
         new ProcessBuilder("ip", "-ts", "-n", namespace, "-o", "-4", "monitor", "address");
@@ -101,7 +101,7 @@ public final class AddressMonitor implements AutoCloseable {
         }
         Thread.sleep(POLL_MS);
       } catch (LabException e) {
-        // The host was powered off again in the meantime, which the next line records.
+        // The host has been powered off again, which the next line of the power log records.
         powerLinesSeen++;
       } catch (InterruptedException e) {
         return;

@@ -56,15 +56,17 @@ public interface ClusterStack extends AutoCloseable {
    */
   void delete(Lab lab, String host, List<String> resources) throws LabException;
 
-  /** Writes a marker value into the configuration; returns whether that was acknowledged. */
+  /** Writes a marker value into the configuration; returns whether the change was acknowledged. */
   boolean writeMarker(Lab lab, String host, String value) throws LabException;
 
-  /** Returns the number of message brokers that tests can fail; 0 if there are none. */
+  /**
+   * Returns the number of message brokers into which tests can inject faults; 0 if there are none.
+   */
   default int brokerCount() {
     return 0;
   }
 
-  /** Returns whether there is a witness that tests can fail. */
+  /** Returns whether the stack has a witness into which tests can inject faults. */
   default boolean hasWitness() {
     return false;
   }

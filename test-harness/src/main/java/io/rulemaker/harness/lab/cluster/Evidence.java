@@ -7,9 +7,10 @@ import java.nio.file.Path;
 import java.util.stream.IntStream;
 
 /**
- * Saves diagnostics of a cluster after each failure, in a separate directory each time.
+ * Saves the diagnostics of a cluster to a new directory after each failure.
  *
- * @param parent the parent of those directories; existing content is never overwritten
+ * @param parent the directory in which the new directories are created; existing content is never
+ *     overwritten
  */
 public record Evidence(WebCluster cluster, Path parent) {
   /**

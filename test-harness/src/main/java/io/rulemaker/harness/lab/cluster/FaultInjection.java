@@ -135,7 +135,7 @@ record FaultInjection(
     lab.faults().killService(active);
     if (!leader.equals(active)) {
       Lab.pause(random.nextInt(1500));
-      // The leader may already have been fenced as a result of the first kill.
+      // The leader may already have been fenced because the active host's service was killed.
       if (lab.isOn(leader)) {
         lab.faults().killService(leader);
       }
@@ -168,7 +168,10 @@ record FaultInjection(
     LabIo.run("slow down the witness", new ProcessBuilder("sh", "-c", script, pid)::start);
   }
 
-  /** Waits until the freeze period ends. By then, the host has usually been fenced or rebooted. */
+  /**
+   * Waits until the freeze period ends, and returns whether the host is powered on. By then, the
+   * host has usually been fenced or rebooted.
+   */
   private boolean isOnAfterFreeze(String host, long injectedAt) throws LabException {
     Lab.pause(Math.max(0, injectedAt + FREEZE_MS - System.currentTimeMillis()));
     return lab.isOn(host);

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * A client that polls a web page. It runs as a separate process in the client's network namespace.
- * A hanging request does not delay later ones.
+ * A hanging request does not delay later requests.
  *
  * <p>Prints one line per request: the start and end times (ms since the epoch), and the page, or
  * {@code -} if the request failed or timed out.

@@ -42,7 +42,7 @@ final class LabBrokers implements AutoCloseable {
   }
 
   /**
-   * Kills {@code count} brokers. Different ones are chosen on each call, because Kafka partition
+   * Kills {@code count} brokers. Different brokers are chosen on each call, because Kafka partition
    * leadership does not return to a restarted broker.
    */
   void kill(int count) {

@@ -20,7 +20,10 @@ public record OutageBenchmark(WebCluster cluster, Consumer<String> report, Rando
   private static final int POLL_MS = 10;
   private static final long LIMIT_MS = 60_000;
 
-  /** Powers off the active node repeatedly; each time it rejoins as a passive node. */
+  /**
+   * Measures the outage by powering off the active node repeatedly. The node rejoins as a passive
+   * node after each run.
+   */
   public DurationStatistics powerOff(int runs, boolean fencing) throws LabException {
     cluster.configure(WebConfiguration.web(cluster.address(), fencing));
     return measure(

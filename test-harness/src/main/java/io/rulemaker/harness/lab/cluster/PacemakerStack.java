@@ -30,8 +30,9 @@ public final class PacemakerStack implements ClusterStack {
       """;
 
   /**
-   * A wrapper that works around {@code crm_attribute} 2.1.5 parsing "-v" as the value of "-p" when
-   * agents pass {@code -p -v -INFINITY}. Without it, the PostgreSQL agent never starts.
+   * A wrapper that works around a bug in {@code crm_attribute} 2.1.5, which parses "-v" as the
+   * value of "-p" when agents pass {@code -p -v -INFINITY}. Without the wrapper, the PostgreSQL
+   * agent never starts.
    */
   private static final String PROMOTION_WRAPPER =
       """

@@ -40,7 +40,10 @@ public final class RulemakerStack implements ClusterStack {
   private static final String MARKER_PROPERTY = "lab-mark";
   private static final String LOG = "/var/log/rulemaker/service.log";
 
-  /** Makes the service write a thread dump to its log, and prints it. Fails if it is frozen. */
+  /**
+   * A script that makes the service write a thread dump to its log and then prints the dump. The
+   * script fails if the service is frozen.
+   */
   private static final String THREADS =
       """
       pid=$(lab-service pid) || { echo "the service is not running"; exit 1; }
@@ -73,7 +76,7 @@ public final class RulemakerStack implements ClusterStack {
     return new RulemakerStack(null, 0, true, false);
   }
 
-  /** Like {@link #withWatchdogs}, for two members and a witness on the client. */
+  /** Like {@link #withWatchdogs}, but for two members and a witness that runs on the client. */
   public static RulemakerStack withWitness() {
     return new RulemakerStack(null, 0, true, true);
   }
@@ -230,7 +233,7 @@ public final class RulemakerStack implements ClusterStack {
     try (LiveClient client = LiveClient.connect(lab.serviceSocket(host))) {
       return Optional.of(client.ask(command, limitMs));
     } catch (IOException e) {
-      // A service that is down, frozen or slow is treated the same way.
+      // Treat a service that is down, frozen or slow as not responding.
       return Optional.empty();
     }
   }
@@ -257,7 +260,10 @@ public final class RulemakerStack implements ClusterStack {
     }
   }
 
-  /** Upgrades to the latest schema, as the CLI does before it sends a configuration. */
+  /**
+   * Parses a configuration and upgrades it to the latest schema, as the CLI does before sending a
+   * configuration.
+   */
   private static Element parse(String configuration) throws CibException {
     String text = "<cib validate-with=\"pacemaker-3.9\">" + configuration + "</cib>";
     Element cib = CibReader.parse(text, "configuration for the lab");

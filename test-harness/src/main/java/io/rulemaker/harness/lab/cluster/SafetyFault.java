@@ -35,21 +35,21 @@ public enum SafetyFault {
     return switch (this) {
       case KILL_BROKER -> stack.brokerCount() > 0;
       case KILL_ONE_OF_THREE_BROKERS, KILL_TWO_OF_THREE_BROKERS -> stack.brokerCount() == 3;
-      // With a witness, the isolated host may win its vote and keep the service.
+      // With a witness, the isolated host may win the witness's vote and keep the service.
       case HANGING_STOP, PARTITION_OF_ACTIVE -> !stack.hasWitness();
       case UNPLUG_ACTIVE, LOSE_WITNESS, SLOW_WITNESS_AND_POWER_LOSS -> stack.hasWitness();
       default -> !needsExecutors() || stack.hasExecutors();
     };
   }
 
-  /** Returns whether the service has to run on executors. */
+  /** Returns whether this fault requires the web service to run on executors. */
   public boolean needsExecutors() {
     return this == POWER_OFF_EXECUTOR || this == POWER_OFF_LEADER_OF_EXECUTOR;
   }
 
   /**
-   * Returns whether the cluster cannot converge before the injection ends, because brokers are
-   * down.
+   * Returns whether recovery time is measured from the end of the fault, because the cluster cannot
+   * converge while the brokers are down.
    */
   boolean isTimedFromFaultEnd() {
     return this == KILL_BROKER || this == KILL_TWO_OF_THREE_BROKERS;

@@ -124,7 +124,10 @@ public final class SafetyTestRun {
     }
   }
 
-  /** Configures the web server with fencing. If there are executors, it runs only on them. */
+  /**
+   * Configures the web server with fencing. If there are executors, the web server runs only on the
+   * executors.
+   */
   public void prepare() throws LabException {
     for (LabHost host : cluster.lab().plan().hosts()) {
       for (String agent : WebConfiguration.AGENTS) {
@@ -182,7 +185,10 @@ public final class SafetyTestRun {
     }
   }
 
-  /** Starts a service. If its host is being fenced, it starts at the next boot instead. */
+  /**
+   * Starts the cluster service on a host. If the host is being fenced, the service starts at the
+   * next boot instead.
+   */
   private void startService(String host) throws LabException {
     try {
       cluster.lab().run(host, "lab-service", "start");
@@ -226,7 +232,7 @@ public final class SafetyTestRun {
                   || addresses.history().stream().anyMatch(taken -> taken.from() >= injectedAt))
               && web.pageSince(Math.max(injectedAt, now - RECENT_RESPONSE_WINDOW_MS)).isPresent();
       since = !served ? 0 : since == 0 ? now : since;
-      // An outage takes a moment to show, so only steady service counts as recovery.
+      // An outage is not visible immediately, so only steady service counts as recovery.
       if (since != 0 && now - since > STEADY_PERIOD_MS) {
         return since;
       }

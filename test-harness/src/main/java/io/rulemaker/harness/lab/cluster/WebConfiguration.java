@@ -9,7 +9,10 @@ public final class WebConfiguration {
 
   private WebConfiguration() {}
 
-  /** Returns a web server and its virtual address, optionally fenced by the lab's power switch. */
+  /**
+   * Returns a configuration with a web server and its virtual address, and optionally a fence
+   * device for the lab's power switch.
+   */
   public static String web(String address, boolean fencing) {
     return configuration(fencing, group(address), "");
   }
@@ -32,7 +35,10 @@ public final class WebConfiguration {
     return "<group id=\"web\">" + vip(address) + server() + "</group>";
   }
 
-  /** Returns only the virtual address, for web servers that the cluster does not manage. */
+  /**
+   * Returns a configuration with only the virtual address, for web servers that the cluster does
+   * not manage.
+   */
   public static String addressOnly(String address) {
     return configuration(false, vip(address), "");
   }

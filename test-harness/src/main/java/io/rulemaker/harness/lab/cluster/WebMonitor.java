@@ -43,9 +43,9 @@ public final class WebMonitor implements AutoCloseable {
   /**
    * A period without service.
    *
-   * @param from when the last successful request before it completed, in ms since the epoch
-   * @param to when the first successful request after it completed, in ms since the epoch
-   * @param page the response body of the latter request
+   * @param from when the last successful request before the outage completed, in ms since the epoch
+   * @param to when the first successful request after the outage completed, in ms since the epoch
+   * @param page the response body of the first successful request after the outage
    */
   public record Outage(long from, long to, String page) {
     public long milliseconds() {
@@ -94,8 +94,8 @@ public final class WebMonitor implements AutoCloseable {
   }
 
   /**
-   * Returns the longest outage that ended after the given time; empty if no two successful requests
-   * delimit one.
+   * Returns the longest gap between two successful requests that ended after the given time, or an
+   * empty optional if there is none.
    */
   public Optional<Outage> longestOutage(long since) {
     List<Response> good =

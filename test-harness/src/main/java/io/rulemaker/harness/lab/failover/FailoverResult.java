@@ -7,10 +7,10 @@ import java.util.List;
 /**
  * The result of testing one setup.
  *
- * @param outages one for each fault from which the cluster recovered
+ * @param outages one outage for each fault from which the cluster recovered
  * @param acknowledged the number of acknowledged writes that were looked up in the storage
- * @param lost how many of them were missing
- * @param violations the failed checks; the test stops at the first fault that causes any
+ * @param lost the number of acknowledged writes missing from the storage
+ * @param violations the failed checks; the test stops at the first fault that causes a violation
  */
 public record FailoverResult(
     FailoverSetup setup,

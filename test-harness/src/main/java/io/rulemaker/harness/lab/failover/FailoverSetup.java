@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A cluster of two members with a stateful service. The resources {@code NAME.sh} and {@code
- * NAME.crm} prepare its guests and configure it.
+ * A two-member cluster with a stateful service. The class path resource {@code NAME.sh} prepares
+ * the guests, and {@code NAME.crm} configures the cluster.
  */
 public enum FailoverSetup {
   /** MariaDB on DRBD with its fence handlers, power fencing, and a load balancer probe. */
@@ -22,17 +22,23 @@ public enum FailoverSetup {
           new LabHost("node1", "10.77.0.1"),
           new LabHost("node2", "10.77.0.2"),
           new LabHost("storage", "10.77.0.3", true))),
-  /** A file system on a shared disk, with SBD on another one. */
+  /** A file system on a shared disk, with SBD on a second shared disk. */
   SBD(LabPlan.numbered(2)),
   /** A file system on a shared disk, with softdog and a witness. */
   WATCHDOG(LabPlan.numbered(2));
 
-  /** Like a load balancer, connects only to a host that answers the health probe. */
+  /**
+   * A database client that, like a load balancer, connects only to a host that answers the health
+   * probe.
+   */
   private static final String DATABASE_CLIENT =
       "socat -u /dev/null TCP:$0:61000,connect-timeout=1 && exec mariadb --no-defaults"
           + " --host=$0 --connect-timeout=3 --skip-reconnect --unbuffered --skip-column-names lab";
 
-  /** The upper bits of a short UUID are the time when the server started. */
+  /**
+   * Inserts a row and returns the server's start time, which is held in the upper bits of a short
+   * UUID.
+   */
   private static final String DATABASE_REQUEST =
       "INSERT INTO journal VALUES (%d); SELECT UUID_SHORT() >> 24;";
 
@@ -55,7 +61,10 @@ public enum FailoverSetup {
     return hosts.subList(2, hosts.size());
   }
 
-  /** Returns the hosts on which a user's outage is measured: the NFS client, or the members. */
+  /**
+   * Returns the hosts on which the user-visible outage is measured: the NFS client in the SCSI
+   * setup, and the members otherwise.
+   */
   List<LabHost> frontEnds() {
     return this == SCSI ? storageHosts() : members();
   }

@@ -27,7 +27,7 @@ public final class FailoverTestRun {
   /** How long a fault continues after the service has recovered, to detect a second writer. */
   private static final long OBSERVATION_MS = 2_000;
 
-  /** A service that acknowledges no write within this time is down. */
+  /** A service that acknowledges no write within this time is considered down. */
   private static final long SERVING_TIMEOUT_MS = 1_000;
 
   private final FailoverSetup setup;
@@ -90,7 +90,7 @@ public final class FailoverTestRun {
       }
     } catch (LabException e) {
       violations.add(e.getMessage());
-      checkWriters(); // Concurrent writers may have caused the failure.
+      checkWriters(); // concurrent writers may explain the failure
     } finally {
       clients.forEach(WritingClient::close);
     }
@@ -103,7 +103,10 @@ public final class FailoverTestRun {
     return new FailoverResult(setup, outages, acknowledged, lost, violations);
   }
 
-  /** Injects one fault, repairs it, and checks the history; returns a line that describes it. */
+  /**
+   * Injects one fault, repairs it, and checks the write history. Returns a one-line description of
+   * the outcome.
+   */
   private String test(Fault fault) throws LabException {
     WriterPeriod before = current();
     String standby = members.get(1 - members.indexOf(before.host()));
@@ -177,7 +180,7 @@ public final class FailoverTestRun {
     GuestCluster.await("the service accepts writes", this::isServing);
   }
 
-  /** Returns the period of the server that began to accept writes last. */
+  /** Returns the write period of the server that most recently began to accept writes. */
   private WriterPeriod current() {
     List<WriterPeriod> writerPeriods = history.writerPeriods(members);
     return writerPeriods.get(writerPeriods.size() - 1);

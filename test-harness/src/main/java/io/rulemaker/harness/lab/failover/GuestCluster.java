@@ -64,7 +64,10 @@ final class GuestCluster implements AutoCloseable {
     stack.load(lab, first, DEFAULTS + properties + resource(setup + ".crm"));
   }
 
-  /** Two members can rely on their watchdogs only after the witness has received its vote. */
+  /**
+   * Starts a witness, enables watchdog fencing, and waits until the witness has a vote. Two members
+   * cannot rely on their watchdogs before then.
+   */
   private void enableWatchdogFencing(String host) throws LabException {
     witness = new LabWitness(lab);
     String address = PeerLink.WITNESS + "=" + witness.address();
@@ -114,7 +117,10 @@ final class GuestCluster implements AutoCloseable {
     return isSettled();
   }
 
-  /** Returns the nodes that any member reports as fenced after a time in ms since the epoch. */
+  /**
+   * Returns the nodes that any member reports as fenced after the given time, in ms since the
+   * epoch.
+   */
   Set<String> fencedSince(long epochMs) throws LabException {
     Set<String> fenced = new TreeSet<>();
     for (LabHost member : setup.members()) {

@@ -99,7 +99,9 @@ final class WriteHistory {
     return Math.max(longest, toMs - previous);
   }
 
-  /** Returns whether one of these hosts has acknowledged a write that was sent after a time. */
+  /**
+   * Returns whether one of these hosts has acknowledged a write that was sent after the given time.
+   */
   boolean isServingSince(List<String> hosts, long sinceMs) {
     return to(hosts).stream().anyMatch(write -> write.sentMs() > sinceMs);
   }

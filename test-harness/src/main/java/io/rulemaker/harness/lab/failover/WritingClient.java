@@ -10,8 +10,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Writes to one host for as long as it accepts writes, and reconnects when it does not. Each host
- * has its own client, so a server that should have been fenced still receives writes.
+ * Writes to one host continuously, and reconnects after each failure. Each host has its own client,
+ * so a server that should have been fenced still receives writes.
  */
 final class WritingClient implements AutoCloseable {
   private static final long WRITE_INTERVAL_MS = 200;
@@ -71,7 +71,7 @@ final class WritingClient implements AutoCloseable {
     }
   }
 
-  /** Returns whether the write was acknowledged. */
+  /** Sends one write and returns whether it was acknowledged. */
   private boolean write(Writer requests, BufferedReader replies) throws IOException {
     Process current = connection;
     CompletableFuture<Void> timeout =

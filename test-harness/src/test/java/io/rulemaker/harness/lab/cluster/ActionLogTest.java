@@ -64,7 +64,7 @@ class ActionLogTest {
   }
 
   @Test
-  void detectsStaleActionOnHostThatHasSeenNewerLeader() {
+  void detectsActionFromOldLeaderAfterHostHasSeenNewLeader() {
     call("web1", "monitor", 130, "2:1:7:b");
     call("web1", "stop", 65, "3:2:0:a");
     assertFound(0, 1);
@@ -78,7 +78,7 @@ class ActionLogTest {
   }
 
   @Test
-  void acceptsStopInOlderTermByNodeWithoutQuorum() {
+  void acceptsStopFromOlderTermBecauseStopNeedsNoQuorum() {
     call("web2", "start", 130, "5:1:0:b");
     call("web1", "stop", 66, "3:2:0:c");
     assertFound(0, 0);

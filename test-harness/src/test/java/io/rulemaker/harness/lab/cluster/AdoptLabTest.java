@@ -21,8 +21,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Adopts a cluster that runs the distribution's Pacemaker under systemd, then hands it back. No
- * process may restart, and every request of a client that polls every 10 ms must succeed.
+ * Adopts a cluster that runs the distribution's Pacemaker under systemd, then hands the cluster
+ * back to Pacemaker. No process may restart, and every request of a client that polls every 10 ms
+ * must succeed.
  */
 @Tag("long")
 class AdoptLabTest {

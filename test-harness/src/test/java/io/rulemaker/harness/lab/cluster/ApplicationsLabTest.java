@@ -15,7 +15,10 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests the fast applications of the catalog; {@code lab applications} tests all of them. */
+/**
+ * Tests the applications in the catalog that start quickly. The {@code lab applications} command
+ * tests the whole catalog.
+ */
 class ApplicationsLabTest {
   private static final Path CATALOG = Path.of("..", "scenarios", "applications");
   private static final Path EVIDENCE =

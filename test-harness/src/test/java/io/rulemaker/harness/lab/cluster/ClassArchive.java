@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /**
  * A class data sharing (CDS) archive that shortens the startup of services and commands in the lab,
- * like the launcher's archive. The first test process that needs it creates it.
+ * like the launcher's archive. The archive is created on first use.
  */
 final class ClassArchive {
   private static final Path DIRECTORY = Path.of("target", "class-archive").toAbsolutePath();

@@ -71,7 +71,7 @@ class ClockStepLabTest {
     cluster.await("db leaves node2", () -> !runsOn("node2"));
     long endNanos = System.nanoTime();
 
-    // The lifetime starts while the command runs, and is rounded down to whole seconds.
+    // The ban's lifetime starts while the command runs and is rounded down to whole seconds.
     String measured = "offset %s: %d ms".formatted(offset, (endNanos - afterNanos) / 1_000_000);
     System.out.println(measured);
     assertTrue(endNanos - beforeNanos > 19_000_000_000L, measured);

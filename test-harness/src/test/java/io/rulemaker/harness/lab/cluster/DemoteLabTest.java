@@ -49,7 +49,7 @@ class DemoteLabTest {
     return cluster.lab().run(host, "cat", file(host)).strip();
   }
 
-  /** Returns how often the agent was called for an action on a host. */
+  /** Returns how many times the agent was called for an action on a host. */
   private static long calls(String host, String action) throws LabException {
     return cluster
         .lab()
@@ -109,8 +109,7 @@ class DemoteLabTest {
     assertFalse(promoted.equals(unpromoted));
     assertEquals(0, calls("node2", "promote"));
 
-    // Change the role outside the cluster's control, so that the monitor of the promoted role
-    // fails.
+    // Change the role outside the cluster, so that the promoted-role monitor fails.
     cluster.lab().run("node1", "sh", "-c", "echo " + unpromoted + " > " + file("node1"));
     cluster.await("the status shows the failure", DemoteLabTest::failed);
     cluster.await(

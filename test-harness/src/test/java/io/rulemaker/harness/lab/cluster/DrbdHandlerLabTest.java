@@ -59,7 +59,7 @@ class DrbdHandlerLabTest {
       expect(PEER_IS_OUTDATED, cluster, 0, FENCE, "DUnknown", "0x1");
       String placed = cluster.command("node1", "configure", "show", CONSTRAINT);
 
-      // The banned peer must not be able to ban the only good copy in return.
+      // The banned peer must not be able to ban the only up-to-date node in return.
       expect(1, cluster, 1, FENCE, "DUnknown", "0x2");
       assertEquals(placed, cluster.command("node1", "configure", "show", CONSTRAINT));
 
@@ -94,7 +94,7 @@ class DrbdHandlerLabTest {
     cluster.lab().write(host, "/usr/local/sbin/" + name, "755", script);
   }
 
-  /** Runs a handler on the node with a DRBD node id (0 or 1), and checks its exit code. */
+  /** Runs a handler on the node with the given DRBD node id (0 or 1), and checks its exit code. */
   private static void expect(
       int exitCode, LiveCluster cluster, int id, String handler, String peerDisk, String upToDate)
       throws LabException {

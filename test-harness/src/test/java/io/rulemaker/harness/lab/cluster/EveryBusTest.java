@@ -18,8 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Runs the same failure scenario of the Apache and virtual IP cluster on every message bus:
- * replayed in-process, and with real services, agents and addresses over JGroups and over Kafka.
+ * Runs one failure scenario for the Apache and virtual IP cluster on every message bus: as an
+ * in-process replay, and with real services over JGroups and Kafka.
  */
 class EveryBusTest {
   private static final String SCENARIO = "apache-vip/power-off.yaml";

@@ -33,8 +33,8 @@ import org.junit.jupiter.api.TestFactory;
 
 /**
  * Runs the configurations in {@code fence/cases.txt} under Rulemaker and under the distribution's
- * Pacemaker, and compares the state-changing fence agent calls with the recorded ones. {@code
- * -Dfence.cases=REGEX} selects cases by name.
+ * Pacemaker, and compares the state-changing fence agent calls with the expected calls in that
+ * file. {@code -Dfence.cases=REGEX} selects cases by name.
  */
 @Tag("long")
 class FenceCallsLabTest {
@@ -101,7 +101,7 @@ class FenceCallsLabTest {
   }
 
   @Test
-  void doesNotUnfenceRunningFencedNodeWhenLinkRecovers() throws Exception {
+  void doesNotUnfenceFabricFencedNodeWhenLinkRecovers() throws Exception {
     start(new RulemakerStack());
     Lab lab = cluster.lab();
     configure(
@@ -162,7 +162,10 @@ class FenceCallsLabTest {
     assertLinesMatch(each.calls().lines(), calls.lines(), each.name());
   }
 
-  /** Loads the configuration, cuts the power of node2, and boots it after the failover. */
+  /**
+   * Runs a case: loads its configuration, powers off node2, and boots node2 after the failover.
+   * Returns the fence agent calls.
+   */
   private String play(Case each) throws LabException, CibException {
     Lab lab = cluster.lab();
     configure(each.configuration() + APP);

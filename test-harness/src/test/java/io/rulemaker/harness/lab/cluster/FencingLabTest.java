@@ -19,8 +19,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Powers off the active node and verifies that its resources start elsewhere only after a fence
- * agent that really controls power has confirmed the fencing. Covers both members and executors.
+ * Powers off the active node and verifies that its resources start elsewhere only after a real
+ * power fence agent has confirmed the fencing. Covers both members and executors.
  */
 class FencingLabTest {
   private static final String STATE = "/run/resource-agents/Dummy-r.state";

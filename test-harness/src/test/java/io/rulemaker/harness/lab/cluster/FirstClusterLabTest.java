@@ -20,9 +20,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the commands of docs/tutorials/first-cluster.md, and equivalent ones for Pacemaker, on two
- * bare hosts. Prints the number of commands and seconds until the first page is served, and the
- * outage after the active host loses power.
+ * Runs the commands of docs/tutorials/first-cluster.md, and the equivalent commands for Pacemaker,
+ * on two bare hosts. Prints the number of commands, the time until the first page is served, and
+ * the outage after the active host loses power.
  */
 @Tag("long")
 class FirstClusterLabTest {

@@ -50,8 +50,7 @@ class GroupsLabTest {
     for (LabHost host : HOSTS) {
       cluster.lab().write(host.name(), "/etc/init.d/smb", "755", DAEMON);
       cluster.lab().write(host.name(), "/etc/init.d/nmb", "755", DAEMON);
-      // The configured statusurl is the page itself, and the agent looks for a closing HTML tag in
-      // it.
+      // The statusurl is the page itself, in which the agent expects a closing HTML tag.
       cluster.page(host.name(), "<html>hello " + host.name() + "</html>");
       cluster
           .lab()
@@ -91,7 +90,7 @@ class GroupsLabTest {
     cluster.settle();
     assertEquals(Set.of(otherThan(web)), cluster.nodesOf("httpd"));
     assertEquals("<html>hello " + otherThan(web) + "</html>", page());
-    // No constraint keeps Samba on its node: it may have moved to make room.
+    // Samba has no location constraint, so it may have moved to balance the load.
     String samba = cluster.nodesOf("smb").iterator().next();
     cluster.command("s1", "resource", "move", "samba", otherThan(samba));
     cluster.settle();

@@ -46,14 +46,13 @@ class GuidesLabTest {
   }
 
   @Test
-  void failsOverAfterAddingWitnessToFirstClusterPerTwoServersGuide()
-      throws LabException, IOException {
+  void failsOverAfterFollowingGuideToAddWitness() throws LabException, IOException {
     boot("s1", "s2", "w");
     List<HostCommand> commands = new ArrayList<>();
     DocumentedCommands.of(FIRST_CLUSTER).stream()
         .takeWhile(command -> !command.host().equals("w"))
         .forEach(commands::add);
-    commands.add(DocumentedCommands.of(TWO_SERVERS).get(0)); // starts the witness
+    commands.add(DocumentedCommands.of(TWO_SERVERS).get(0)); // start the witness
     commands.addAll(DocumentedCommands.of(TWO_SERVERS, "Add a witness to an existing cluster"));
     commands.addAll(DocumentedCommands.of(TWO_SERVERS, "Test fencing"));
     follow(commands, "s2");
@@ -83,7 +82,7 @@ class GuidesLabTest {
     for (String host : names) {
       for (String unit : List.of("rulemaker.service", "rulemaker-witness.service")) {
         String text = Files.readString(Path.of("../cli/dist/src/main/packaging", unit));
-        // The libraries of a checkout are in the home directory.
+        // Allow reading the home directory, which holds the libraries of a checkout.
         String usable = text.replace("ProtectHome=yes", "ProtectHome=read-only");
         lab.write(host, "/etc/systemd/system/" + unit, "644", usable);
       }
@@ -137,7 +136,7 @@ class GuidesLabTest {
                       .skip(beforeFailure)
                       .anyMatch(event -> event.endsWith("on " + active))
                   || watch.holders().stream().anyMatch(host -> !host.equals(active)));
-      // A reboot reconnects a lab host, which could then take the address back.
+      // Power off the host: a reboot would reconnect it, and it could take the address back.
       lab.powerOff(active);
       WebCluster.await(
           "another host has the address",

@@ -34,9 +34,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Sends inputs that once crashed, hung or split a cluster to two real hosts that serve a page.
- * After each input, the service processes and the leader must be unchanged, no host may have been
- * fenced, and the page must still be served.
+ * Sends inputs that once caused a crash, hang or split brain to a real two-host web cluster. After
+ * each input, the service processes and the leader must be unchanged, no host may have been fenced,
+ * and the page must still be served.
  */
 @Tag("long")
 class HostileLabTest {
@@ -267,8 +267,8 @@ class HostileLabTest {
   }
 
   /**
-   * Has a read-only user send changes based on guessed future CIB versions while root makes
-   * changes.
+   * Sends changes as a read-only user, based on guessed future CIB versions, while root changes the
+   * configuration.
    */
   private void guessVersionsAsReadOnlyUser() throws LabException, IOException {
     cluster.command("web1", "configure", "role", "readers", "read", "xpath:/cib");

@@ -33,7 +33,9 @@ import java.util.function.UnaryOperator;
  * cannot run a lab.
  */
 final class LiveCluster implements AutoCloseable {
-  /** A generous timeout; an idle machine needs a second or two. */
+  /**
+   * The timeout of each wait, in ms. It is generous: an idle machine needs only a second or two.
+   */
   static final long LIMIT_MS = 60_000;
 
   private static final int ADDRESS_NUMBER = 26;
@@ -97,7 +99,7 @@ final class LiveCluster implements AutoCloseable {
         System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")));
   }
 
-  /** Returns the class path with Kafka's server jars, which is that of the tests. */
+  /** Returns the test class path, which includes Kafka's server jars. */
   static String brokerClassPath() {
     return System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
   }

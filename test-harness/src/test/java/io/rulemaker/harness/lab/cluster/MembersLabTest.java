@@ -34,7 +34,7 @@ class MembersLabTest {
   private LiveCluster cluster;
   private WebMonitor watch;
 
-  /** Runs a command that invites a host, and makes that host join. */
+  /** Runs an invitation command on the host {@code asked}, and makes the invited host join. */
   private void join(String asked, String invite, String host) throws LabException {
     String file = "/tmp/invited-" + host;
     cluster.lab().run(asked, "sh", "-c", "setsid " + invite + " > " + file + " 2>&1 < /dev/null &");
@@ -79,7 +79,7 @@ class MembersLabTest {
   }
 
   @Test
-  void replacesBothOriginalMembersAndThenFailedMember() throws LabException {
+  void replacesHealthyAndFailedMembersWhileServingRequests() throws LabException {
     String[] programs = {"apache2", "curl", "/usr/lib/ocf/resource.d/heartbeat/IPaddr2"};
     try (LiveCluster hosts = LiveCluster.bare("members", LabPlan.numbered(4), programs)) {
       cluster = hosts;
@@ -109,7 +109,7 @@ class MembersLabTest {
     add("node3", "node4");
     assertUndisturbed(first, startMs);
 
-    remove("node4", first); // The service now has to move, once.
+    remove("node4", first); // This removal moves the web service once.
     String second = server();
     String dead = second.equals("node3") ? "node4" : "node3";
     startMs = System.currentTimeMillis();

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Tests the package built by {@code ./package} on hosts that have systemd but neither Java nor this
- * checkout. The environment variable {@code PACKAGE_BEFORE} names the package to upgrade from; it
- * defaults to the same package.
+ * checkout. The environment variable {@code PACKAGE_BEFORE} names the package to upgrade from; the
+ * default is the package under test.
  */
 @Tag("long")
 class PackageLabTest {

@@ -101,7 +101,7 @@ class PolicyLabTest {
 
   /**
    * Verifies that a member that rejects the policies is reported. A conflicting local policy file
-   * makes it behave like a member of a different version.
+   * makes the member behave like a member of a different version.
    */
   private void assertRejectingMemberIsReported(String rejecting, String one, String two)
       throws LabException, IOException {

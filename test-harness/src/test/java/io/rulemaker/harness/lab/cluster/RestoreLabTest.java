@@ -75,7 +75,7 @@ class RestoreLabTest {
   }
 
   @Test
-  void keepsAcknowledgedChangeDespiteRestoredAndOutdatedMembers() throws LabException {
+  void keepsAcknowledgedChangeWhenRestoredMemberJoinsOutdatedMember() throws LabException {
     try (LiveCluster cluster = LiveCluster.start("restore", LabPlan.numbered(3), AGENT)) {
       Lab lab = cluster.lab();
       cluster.configure(CONFIGURATION);

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Verifies that all members of an idle cluster report a data directory on a real read-only or full
- * file system.
+ * Verifies that all members of an idle cluster report a warning when a data directory is on a
+ * read-only or full file system.
  */
 @Tag("long")
 class SafetyWarningsLabTest {

@@ -49,7 +49,7 @@ class SbdLabTest {
   }
 
   @Test
-  void failsPoisonPillFencingOfNodeWithoutSbdDaemon() throws LabException {
+  void poisonPillFencingFailsIfTargetHasNoSbdDaemon() throws LabException {
     startCluster();
     startDaemon("node2");
     startDaemon("node3");
@@ -69,7 +69,7 @@ class SbdLabTest {
   }
 
   @Test
-  void startsResourcesOnlyWithSbdDaemonAndResetsNodeWithoutIt() throws LabException {
+  void requiresSbdDaemonToStartResourcesAndResetsNodeIfDaemonExits() throws LabException {
     startCluster();
     cluster.command("node2", "resource", "stop", "db");
     cluster.await("db stops", () -> !runsDatabase("node1"));
@@ -114,7 +114,7 @@ class SbdLabTest {
   }
 
   @Test
-  void unitStartsDaemonAndResetsIfItExitsWhileNeeded() throws LabException, IOException {
+  void systemdUnitStartsSbdAndResetsNodeIfSbdExitsWhileInUse() throws LabException, IOException {
     cluster = LiveCluster.bare("sbd", LabPlan.numbered(1), "/usr/sbin/sbd", "/lib/systemd/systemd");
     lab = cluster.lab();
     for (String unit : List.of("rulemaker.service", "rulemaker-sbd.service")) {

@@ -45,7 +45,7 @@ class SplitLabTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"without-fencing", "with-fencing"})
-  void matchesOutcomeOfReplay(String name) throws Exception {
+  void partitionHasSameOutcomeAsInReplay(String name) throws Exception {
     Scenario scenario = ScenarioReader.read(Path.of("..", "scenarios", "split", name + ".yaml"));
     assertEquals(List.of(), Replay.run(scenario, new ReplayListener() {}).failures());
     Path configured = Path.of(scenario.clusterName());

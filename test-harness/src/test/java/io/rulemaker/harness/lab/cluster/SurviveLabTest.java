@@ -18,8 +18,8 @@ import org.junit.jupiter.api.TestReporter;
 
 /**
  * Compares the predictions of {@code rulemaker survive} with real hosts and a real web server. The
- * measured outage must be between half and twice the predicted time, or permanent if that was
- * predicted. Requires an idle machine.
+ * measured outage must be between half and twice the predicted time, or permanent if a permanent
+ * outage was predicted. Requires an idle machine.
  */
 @Tag("long")
 class SurviveLabTest {
@@ -28,7 +28,7 @@ class SurviveLabTest {
   private static final long STEADY_MS = 2_000;
   private static final int ASK_EVERY_MS = 10;
 
-  /** Tolerance for rounding: the report gives whole seconds. */
+  /** The rounding tolerance in seconds, because the report gives whole seconds. */
   private static final double ROUNDED = 0.5;
 
   private static LiveCluster cluster;

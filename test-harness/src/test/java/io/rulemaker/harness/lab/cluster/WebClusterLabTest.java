@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Runs the apache-vip example cluster with real processes: Apache behind a virtual address on two
- * hosts, tested from a third.
+ * hosts, tested from a separate client.
  */
 class WebClusterLabTest {
   private static final String PAGE = "http://192.168.1.26/";

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Tests the packages that {@code ./package} built last, on guest kernels. */
+/** Tests the packages most recently built by {@code ./package} on guest kernels. */
 @Tag("long")
 class FailoverLabTest {
   private static final Path CHECKOUT = Path.of("..").toAbsolutePath().normalize();

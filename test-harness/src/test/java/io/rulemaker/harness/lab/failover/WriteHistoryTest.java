@@ -17,7 +17,7 @@ class WriteHistoryTest {
   }
 
   @Test
-  void reportsWriteSentAfterTakeoverAsSecondWriter() {
+  void reportsConcurrentWritersIfOldServerAcceptsWriteAfterTakeover() {
     write("a", "first", 0, 10);
     write("b", "first", 100, 110);
     write("a", "first", 150, 160);
