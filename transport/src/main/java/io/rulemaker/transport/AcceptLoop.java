@@ -13,7 +13,10 @@ import org.slf4j.LoggerFactory;
 public final class AcceptLoop {
   private static final Logger LOG = LoggerFactory.getLogger(AcceptLoop.class);
 
-  /** The pause after a failure. Without file descriptors, every attempt fails immediately. */
+  /**
+   * The delay after a failed accept. It prevents a busy loop when the process is out of file
+   * descriptors.
+   */
   private static final long RETRY_DELAY_MS = 250;
 
   private AcceptLoop() {}

@@ -40,7 +40,8 @@ public final class CamelClusterLink implements ClusterLink {
     try {
       context.addRoutes(new LinkRoutes(node, new MemberEndpoint(context, channel), listener));
       context.start();
-      // Started separately, because Camel logs a stack trace if the context fails to start it.
+      // Start the inbound route separately, because Camel logs a stack trace if a route fails
+      // during context startup.
       context.getRouteController().startRoute(LinkRoutes.INBOUND_ROUTE_ID);
     } catch (Exception e) { // Camel declares the generic Exception.
       context.stop();

@@ -29,9 +29,9 @@ import javax.security.auth.x500.X500Principal;
 /**
  * The PKCS12 key file that authenticates a host as a node of a cluster. Members share the cluster's
  * private key and its self-signed certificate. An executor has its own key, with a certificate that
- * names it and is signed by the cluster's key, so it cannot impersonate a member or another
- * executor. Connections without either kind of key are rejected. The file is protected by its
- * permissions, not by its password.
+ * contains the executor's name and is signed by the cluster's key, so it cannot impersonate a
+ * member or another executor. Connections without either kind of key are rejected. The file is
+ * protected by its permissions, not by its password.
  */
 public final class ClusterKey {
   /** PKCS12 requires a password. It provides no security; the file permissions do. */
@@ -111,7 +111,7 @@ public final class ClusterKey {
     }
   }
 
-  /** Reads a key file, which only its owner may be able to read or write. */
+  /** Reads a key file. Fails if any user other than the owner can read or write it. */
   public static ClusterKey read(Path file) throws LinkException {
     try (InputStream in = Files.newInputStream(file)) {
       if (!PosixFilePermissions.toString(Files.getPosixFilePermissions(file))
@@ -191,7 +191,10 @@ public final class ClusterKey {
     return derive(privateKey.getEncoded(), purpose);
   }
 
-  /** Derives a secret of the members and one executor. An executor always derives its own. */
+  /**
+   * Derives a secret shared by the members and one executor. An executor's key ignores the {@code
+   * executor} argument and derives its own secret.
+   */
   public byte[] executorSecret(String executor, String purpose) {
     return derive(secretOf(executor), purpose);
   }

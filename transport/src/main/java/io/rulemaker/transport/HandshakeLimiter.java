@@ -48,7 +48,7 @@ public final class HandshakeLimiter {
     return timer;
   }
 
-  /** Schedules an action that must not block. */
+  /** Runs an action on the shared timer thread after a timeout. The action must not block. */
   public static ScheduledFuture<?> after(long timeoutMs, Runnable abort) {
     return TIMER.schedule(abort, timeoutMs, TimeUnit.MILLISECONDS);
   }

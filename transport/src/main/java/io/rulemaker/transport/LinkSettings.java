@@ -24,7 +24,7 @@ public record LinkSettings(
 
   public static final int DEFAULT_FAILURE_TIMEOUT_MS = 1_000;
 
-  /** With a lower timeout, a busy host would appear to have failed. */
+  /** The minimum failure timeout. With a lower value, a busy host would appear to have failed. */
   public static final int MIN_FAILURE_TIMEOUT_MS = 300;
 
   public LinkSettings {

@@ -42,7 +42,10 @@ public interface MemberChannel extends AutoCloseable {
    */
   void open(Consumer<Arrival> arrivalListener) throws LinkException;
 
-  /** Sends bytes to a connected member or, if it is null, to all including this one. */
+  /**
+   * Sends bytes to a connected member or, if {@code member} is null, to all members including this
+   * one.
+   */
   void send(String member, byte[] body);
 
   /** Replaces the list of members; see {@link ClusterLink#know}. */

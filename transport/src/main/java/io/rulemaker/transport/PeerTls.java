@@ -24,7 +24,7 @@ public final class PeerTls {
   /** Decides whether to accept a peer. */
   @FunctionalInterface
   public interface Check {
-    /** Throws to reject a peer. The chain starts with its own certificate. */
+    /** Throws to reject a peer. The chain starts with the peer's own certificate. */
     void check(X509Certificate[] chain) throws CertificateException;
   }
 

@@ -43,8 +43,8 @@ import java.util.Optional;
  * Encodes messages for other processes as JSON, in an envelope with a schema version and the
  * sender. The {@code is} field holds the message type. Members of different versions interoperate
  * during a rolling upgrade: unknown fields are ignored, missing fields are null or zero, and
- * messages of unknown types are skipped. The schema version is incremented only when that is not
- * sufficient.
+ * messages of unknown types are skipped. The schema version is incremented only for changes that
+ * these rules cannot handle.
  */
 public final class WireFormat {
   /** The schema version that is written, and the highest that can be read. */
@@ -63,7 +63,10 @@ public final class WireFormat {
 
   static final Map<String, Class<? extends Message>> TYPES = types();
 
-  /** Shared, because a new mapper must introspect every message type again. */
+  /**
+   * The shared JSON mapper. It is reused because a new mapper must introspect every message type
+   * again.
+   */
   private static final ObjectMapper JSON = mapper();
 
   /** A Jackson mix-in that adds the type name to every message, including nested ones. */
@@ -114,7 +117,7 @@ public final class WireFormat {
       this.number = number;
     }
 
-    /** Returns the envelope's sequence number; 0 if that could not be read either. */
+    /** Returns the envelope's sequence number; 0 if it could not be read. */
     public long number() {
       return number;
     }
@@ -165,7 +168,10 @@ public final class WireFormat {
     }
   }
 
-  /** Returns the message of a failed field validation, or else that of the JSON parser. */
+  /**
+   * Returns the field validation error that caused an exception or, if there is none, the JSON
+   * parser's error.
+   */
   private static String reason(Exception e) {
     for (Throwable cause = e; cause != null; cause = cause.getCause()) {
       if (cause instanceof Require.InvalidFieldException) {
@@ -180,7 +186,10 @@ public final class WireFormat {
     return text.lines().findFirst().orElse(text);
   }
 
-  /** Marks a {@code cib} wrapper around a fragment, because the parser reads only whole CIBs. */
+  /**
+   * The attribute that marks a {@code cib} element as a wrapper around a fragment. Fragments are
+   * wrapped because the parser reads only whole CIBs.
+   */
   private static final String PART = "part";
 
   /** Writes XML documents and elements as text. */

@@ -106,7 +106,7 @@ abstract class JGroupsLinkTests {
     setFailureTimeout(60_000);
     int mark = peer("a").mark();
     peer("c").signal("STOP");
-    Thread.sleep(2_500); // more than twice the previous timeout
+    Thread.sleep(2_500); // Wait more than twice the previous timeout.
     List<PeerProcess.Line> seen = peer("a").since(mark);
     peer("c").signal("CONT");
     setFailureTimeout(LinkSettings.DEFAULT_FAILURE_TIMEOUT_MS);
@@ -131,7 +131,7 @@ abstract class JGroupsLinkTests {
     int markB = b.mark();
     peer("c").signal("STOP");
     for (int i = 0; i < 20; i++) {
-      a.sendCommand("big c 2000000"); // more than the buffers between them hold
+      a.sendCommand("big c 2000000"); // Overflow the socket buffers from a to c.
     }
     a.sendCommand("send b meanwhile");
     b.await(markB, line -> line.equals("GOT a meanwhile"), "the message after the big ones");

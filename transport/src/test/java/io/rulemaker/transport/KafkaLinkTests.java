@@ -30,7 +30,10 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class KafkaLinkTests {
-  /** Shorter than the default, because the tests spend most of their time waiting for it. */
+  /**
+   * The failure timeout. It is shorter than the default because the tests spend most of their time
+   * waiting for it.
+   */
   private static final int LOSS_DETECTION_MS = 2_000;
 
   private final Map<String, PeerProcess> peers = new LinkedHashMap<>();
@@ -229,7 +232,7 @@ abstract class KafkaLinkTests {
   void ignoresPeerWithDifferentKey() throws Exception {
     Map<String, Integer> marks = marks();
     try (PeerProcess outsider = peer("d", PeerGroup.newKey())) {
-      outsider.awaitView(0, "d"); // Its view contains only itself.
+      outsider.awaitView(0, "d"); // The outsider sees no other member.
       outsider.sendCommand("send a obey");
       peer("a").sendCommand("send b heard");
       peer("b").await(marks.get("b"), "GOT a heard"::equals, "a message from a member");

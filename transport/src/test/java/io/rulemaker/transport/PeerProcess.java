@@ -65,7 +65,7 @@ final class PeerProcess implements AutoCloseable {
       for (String line = out.readLine(); line != null; line = out.readLine()) {
         Matcher matcher = OUTPUT_LINE.matcher(line);
         if (!matcher.matches()) {
-          System.err.println(name + ": " + line); // logged by a library
+          System.err.println(name + ": " + line); // Pass through log output from libraries.
           continue;
         }
         synchronized (lines) {

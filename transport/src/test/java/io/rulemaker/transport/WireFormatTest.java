@@ -318,7 +318,7 @@ class WireFormatTest {
   }
 
   @Test
-  void coversEveryMessageType() {
+  void roundTripTestsCoverEveryMessageType() {
     TreeSet<String> tested = new TreeSet<>();
     Stream.concat(messages(), withDocuments())
         .forEach(message -> tested.add(message.getClass().getSimpleName()));
@@ -340,7 +340,7 @@ class WireFormatTest {
   }
 
   @Test
-  void defaultsFieldsMissingFromOlderMembers() throws WireFormat.WireException {
+  void usesDefaultsForFieldsThatOlderMembersOmit() throws WireFormat.WireException {
     byte[] older = bytes("{\"schema\":1,\"body\":{\"is\":\"TicketChanged\",\"ticket\":\"t\"}}");
     assertEquals(
         new Event.TicketChanged("t", null, null), wire.read(older).orElseThrow().message());

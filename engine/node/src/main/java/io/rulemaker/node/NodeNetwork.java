@@ -83,12 +83,15 @@ final class NodeNetwork implements ClusterLink.Listener {
     witness.setResponseTimeout(WITNESS_RECONNECT_TIMEOUTS * timeout.ms());
   }
 
-  /** Keeps the witness connection open, even while its vote is not needed. */
+  /** Keeps the witness connection open, even while the witness's vote is not needed. */
   void maintainWitnessConnection() {
     current.witness().ifPresentOrElse(witness::keepAlive, witness::clearState);
   }
 
-  /** Returns all links. A connected witness that has no vote yet is marked as awaited. */
+  /**
+   * Returns the links to other nodes and to the witness. A witness that is connected but has no
+   * vote yet is reported as awaited.
+   */
   List<PeerLink> links() {
     List<PeerLink> all = new ArrayList<>(hostLinks);
     PeerLink toWitness = witness.state();

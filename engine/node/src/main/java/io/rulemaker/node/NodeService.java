@@ -101,7 +101,9 @@ public final class NodeService {
   private final RestartGuard restartGuard;
   private final ServiceShutdown shutdown;
 
-  /** Null unless node.yaml configures HTTPS, so that its classes are loaded only if needed. */
+  /**
+   * The HTTPS server, or null if node.yaml does not enable it. Its classes are then never loaded.
+   */
   private final HttpsService https;
 
   private volatile FailureTimeout failureTimeout;
@@ -166,7 +168,8 @@ public final class NodeService {
     AccessGate gate = new AccessGate(requests, clocks.wall());
     boolean executor = config.role().isExecutor();
     try {
-      // Opened first: it fails if another service is running, whose files must be left alone.
+      // Open the socket first. This fails if another service is running, before any of that
+      // service's files are modified.
       this.server =
           new LocalServer(config.socket(), config.socketGroup(), config.node(), gate::local);
       this.tools = agentTools();
@@ -190,7 +193,7 @@ public final class NodeService {
                 decisions::activePolicies,
                 timers,
                 config.hosts());
-    // An executor cannot know that it is idle before a leader has probed it.
+    // Never treat an executor as idle: its resources are unknown until a leader probes them.
     this.watchdog = new NodeWatchdog(config, loop, executor ? () -> false : worker::isIdle);
     this.shutdown = new ServiceShutdown(manager, watchdog);
   }
@@ -286,7 +289,8 @@ public final class NodeService {
   }
 
   private void sendStepHeartbeat() {
-    // Capped, so that the next heartbeat is still on time if the timeout is reduced.
+    // Cap the interval, so that the next heartbeat is on time even if the failure timeout is
+    // reduced.
     long leaseMs = Math.min(failureTimeout.ms(), FailureTimeout.DEFAULT.ms());
     timers.after(leaseMs / STEP_HEARTBEATS_PER_LEASE, this::sendStepHeartbeat);
     loop.heartbeatDuringStep();
@@ -321,7 +325,7 @@ public final class NodeService {
     watchdog.join();
     worker.onView(view);
     String status = "Disconnected from the brokers; reconnecting";
-    if (!view.cutOff()) { // the bus logs isolation itself
+    if (!view.cutOff()) { // The bus logs its own message when this node is isolated.
       status = "Connected members: " + String.join(", ", view.members());
       EventLogger.LOG.info("{}", status);
     }
@@ -371,8 +375,8 @@ public final class NodeService {
     if (leave.fenced()) {
       watchdog.fenced();
     }
-    // A fenced node uses a distinct exit code: a restart would unfence it while its resources are
-    // still running.
+    // A fenced node exits with a distinct code, because restarting the service would unfence the
+    // node while its resources are still running.
     stop(leave.fenced() ? ExitCodes.UNAVAILABLE : ExitCodes.PROBLEM_FOUND);
   }
 

@@ -25,7 +25,7 @@ final class ServiceShutdown {
 
   private static final long REQUEST_RETRY_INTERVAL_MS = 1_000;
 
-  /** Only one in this many rejected shutdown requests is logged. */
+  /** Rejected shutdown requests are logged once per this number of attempts. */
   private static final int REJECTIONS_PER_LOG_LINE = 30;
 
   private final ServiceManager manager;
@@ -39,7 +39,8 @@ final class ServiceShutdown {
   }
 
   /**
-   * Requests that the cluster move this node's resources away, and retries until it accepts.
+   * Requests that the cluster move this node's resources away, and retries until the request is
+   * accepted.
    *
    * @param onTimeout receives the reason if the resources do not stop in time
    */
@@ -83,7 +84,7 @@ final class ServiceShutdown {
   private static void close(AutoCloseable component) {
     try {
       component.close();
-    } catch (Exception e) { // declared by AutoCloseable
+    } catch (Exception e) {
       LOG.warn("Error during shutdown: {}", e.getMessage());
     }
   }

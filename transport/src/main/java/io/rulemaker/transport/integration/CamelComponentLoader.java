@@ -39,7 +39,10 @@ public final class CamelComponentLoader {
     return loader;
   }
 
-  /** Finds the jars relative to this code: {@code lib/X.jar} or {@code transport/target/X}. */
+  /**
+   * Finds the component jars relative to the location of this class, in an installation or a build
+   * directory.
+   */
   private static List<Path> jars() throws IOException, URISyntaxException {
     URL source = CamelComponentLoader.class.getProtectionDomain().getCodeSource().getLocation();
     Path self = Path.of(source.toURI());

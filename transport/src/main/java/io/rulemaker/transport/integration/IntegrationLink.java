@@ -22,7 +22,7 @@ import org.apache.camel.support.PluginHelper;
 
 /**
  * Connects the cluster to one external system through a dedicated Camel route. Only one thread may
- * send at a time. The messages of exceptions are intended for operators.
+ * send at a time. Exception messages are intended for operators.
  */
 public final class IntegrationLink implements AutoCloseable {
   private static final String ENTRY = "direct:event";
@@ -99,7 +99,10 @@ public final class IntegrationLink implements AutoCloseable {
     }
   }
 
-  /** Returns the root cause's message without secrets, because it appears in the status. */
+  /**
+   * Returns the root cause's message with secrets masked, because the message appears in the
+   * cluster status.
+   */
   private String reason(Throwable thrown) {
     Throwable cause = thrown;
     while (cause.getCause() != null && cause.getCause() != cause) {
@@ -150,7 +153,8 @@ public final class IntegrationLink implements AutoCloseable {
     if (integration.receives()) {
       options.put("groupId", "rulemaker-" + integration.id());
       options.put("autoOffsetReset", "latest");
-      options.put("pollTimeoutMs", "500"); // Otherwise the consumer would not stop in time.
+      // A short poll lets the consumer stop promptly on shutdown.
+      options.put("pollTimeoutMs", "500");
     } else {
       options.put("lingerMs", "0");
       options.put("maxBlockMs", CONNECT_TIMEOUT_MS);
@@ -165,7 +169,10 @@ public final class IntegrationLink implements AutoCloseable {
     return "kafka:" + integration.get("topic", "");
   }
 
-  /** Uses QoS 1: each message is acknowledged, and may be delivered more than once. */
+  /**
+   * Sets the MQTT options and returns the endpoint URI. With QoS 1, each message is acknowledged,
+   * and may be delivered more than once.
+   */
   private String mqtt(Map<String, Object> options) {
     String server = integration.get("server", "");
     options.put("brokerUrl", server.contains("://") ? server : "tcp://" + server);

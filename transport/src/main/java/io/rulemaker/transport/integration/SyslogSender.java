@@ -11,9 +11,12 @@ import java.time.temporal.ChronoUnit;
 import org.apache.camel.Exchange;
 import org.apache.camel.Processor;
 
-/** Sends each body as a syslog message (RFC 5424) over UDP (RFC 5426), which has no replies. */
+/**
+ * Sends each message body as a syslog message (RFC 5424) over UDP (RFC 5426). Delivery is not
+ * acknowledged.
+ */
 record SyslogSender(String host, int port) implements Processor {
-  /** Facility daemon, severity notice. */
+  /** The syslog priority: facility "daemon", severity "notice". */
   private static final int PRIORITY = 3 * 8 + 5;
 
   /** The length in bytes that receivers should accept; longer messages are truncated. */

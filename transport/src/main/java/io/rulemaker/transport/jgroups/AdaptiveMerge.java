@@ -17,8 +17,9 @@ import org.jgroups.protocols.MERGE3;
  * so a member that was excluded while frozen would keep its outdated view.
  *
  * <p>A member that sees all expected members announces itself rarely, since each announcement costs
- * half a dozen messages and as many responses. A partitioned member is missing some members and
- * announces itself frequently. Its differing view alerts the others, which then do the same.
+ * half a dozen messages and as many responses. A member whose view is incomplete announces itself
+ * frequently. When the other members see its differing view, they also announce themselves
+ * frequently.
  */
 final class AdaptiveMerge extends MERGE3 {
   private static final int WAITS_PER_CHECK_INTERVAL = 10;
@@ -40,7 +41,8 @@ final class AdaptiveMerge extends MERGE3 {
   AdaptiveMerge(int intervalMs, int timeoutMs, Set<String> expected) {
     this.intervalMs = intervalMs;
     this.expected = Set.copyOf(expected);
-    setId(ClassConfigurator.getProtocolId(MERGE3.class)); // for the message headers
+    // Message headers use the protocol ID of MERGE3.
+    setId(ClassConfigurator.getProtocolId(MERGE3.class));
     setMinInterval(intervalMs / 4);
     setMaxInterval(intervalMs / 2);
     setCheckInterval((long) WAITS_PER_CHECK_INTERVAL * timeoutMs);
@@ -70,7 +72,7 @@ final class AdaptiveMerge extends MERGE3 {
       boolean wasQuiet = !isFastAnnouncing();
       startFastAnnouncing();
       if (wasQuiet) {
-        // Announce immediately: a member in another partition is waiting for it.
+        // Announce immediately: a member in another partition is waiting to merge.
         timer.execute(new Announcer(), false);
       }
     }

@@ -43,7 +43,7 @@ final class Addresses {
 
   /**
    * Rejects a link on which one node has a loopback address and the other does not, because the two
-   * could never connect. Debian's default /etc/hosts causes this.
+   * could never connect. This commonly happens with Debian's default /etc/hosts.
    */
   static void requireSameNetwork(
       String node, List<InetSocketAddress> own, String peer, List<InetSocketAddress> theirs)

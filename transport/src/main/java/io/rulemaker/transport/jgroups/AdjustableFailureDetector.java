@@ -5,7 +5,7 @@ import org.jgroups.protocols.FD_ALL3;
 
 /** The heartbeat failure detector of JGroups, with a timeout that can change while it runs. */
 final class AdjustableFailureDetector extends FD_ALL3 {
-  /** Heartbeats per timeout; a higher number costs more CPU time. */
+  /** The number of heartbeats per timeout period; a higher number costs more CPU time. */
   private static final int HEARTBEATS_PER_TIMEOUT = 4;
 
   AdjustableFailureDetector(long silenceMs) {

@@ -9,8 +9,9 @@ import org.jgroups.stack.Protocol;
 
 /**
  * Splits a broadcast into one unicast message per member. The transport has a queue and a thread
- * for each destination, and all broadcasts would share one of them. A failed member that blocks its
- * connection would then delay heartbeats to all other members, causing false failure detections.
+ * for each destination, but all broadcasts would share a single queue. A failed member that blocks
+ * its connection would then delay heartbeats to all other members, causing false failure
+ * detections.
  */
 public final class FanOut extends Protocol {
   private volatile List<Address> members = List.of();

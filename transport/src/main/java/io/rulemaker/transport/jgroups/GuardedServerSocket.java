@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A server socket that accepts only connections authenticated with the cluster key. Handshakes run
- * in parallel, so that a client that connects and sends nothing delays no other.
+ * in parallel, so that a client that connects and sends nothing does not delay other clients.
  */
 final class GuardedServerSocket extends ServerSocket {
   private static final Logger LOG = LoggerFactory.getLogger(GuardedServerSocket.class);
@@ -61,7 +61,10 @@ final class GuardedServerSocket extends ServerSocket {
     }
   }
 
-  /** Logs a rate-limited warning, unless the connection was dropped, as frozen members do. */
+  /**
+   * Logs a rate-limited warning about a failed handshake. Dropped connections, which frozen members
+   * also cause, are logged only at debug level.
+   */
   private void logFailure(Socket raw, IOException cause) {
     if (!(cause instanceof SSLException) || cause.getCause() instanceof IOException) {
       LOG.debug("Handshake with {} was aborted: {}", raw.getInetAddress(), cause.getMessage());

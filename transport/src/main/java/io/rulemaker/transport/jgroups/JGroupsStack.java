@@ -27,7 +27,9 @@ import org.jgroups.util.SocketFactory;
  * to 20% of that timeout.
  */
 final class JGroupsStack {
-  /** The kernel of a running host accepts a connection within this time. */
+  /**
+   * The TCP connect timeout. The kernel of a running host accepts a connection within this time.
+   */
   static final int CONNECT_TIMEOUT_MS = 1_000;
 
   private static final int MAX_FRAME_BYTES = 1 << 20;
@@ -83,7 +85,8 @@ final class JGroupsStack {
                     .setMergeTimeout(MERGE_TIMEOUT_MS)
                     .printLocalAddress(false),
                 new FRAG4()));
-    // One sender thread per destination: an unresponsive member delays no other (see FanOut).
+    // One sender thread per destination: an unresponsive member must not delay the others (see
+    // FanOut).
     ((BaseBundler) transport.getBundler()).useSingleSenderThread(false);
     setFailureTimeout(channel, lossDetectionMs);
     return channel;
@@ -104,8 +107,8 @@ final class JGroupsStack {
   }
 
   /**
-   * Returns the discovery protocol, which finds members at their configured addresses. Members
-   * share the addresses of executors, which are not configured, with each other.
+   * Returns the discovery protocol, which finds members at their configured addresses. Executor
+   * addresses are not configured, so members learn them from each other.
    */
   private static TCPPING discovery(Collection<InetSocketAddress> peers) {
     return new TCPPING()

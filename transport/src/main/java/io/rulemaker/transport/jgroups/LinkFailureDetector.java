@@ -9,8 +9,8 @@ import org.jgroups.Address;
 
 /**
  * Detects failed links. A link is down when it has been silent for the timeout while another link
- * to the same member has delivered data. A member that is silent on all links is left to the
- * failure detector. All times are in ms on a monotonic clock.
+ * to the same member has delivered data. A member that is silent on all links is handled by the
+ * JGroups failure detector instead. All times are in ms on a monotonic clock.
  */
 final class LinkFailureDetector {
   private volatile long silenceMs;
@@ -94,7 +94,9 @@ final class LinkFailureDetector {
     return all;
   }
 
-  /** Returns how long a link may be silent, while another is active, before it is down. */
+  /**
+   * Returns how long a link may be silent, while another is active, before it is considered down.
+   */
   long silenceMs() {
     return silenceMs;
   }

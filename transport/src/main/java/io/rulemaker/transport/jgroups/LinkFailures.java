@@ -59,7 +59,10 @@ final class LinkFailures {
     return "the connection failed: " + thrown.getMessage();
   }
 
-  /** A timeout that the kernel detects surfaces as a {@code ConnectException}. */
+  /**
+   * Returns whether an error is a timeout. Checks the message, because a timeout in the kernel
+   * surfaces as a {@code ConnectException}.
+   */
   private static boolean isTimeoutError(Throwable cause) {
     return String.valueOf(cause.getMessage()).contains("timed out");
   }

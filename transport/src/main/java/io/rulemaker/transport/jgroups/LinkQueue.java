@@ -19,7 +19,7 @@ final class LinkQueue {
   /** Maximum number of packets, each up to 64 KB. */
   private static final int CAPACITY = 128;
 
-  /** The backoff after a send failure, in ns; without it, many callers would retry immediately. */
+  /** The backoff after a send failure, in ns. Packets are dropped during the backoff. */
   private static final long BACKOFF_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
   private static final long IDLE_TIMEOUT_S = 5;

@@ -44,7 +44,7 @@ final class LinkServer extends TcpServer {
     this.link = link;
     this.directory = directory;
     this.receiveListener = receiveListener;
-    // Send this link's outgoing packets from the link's own address too.
+    // Also bind outgoing connections to this link's address.
     clientBindAddress(address.getAddress());
   }
 
@@ -82,7 +82,7 @@ final class LinkServer extends TcpServer {
   /** Closes a connection abruptly, because a graceful close blocks if the peer is frozen. */
   static void abort(BaseServer server, Address peer, Connection connection) {
     Closeable abruptly = () -> connection.close(/* graceful= */ false);
-    Util.close(abruptly); // ignores errors
+    Util.close(abruptly); // Util.close ignores errors.
     server.removeConnectionIfPresent(peer, connection);
   }
 

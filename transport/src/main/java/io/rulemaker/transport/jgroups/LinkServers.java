@@ -153,7 +153,7 @@ final class LinkServers {
     return server == null ? null : server.connection(peer);
   }
 
-  /** Closes the connection on a link, so that a new one is opened. */
+  /** Closes the connection to a peer on one link, so that the next send reconnects. */
   void discard(Address peer, int link) {
     LinkServer server = servers.get(link);
     Connection connection = connection(peer, link);

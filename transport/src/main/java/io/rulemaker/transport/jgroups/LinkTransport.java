@@ -8,9 +8,9 @@ import org.jgroups.blocks.cs.Connection;
 import org.jgroups.protocols.TCP;
 
 /**
- * A TCP transport that never blocks on a failed member. It closes that member's connection
- * abruptly, and not on the thread that installs the view, because the full buffers of a frozen
- * member would block both a graceful close and that thread.
+ * A TCP transport that never blocks on a failed member. It aborts that member's connection on a
+ * separate thread. A graceful close would block on a frozen member's full buffers and stall the
+ * thread that installs the view.
  */
 final class LinkTransport extends TCP {
   private final LinkFailures failures;

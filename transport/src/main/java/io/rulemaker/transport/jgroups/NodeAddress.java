@@ -13,7 +13,10 @@ import org.jgroups.util.ExtendedUUID;
 final class NodeAddress {
   private static final String NAME = "node";
 
-  /** The key of a node's addresses, which others need to reach an executor. */
+  /**
+   * The key under which a node's link addresses are stored. Other nodes need these addresses to
+   * reach an executor.
+   */
   private static final String LINKS = "links";
 
   private NodeAddress() {}

@@ -29,7 +29,7 @@ final class PeriodicLinkChecker {
   private final Runnable beforeCheck;
   private final Consumer<List<LinkFailureDetector.Link>> statusListener;
 
-  /** When each connection was first found silent. A new connection starts from zero. */
+  /** The time at which each connection was first found silent. */
   private final Map<Connection, Long> silentSince = new ConcurrentHashMap<>();
 
   private List<LinkFailureDetector.Link> latest = List.of();
@@ -37,7 +37,8 @@ final class PeriodicLinkChecker {
   private Future<?> scheduled;
 
   /**
-   * Creates a checker that runs {@code beforeCheck} first in each check, and reports link changes.
+   * Creates a checker. It runs {@code beforeCheck} at the start of each check and reports link
+   * changes to the listener.
    */
   PeriodicLinkChecker(
       LinkFailureDetector detector,

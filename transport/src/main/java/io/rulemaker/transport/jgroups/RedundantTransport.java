@@ -217,7 +217,10 @@ class RedundantTransport extends BasicTCP {
     checker.reportIfChanged();
   }
 
-  /** Called repeatedly, because a member's addresses may become known only after it has joined. */
+  /**
+   * Updates the members whose links are monitored. Called periodically, because a member's
+   * addresses may become known only after it has joined.
+   */
   private void updateWatchedMembers() {
     Map<Address, Integer> counts = new HashMap<>();
     for (Address member : members()) {

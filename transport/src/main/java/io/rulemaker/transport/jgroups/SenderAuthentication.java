@@ -20,7 +20,10 @@ final class SenderAuthentication {
   private static final String PURPOSE = "rulemaker messages";
   private static final int MAC_BYTES = 16;
 
-  /** Identifies the secret that all members share; other secrets have an executor's name. */
+  /**
+   * Identifies the secret that all members share; every other secret is identified by an executor's
+   * name.
+   */
   private static final String MEMBERS = "";
 
   private final ClusterKey key;

@@ -9,11 +9,11 @@ import org.jgroups.Address;
 
 /**
  * Converts lists of JGroups addresses into views of member names. Each instance of a member has its
- * own address. If a member restarts so quickly that no view without it was seen, the tracker
- * inserts such a view.
+ * own address. If a member restarts before its failure is detected, the tracker inserts a view
+ * without that member, so that the restart is reported as a leave and a join.
  */
 final class ViewTracker {
-  /** The view before the first one arrives. */
+  /** The initial view, used until JGroups reports one. */
   static final Members EMPTY = new Members(new ClusterView(0, List.of()), Map.of());
 
   /** A view and the addresses of its members. */

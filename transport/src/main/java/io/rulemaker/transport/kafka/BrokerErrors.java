@@ -16,8 +16,8 @@ import org.apache.kafka.common.errors.TransactionalIdAuthorizationException;
 
 /**
  * Converts a broker error into a one-line message with a remedy for the operator. If the problem
- * must be fixed on the brokers, the service keeps retrying; if it is in this node's configuration
- * file, the service exits.
+ * must be fixed on the brokers, the service keeps retrying; if the problem is in this node's
+ * configuration file, the service exits.
  */
 final class BrokerErrors {
   private BrokerErrors() {}
@@ -30,13 +30,16 @@ final class BrokerErrors {
       super(message, cause);
     }
 
-    /** Creates an error whose message continues "brokers 'ADDRESSES' ". */
+    /** Creates an error whose message is the broker addresses followed by the problem. */
     RetriableBrokerException(KafkaSettings settings, String problem, Throwable cause) {
       super("brokers '" + settings.brokers() + "' " + problem, cause);
     }
   }
 
-  /** Returns the fatal error for a failed operation, or throws if a retry may succeed. */
+  /**
+   * Classifies the failure of an operation: returns a {@code LinkException} if it is fatal, or
+   * throws {@code RetriableBrokerException} if a retry may succeed.
+   */
   static LinkException of(KafkaSettings settings, Throwable thrown, AclOperation operation)
       throws RetriableBrokerException {
     Throwable cause = root(thrown);

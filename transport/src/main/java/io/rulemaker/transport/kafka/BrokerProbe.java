@@ -66,7 +66,10 @@ record BrokerProbe(KafkaSettings settings) {
         .formatted(usesTls() ? "do not use" : "require", sasl + (usesTls() ? "PLAINTEXT" : "SSL"));
   }
 
-  /** Returns the first byte from the first broker that listens; -1 if it sends none. */
+  /**
+   * Returns the first response byte of the first reachable broker, or -1 if that broker sends
+   * nothing.
+   */
   private int firstByte() throws IOException {
     IOException failure = null;
     for (String address : settings.brokers().split(",")) {
@@ -97,7 +100,7 @@ record BrokerProbe(KafkaSettings settings) {
       socket.getOutputStream().write(API_VERSIONS_REQUEST);
       return socket.getInputStream().read();
     } catch (IOException e) {
-      return -1; // The server is listening, but nothing more is known.
+      return -1; // The server accepted the connection but did not respond.
     }
   }
 }

@@ -68,9 +68,9 @@ final class EncryptedRecordCodec {
   }
 
   /**
-   * Records the offset at which reading of a topic starts. An attacker without the key can replay
-   * records: older ones are rejected by their offset, and later ones by their sequence numbers,
-   * even after reading restarts. Lower offsets mean that the topic was recreated.
+   * Records the offset at which reading of a topic starts. Records replayed from before this offset
+   * are rejected; later replays are detected by sequence number. The lowest offset is kept, because
+   * offsets decrease only if the topic was recreated.
    */
   void setStartOffset(String topic, long offset) {
     startOffsets.merge(topic, offset, Math::min);
@@ -103,7 +103,10 @@ final class EncryptedRecordCodec {
     }
   }
 
-  /** Creates a message record. Call from one thread, so that numbers increase in send order. */
+  /**
+   * Creates a message record. Call from one thread, so that sequence numbers increase in send
+   * order.
+   */
   ProducerRecord<byte[], byte[]> message(String to, String toInstance, byte[] body) {
     return record(settings.messagesTopic(), partition(to), MESSAGE, to, toInstance, body);
   }
@@ -144,13 +147,19 @@ final class EncryptedRecordCodec {
     return executors.contains(receiver) ? receiver : RecordCipher.MEMBERS;
   }
 
-  /** Appends proof that a member wrote the record, because executors have its secret too. */
+  /**
+   * Appends a MAC that proves a member wrote the record. Encryption alone does not, because
+   * executors also have the presence secret.
+   */
   private byte[] withMemberMac(Label label, byte[] body) {
     byte[] mac = cipher.memberMac(label, body);
     return ByteBuffer.allocate(body.length + mac.length).put(body).put(mac).array();
   }
 
-  /** Removes the MAC, after verifying it unless this node is an executor and cannot. */
+  /**
+   * Verifies and removes the member MAC; returns empty if it is invalid. Executors lack the
+   * members' secret and skip the verification.
+   */
   private Optional<byte[]> withoutMemberMac(Label label, byte[] signed) {
     if (signed.length < Hmac.BYTES) {
       return Optional.empty();
@@ -161,7 +170,10 @@ final class EncryptedRecordCodec {
     return valid ? Optional.of(body) : Optional.empty();
   }
 
-  /** Decrypts a record if its secret is valid for its sender and receiver. */
+  /**
+   * Decrypts a record. Returns empty if decryption fails, or if the record uses a secret that is
+   * not allowed for its sender and receiver.
+   */
   private Optional<byte[]> decryptRecord(ConsumerRecord<byte[], byte[]> record, Label label) {
     String secretName = header(record, "by");
     if (label.kind().equals(PRESENCE)) {
@@ -210,14 +222,14 @@ final class EncryptedRecordCodec {
     return Optional.empty();
   }
 
-  /** Returns whether the record was written after this node began to read. */
+  /** Returns whether the record was written after this node began reading the topic. */
   private boolean isFresh(Presence presence) {
     boolean joined = presence.executor() && presence.rank() >= 0;
     String topic = joined ? settings.executorsTopic() : settings.presenceTopic();
     return presence.after() >= startOffsets.getOrDefault(topic, 0L);
   }
 
-  /** Returns the message in a record, if a cluster node wrote it to this node. */
+  /** Returns the message in a record, if a cluster node sent it to this node. */
   Optional<Arrival> message(ConsumerRecord<byte[], byte[]> record) {
     return message(record, MESSAGE);
   }

@@ -35,7 +35,9 @@ record KafkaAclChecker(KafkaSettings settings) {
     for (TopicDescription topic : topics) {
       Set<AclOperation> allowed = topic.authorizedOperations();
       if (allowed == null) {
-        continue; // These brokers do not report permissions, so a missing one shows only on use.
+        // These brokers do not report permissions, so a missing ACL is detected only when it is
+        // needed.
+        continue;
       }
       for (AclOperation needed : needed(topic.name())) {
         if (!allowed.contains(needed)) {

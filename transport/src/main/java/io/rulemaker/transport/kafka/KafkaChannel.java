@@ -31,8 +31,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Connects members through Kafka brokers. A single thread reads presence records and messages,
  * writes heartbeats and reports views. A member that stops receiving records considers itself
- * isolated. A member that was silent for so long that the others consider it failed loses any
- * leadership and rejoins as the newest member.
+ * isolated. If the other members consider this member failed, it loses any leadership and rejoins
+ * as the newest member.
  */
 public final class KafkaChannel implements MemberChannel {
   private static final Logger LOG = LoggerFactory.getLogger(KafkaChannel.class);
@@ -60,7 +60,10 @@ public final class KafkaChannel implements MemberChannel {
   private long lastReceivedNs;
   private long backoffMs;
 
-  /** Whether the brokers rejected this node, and possibly all others, after it had connected. */
+  /**
+   * Whether the brokers rejected this node after it had connected. They may have rejected all other
+   * nodes too.
+   */
   private boolean previouslyConnected;
 
   /** Whether the topics are used without validating their settings; see {@link #partitions}. */
@@ -210,7 +213,8 @@ public final class KafkaChannel implements MemberChannel {
         if (!BrokerErrors.isAuthFailure(e) || !disconnectIfRejected()) {
           backOff();
         }
-      } catch (RuntimeException e) { // Without this thread, the node would stop receiving.
+      } catch (RuntimeException e) {
+        // Keep this thread alive; otherwise the node would stop receiving messages.
         LOG.error("Unexpected error in the Kafka connection loop", e);
         backOff();
       }
@@ -219,8 +223,8 @@ public final class KafkaChannel implements MemberChannel {
 
   /**
    * Disconnects, so that the clients are recreated, if this node is isolated because the brokers
-   * reject it. A rejected client may never recover, and reconnecting reports what is missing.
-   * Returns whether it disconnected.
+   * reject it. A rejected client may never recover, and reconnecting reports the missing
+   * permissions. Returns true if this node disconnected.
    */
   private boolean disconnectIfRejected() {
     if (view.cutOff()) {
@@ -236,7 +240,10 @@ public final class KafkaChannel implements MemberChannel {
     settings = settings.withFailureTimeoutMs(Math.max(ms, KafkaSettings.MIN_FAILURE_TIMEOUT_MS));
   }
 
-  /** Passes a changed failure timeout to the parts that this thread owns. */
+  /**
+   * Passes a changed failure timeout to the presence trackers, the heartbeat publisher and the
+   * sender.
+   */
   private void applySettings() {
     KafkaSettings current = settings;
     presenceTracker.setFailureTimeoutMs(current.lossDetectionMs());
@@ -313,7 +320,10 @@ public final class KafkaChannel implements MemberChannel {
     }
   }
 
-  /** Returns the members in join order, then the executors by name. Executors see no others. */
+  /**
+   * Returns the members in join order, then the executors by name. An executor's list includes no
+   * other executors.
+   */
   private List<String> present() {
     List<String> all = new ArrayList<>(presenceTracker.members());
     List<String> others = settings.executor() ? List.of(settings.node()) : executors.members();
@@ -333,7 +343,7 @@ public final class KafkaChannel implements MemberChannel {
     return known != null ? known : executors.instance(member);
   }
 
-  /** Reports a view. If a node has restarted, a view without it is reported first. */
+  /** Reports a view. If a node has restarted, a view without that node is reported first. */
   private void reportView(List<String> members, boolean cutOff) {
     List<String> unchanged = new ArrayList<>(members);
     unchanged.removeIf(
@@ -405,8 +415,8 @@ public final class KafkaChannel implements MemberChannel {
   }
 
   /**
-   * Sleeps with exponential backoff, up to 30 s, or up to the failure timeout if other members may
-   * be waiting for this one.
+   * Sleeps with exponential backoff. The delay is capped at 30 s, or at the failure timeout if
+   * other members may be waiting for this node to reconnect.
    */
   private void backOff() {
     long longestMs = previouslyConnected ? settings.lossDetectionMs() : MAX_BACKOFF_MS;

@@ -34,7 +34,10 @@ public record KafkaSettings(
 
   public static final int DEFAULT_FAILURE_TIMEOUT_MS = 3_000;
 
-  /** With a lower timeout, a broker pause would look like a member failure. */
+  /**
+   * The minimum failure timeout. With a lower value, a broker pause would look like a member
+   * failure.
+   */
   public static final int MIN_FAILURE_TIMEOUT_MS = 1_000;
 
   public static final int DEFAULT_REPLICATION_FACTOR = 3;
@@ -96,7 +99,7 @@ public record KafkaSettings(
     properties.put("bootstrap.servers", brokers);
     properties.putIfAbsent("client.id", "rulemaker-" + cluster + "-" + node);
     properties.putIfAbsent("reconnect.backoff.max.ms", "500");
-    // No program reads these metrics, and each client would register a hundred or more.
+    // Disable client metrics: nothing reads them, and each client registers a hundred or more.
     properties.putIfAbsent("metric.reporters", "");
     properties.putIfAbsent("enable.metrics.push", "false");
     return properties;
@@ -143,7 +146,10 @@ public record KafkaSettings(
     return prefix() + "member." + node;
   }
 
-  /** Returns the leader's transactional ID. Only its most recent initializer can write with it. */
+  /**
+   * Returns the leader's transactional ID. Only the producer that initialized this ID most recently
+   * can write with it.
+   */
   String leaderTransactionalId() {
     return prefix() + "leader";
   }

@@ -39,7 +39,10 @@ final class KafkaTopics {
   private static final int NEW_TOPIC_MAX_ATTEMPTS = 50;
   private static final int NEW_TOPIC_WAIT_MS = 200;
 
-  /** Retention is short, because members persist the configuration and need no old records. */
+  /**
+   * The topic retention in ms. It is short because members persist the configuration and need no
+   * old records.
+   */
   private static final String RETENTION_MS = "3600000";
 
   private final KafkaSettings settings;
@@ -137,7 +140,10 @@ final class KafkaTopics {
     }
   }
 
-  /** Returns the message topic's partition count; 0 if a topic is missing or has a wrong count. */
+  /**
+   * Returns the message topic's partition count, or 0 if any topic is missing or has the wrong
+   * number of partitions.
+   */
   static int find(KafkaSettings settings, Consumer<byte[], byte[]> client) {
     int partitions = client.partitionsFor(settings.messagesTopic()).size();
     boolean complete =
@@ -214,7 +220,10 @@ final class KafkaTopics {
     }
   }
 
-  /** Validates a topic and returns its partition count, which may be any if 0 is required. */
+  /**
+   * Validates a topic and returns its partition count. If {@code partitions} is 0, any count is
+   * accepted.
+   */
   private int check(Admin admin, Map<String, TopicDescription> topics, String name, int partitions)
       throws RetriableBrokerException, ExecutionException, InterruptedException {
     TopicDescription topic = topics.get(name);
@@ -238,7 +247,7 @@ final class KafkaTopics {
     int replicas = replicas(topic);
     int inSync = Integer.parseInt(value(config, "min.insync.replicas"));
     if (replicas > 2 && inSync < 2) {
-      // Otherwise acknowledged records could be lost.
+      // With one in-sync replica, acknowledged records could be lost.
       throw invalidSetting(name, config, "min.insync.replicas", "2");
     }
     if (inSync > replicas) {

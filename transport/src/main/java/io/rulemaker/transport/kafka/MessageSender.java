@@ -23,7 +23,8 @@ import org.slf4j.LoggerFactory;
  * Sends messages in order on a dedicated thread. The leader writes in Kafka transactions under a
  * single cluster-wide transactional id: when a member takes over the id, the brokers reject further
  * writes by its previous holder. A paused leader that has not yet noticed its replacement therefore
- * reaches no node, and its local actions also wait for such a transaction to commit.
+ * cannot send messages to any node. Its local actions are blocked too, because they wait for a
+ * transaction to commit.
  *
  * <p>The leader writes to a separate topic, because consumers cannot read a partition past the
  * start of an open transaction. If all messages shared one topic and a leader or broker failed
@@ -91,7 +92,10 @@ final class MessageSender implements AutoCloseable {
     return new KafkaProducer<>(properties, new ByteArraySerializer(), new ByteArraySerializer());
   }
 
-  /** Sends a message to instances by node name; on the leader, in one transaction. */
+  /**
+   * Queues a message for the receivers, which map node names to instance IDs. The leader writes all
+   * copies in one transaction.
+   */
   void send(Map<String, String> receivers, byte[] body) {
     tasks.add(new Task.Write(receivers, body, System.nanoTime()));
   }
@@ -100,7 +104,10 @@ final class MessageSender implements AutoCloseable {
     tasks.add(new Task.Lead(isLeader));
   }
 
-  /** Runs an action; on the leader, only after the brokers have confirmed its leadership. */
+  /**
+   * Queues an action. On the leader, it runs only after the brokers confirm that this node is still
+   * the leader.
+   */
   void confirm(Runnable action) {
     tasks.add(new Task.Confirm(action, System.nanoTime()));
   }
@@ -243,7 +250,7 @@ final class MessageSender implements AutoCloseable {
     }
   }
 
-  /** Losing messages is acceptable, but a leader whose write is unconfirmed steps down. */
+  /** Handles a failed write. A follower drops the messages; a leader also steps down. */
   private void onWriteFailure(KafkaException e) {
     if (leaderProducer == null) {
       LOG.debug("Failed to deliver messages: {}", e.getMessage());

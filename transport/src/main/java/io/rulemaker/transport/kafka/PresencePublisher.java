@@ -16,7 +16,7 @@ import org.apache.kafka.common.errors.RetriableException;
  * Writes this node's heartbeats, and rejoins when it detects that the others consider it failed. A
  * member detects this by reading the presence topic, like all others. Executors are numerous and do
  * not read each other's heartbeats: an executor compares the broker timestamps of its own records,
- * and so detects its failure no later than the members do.
+ * and so detects a missed deadline no later than the members do.
  */
 final class PresencePublisher implements AutoCloseable {
   private volatile KafkaSettings settings;
@@ -123,7 +123,8 @@ final class PresencePublisher implements AutoCloseable {
     }
     write(records.presence(presence), false);
     if (executors.hasKnownNodes()) {
-      // Shows readers of the executors' topic that silence is not caused by a broker outage.
+      // Also write to the executors' topic, so that its readers can distinguish failed executors
+      // from a broker outage.
       write(records.executorPresence(presence), false);
     }
   }

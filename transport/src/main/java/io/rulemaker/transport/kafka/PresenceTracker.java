@@ -19,9 +19,9 @@ final class PresenceTracker {
    * @param instance distinguishes this instance of the node from others
    * @param rank its position in the join order, lowest first: the offset of its join record, so
    *     that all nodes agree; negative in the join record itself
-   * @param after the latest offset that the node had seen when it wrote this, which lets readers
-   *     detect a replay of a record from before they started. It refers to the presence topic, or
-   *     to the executors' topic for an executor that has joined.
+   * @param after the latest offset that the node had seen when it wrote this heartbeat, which lets
+   *     readers detect replays of records written before they started reading. It refers to the
+   *     presence topic, or to the executors' topic for an executor that has joined.
    */
   record Presence(
       String node, String instance, long rank, boolean leaving, boolean executor, long after) {}
@@ -83,8 +83,8 @@ final class PresenceTracker {
   }
 
   /**
-   * Converts a broker timestamp to a clock that stands still while no node writes, and for the
-   * first {@code lossDetectionMs} after each such period.
+   * Converts a broker timestamp to this tracker's clock and returns the result. The clock is paused
+   * during a gap in which no node writes, and for {@code lossDetectionMs} after the gap.
    */
   private long advanceClock(long brokerMs) {
     long atMs = brokerMs - excludedTimeMs;

@@ -41,7 +41,7 @@ final class RecordCipher {
   /**
    * The unencrypted, authenticated part of a record.
    *
-   * @param kind the record type, which prevents one type from being passed off as another
+   * @param kind the record type, authenticated so that a record cannot be replayed as another type
    * @param to name of the receiver; empty for all
    * @param toInstance instance of the receiver; later instances ignore the record
    * @param number the sequence number, which increases with each record of the sender's instance
@@ -108,11 +108,14 @@ final class RecordCipher {
     try {
       return Optional.of(cipher(Cipher.DECRYPT_MODE, secretName, label).doFinal(bytes));
     } catch (GeneralSecurityException e) {
-      return Optional.empty(); // The cipher does not report a reason.
+      return Optional.empty(); // The key is wrong or the record was tampered with.
     }
   }
 
-  /** Computes a MAC that only members can compute, for records that all nodes can encrypt. */
+  /**
+   * Computes a MAC with the members' secret. It proves that a member wrote a record that is
+   * encrypted with the secret shared by all nodes.
+   */
   byte[] memberMac(Label label, byte[] plain) {
     try {
       return Hmac.sha256(key(MEMBERS, label.fromInstance()), label.bytes(cluster), plain);

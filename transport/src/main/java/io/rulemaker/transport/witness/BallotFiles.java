@@ -13,8 +13,8 @@ import java.nio.file.Path;
 import java.util.UUID;
 
 /**
- * Persists the witness's ballot for each cluster in a separate file, because a witness must never
- * forget one. If the file is missing, the witness starts a new ballot with a new identity.
+ * Persists the witness's ballot for each cluster in a separate file, so that granted votes survive
+ * a restart. If the file is missing, the witness starts a new ballot with a new identity.
  */
 public final class BallotFiles {
   private final ObjectMapper json = new ObjectMapper();

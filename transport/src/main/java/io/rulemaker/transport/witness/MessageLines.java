@@ -47,7 +47,10 @@ final class MessageLines {
     out.flush();
   }
 
-  /** Waits for a message of a type, skipping all others; null if the connection was closed. */
+  /**
+   * Waits for the next message of the given type, skipping other messages. Returns null if the
+   * connection was closed.
+   */
   <T extends WitnessMessage> T next(Class<T> kind) throws IOException {
     for (byte[] line = line(); line != null; line = line()) {
       if (line.length == 0) {

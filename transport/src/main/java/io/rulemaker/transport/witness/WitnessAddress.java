@@ -107,7 +107,10 @@ public record WitnessAddress(String host, int port, String fingerprint) {
     return String.valueOf(e.getMessage());
   }
 
-  /** Accepts the certificate with the known fingerprint, or any if none is known. */
+  /**
+   * Accepts the certificate with the known fingerprint, or any certificate if no fingerprint is
+   * known.
+   */
   void check(X509Certificate[] chain) throws CertificateException {
     if (fingerprint != null && !fingerprint.equals(fingerprint(chain[0]))) {
       throw new CertificateException(

@@ -83,7 +83,10 @@ public final class WitnessLink implements AutoCloseable {
       }
     }
 
-    /** Detects a host that has lost power, and therefore does not close its connections. */
+    /**
+     * Returns whether a response is overdue. This detects a witness that lost power without closing
+     * the connection.
+     */
     boolean isResponseOverdue() {
       long since = oldestPendingRequestMs;
       return since > 0 && nowMs() - since > responseTimeoutMs;
@@ -172,7 +175,10 @@ public final class WitnessLink implements AutoCloseable {
     }
   }
 
-  /** Connects if necessary, unless the last attempt has just failed. Returns whether connected. */
+  /**
+   * Connects if necessary, unless the last attempt has just failed. Returns true if a connection is
+   * open.
+   */
   private boolean connect(String address) throws IOException {
     if (connection != null && connection.isResponseOverdue()) {
       onFailure(

@@ -52,7 +52,10 @@ public final class WitnessServer implements AutoCloseable {
   private final Map<String, Witness> witnesses = new HashMap<>();
   private final Set<Socket> open = ConcurrentHashMap.newKeySet();
 
-  /** Binds a server that presents the witness's own key. Errors are lines for the operator. */
+  /**
+   * Binds a server that presents the witness's own key. Exceptions have one-line messages suitable
+   * for the operator.
+   */
   public WitnessServer(InetSocketAddress listen, ClusterKey key, BallotFiles files)
       throws IOException {
     this.files = files;
@@ -120,7 +123,10 @@ public final class WitnessServer implements AutoCloseable {
     }
   }
 
-  /** Handles a vote request. One lock suffices, because slow disk writes are rare. */
+  /**
+   * Handles a vote request. All clusters share one lock, which is acceptable because few requests
+   * write to disk.
+   */
   private synchronized WitnessVoteResponse respond(String cluster, WitnessVoteRequest request)
       throws IOException {
     long nowMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
@@ -149,8 +155,8 @@ public final class WitnessServer implements AutoCloseable {
   }
 
   /**
-   * Rejects executors' certificate chains. Any single certificate is accepted, because it
-   * identifies a cluster, which has access only to its own vote.
+   * Rejects executors' certificate chains. Any chain of one certificate is accepted: the
+   * certificate identifies a cluster, and a cluster can access only its own vote.
    */
   private static void requireMember(X509Certificate[] chain) throws CertificateException {
     if (chain.length != 1) {

@@ -32,7 +32,7 @@ class AdaptiveMergeTest {
   private static final int LOSS_DETECTION_MS = 1_000;
   private static final long TIMEOUT_MS = 60_000;
 
-  /** Longer than the period of frequent announcements after a view change, in ms. */
+  /** The time to wait for frequent announcements to end after a view change, in ms. */
   private static final long SETTLE_MS = 6_000;
 
   private static final long WATCH_MS = 3_000;

@@ -52,7 +52,7 @@ class LinkFailureDetectorTest {
   }
 
   @Test
-  void keepsLinksUpWhenMemberIsSilentOnAllOfThem() {
+  void marksNoLinkDownWhenAllLinksAreSilent() {
     pass(500, 0, 1);
     assertEquals(List.of(), pass(5_000));
     assertTrue(watch.isUp(s2, 0) && watch.isUp(s2, 1));

@@ -112,7 +112,7 @@ class EncryptedRecordCodecTest {
   }
 
   @Test
-  void rejectsOlderMessageAfterNewerOne() {
+  void rejectsOutOfOrderMessage() {
     ProducerRecord<byte[], byte[]> first = a.message("b", "b1", ACTION);
     ProducerRecord<byte[], byte[]> second = a.message("b", "b1", ACTION);
     assertTrue(b.message(read(second)).isPresent());
@@ -153,8 +153,8 @@ class EncryptedRecordCodecTest {
   }
 
   /**
-   * An attacker without the key replays a failed member's record to a member that has started
-   * since.
+   * An attacker without the key replays a failed member's record to a member that started after the
+   * record was written.
    */
   @Test
   void rejectsReplayedPresenceFromBeforeReadingBegan() {

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests a member on a broker with ACLs. The permissions in docs/reference/kafka.md are sufficient
- * and necessary, and the command that is suggested for a missing one fixes the problem.
+ * and necessary, and the command that is suggested for a missing permission fixes the problem.
  */
 class KafkaPermissionsTest {
   private static SecureBroker broker;
@@ -100,11 +100,11 @@ class KafkaPermissionsTest {
   }
 
   @Test
-  void executorNeedsFewerPermissions() throws Exception {
+  void executorNeedsFewerPermissionsThanMember() throws Exception {
     broker.allow(AclCommand.documented("maker", "less"));
     broker.setPassword("maker", "secret");
     new WatchedMember("a", "less", broker.sasl(), SecureBroker.as("maker", "secret"), key, 1)
-        .close(); // creates the topics
+        .close(); // Start a member once to create the topics.
     String all = "kafka-acls.sh --add --allow-principal User:x --operation DescribeConfigs";
     for (String words :
         List.of(
@@ -131,7 +131,7 @@ class KafkaPermissionsTest {
   }
 
   @Test
-  void reportsAllMissingPermissionsInTwoSteps() throws Exception {
+  void reportsMissingTopicAclsThenMissingTransactionAcl() throws Exception {
     try (WatchedMember member = member("nothing")) {
       String line = member.awaitLinkError(0);
       runSuggestedCommand(line);

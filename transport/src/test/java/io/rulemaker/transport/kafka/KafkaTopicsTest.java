@@ -72,7 +72,7 @@ class KafkaTopicsTest {
   }
 
   @Test
-  void executorFindsTopicsWithExistingClientAndCreatesNone() throws Exception {
+  void findsExistingTopicsWithoutCreatingAny() throws Exception {
     KafkaSettings settings = settings("found", 1);
     try (Consumer<byte[], byte[]> client = KafkaChannel.consumer(settings);
         Admin admin = admin()) {

@@ -63,8 +63,8 @@ class PresenceTrackerTest {
     presenceTracker.recordPresence(heartbeat("b", 2), 6, 61_200);
     presenceTracker.recordPresence(heartbeat("b", 2), 7, 61_300);
     assertEquals(List.of("a", "b"), presenceTracker.members());
-    // Counted silence of a: 390 ms before the outage, plus 700 ms after the grace period that
-    // follows it.
+    // Node a has now been silent for over 1 s: 390 ms before the outage, plus 700 ms after the
+    // grace period.
     presenceTracker.recordPresence(heartbeat("b", 2), 8, 61_500);
     assertEquals(List.of("b"), presenceTracker.members());
   }
@@ -102,7 +102,7 @@ class PresenceTrackerTest {
   }
 
   @Test
-  void removesMemberOnlyOnLeaveOfCurrentInstance() {
+  void ignoresLeaveRecordFromPreviousInstance() {
     presenceTracker.recordPresence(join("a"), 1, 0);
     presenceTracker.recordPresence(new Presence("a", "a0", 0, true, false, 0), 2, 0);
     assertEquals(List.of("a"), presenceTracker.members());

@@ -205,7 +205,9 @@ final class SecureBroker {
     return admin.describeAcls(AclBindingFilter.ANY).values().get();
   }
 
-  /** The Kafka controller acknowledges a change before the broker has applied it. */
+  /**
+   * Waits until the broker has applied a change, which the Kafka controller acknowledges earlier.
+   */
   private static void awaitPropagation(Callable<Boolean> applied) throws Exception {
     for (int i = 0; !applied.call(); i++) {
       assertTrue(i < 3_000, "the broker does not apply the change");

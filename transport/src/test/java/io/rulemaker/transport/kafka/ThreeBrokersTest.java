@@ -67,7 +67,7 @@ class ThreeBrokersTest {
     return brokers.stream().map(LocalBroker::address).collect(Collectors.joining(","));
   }
 
-  /** Returns the broker that leads a topic's only partition, whose failure is the worst case. */
+  /** Returns the broker that leads a topic's only partition. Its failure is the worst case. */
   private LocalBroker leaderOf(String topic) throws Exception {
     try (Admin admin = Admin.create(Map.of("bootstrap.servers", addresses()))) {
       int id =

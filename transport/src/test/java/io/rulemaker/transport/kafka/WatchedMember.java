@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * An in-process member that records its log lines and the events that it reports to its service.
  */
 final class WatchedMember implements AutoCloseable {
-  /** Short, because the tests spend most of their time waiting for it. */
+  /** The failure timeout. It is short because the tests spend most of their time waiting for it. */
   static final int DEFAULT_FAILURE_TIMEOUT_MS = 1_000;
 
   private static final long TIMEOUT_MS = 60_000;

@@ -47,7 +47,7 @@ record ActionExplainer(Cluster cluster, TransitionOutcome outcome) {
     if (!action.runnable()) {
       return "blocked";
     }
-    // The action is on an unmanaged resource, or follows a fencing that no device can perform.
+    // The action is not executed if its resource is unmanaged or it awaits impossible fencing.
     return action.resource instanceof Primitive && !outcome.has(action) ? "not executed" : "done";
   }
 
@@ -110,7 +110,7 @@ record ActionExplainer(Cluster cluster, TransitionOutcome outcome) {
     };
   }
 
-  /** Returns the recorded reason for the start that follows a stop, as a suffix; empty if none. */
+  /** Returns ": REASON" for the start that follows a stop, or "" if no reason was recorded. */
   private static String cause(Action stop) {
     for (Link output : stop.outputs) {
       Action start = output.other;

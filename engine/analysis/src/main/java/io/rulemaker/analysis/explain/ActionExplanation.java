@@ -10,7 +10,7 @@ import java.util.List;
  * @param fate {@code done}, {@code blocked}, {@code not executed} or {@code not needed}
  * @param why the reasons, the most direct first
  * @param waitsFor keys (with nodes) of the actions that must come first
- * @param holdsUp keys (with nodes) of the actions that wait for it
+ * @param holdsUp keys (with nodes) of the actions that wait for this action
  */
 public record ActionExplanation(
     String key,

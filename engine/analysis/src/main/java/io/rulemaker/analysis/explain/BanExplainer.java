@@ -53,7 +53,10 @@ record BanExplainer(Cluster cluster) {
     return "it is banned by '" + ScoreSources.name(source) + "'" + text + remedy;
   }
 
-  /** Explains a ban caused by failures of the resource or of another in the same collective. */
+  /**
+   * Explains a ban caused by failures of the resource or of another primitive in its group or
+   * clone.
+   */
   private String failures(Resource resource, Node node, String remedy) {
     Resource failed = resource;
     Failures failures = FailCounts.recorded(resource, node);
@@ -98,7 +101,9 @@ record BanExplainer(Cluster cluster) {
         .formatted(node.name, resource.id);
   }
 
-  /** Returns the remedy for a ban source, including the ticket names if it concerns tickets. */
+  /**
+   * Returns the remedy for a ban source, with the ticket names appended if a ticket caused the ban.
+   */
   String remedy(Resource resource, String source) {
     String remedy = ScoreSources.remedy(source);
     return remedy.endsWith(" the ticket") ? remedy + " " + tickets(resource) : remedy;

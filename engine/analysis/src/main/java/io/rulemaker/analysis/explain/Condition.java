@@ -1,7 +1,7 @@
 package io.rulemaker.analysis.explain;
 
 /**
- * A condition other than scores that affects a resource.
+ * A condition that affects a resource independently of scores, such as maintenance mode.
  *
  * @param ofCluster true if the text is a sentence about the cluster or a parent; false if it
  *     completes "the resource is …"

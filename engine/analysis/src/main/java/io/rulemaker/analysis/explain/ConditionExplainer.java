@@ -11,7 +11,10 @@ import io.rulemaker.scheduler.model.Role;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds conditions other than scores that affect a resource or a node. */
+/**
+ * Finds the conditions, such as maintenance mode, that affect a resource or node regardless of
+ * scores.
+ */
 final class ConditionExplainer {
   private final Cluster cluster;
   private final List<Condition> list = new ArrayList<>();

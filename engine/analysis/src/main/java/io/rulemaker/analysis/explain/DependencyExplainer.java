@@ -15,7 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds what an action waits for. */
+/** Finds the actions and conditions that an action waits for. */
 record DependencyExplainer(Cluster cluster, TransitionOutcome outcome) {
   private static final int BLOCKING = Kind.BLOCK | Kind.REMOTE_PROBE | Kind.MIN | Kind.NEED;
 
@@ -63,7 +63,10 @@ record DependencyExplainer(Cluster cluster, TransitionOutcome outcome) {
         && ("unrunnable " + action.resource.id + " " + action.operation()).equals(reason);
   }
 
-  /** Returns why another action does not run, if the cause is in that action; null otherwise. */
+  /**
+   * Returns why the awaited action {@code other} does not run, or null if the cause must be sought
+   * in its predecessors.
+   */
   private String cause(Resource waiting, Action other) {
     if (outcome.isUnreachableFencing(other)) {
       return "it waits for the fencing of %s, but no fence device can fence that node: %s"
@@ -83,7 +86,7 @@ record DependencyExplainer(Cluster cluster, TransitionOutcome outcome) {
     return predecessors(action).filter(TransitionOutcome::isFencing).map(Action::node);
   }
 
-  /** Describes what runs before an action: fencings and actions of other resources. */
+  /** Describes the fencing operations and other resources' actions that precede an action. */
   List<String> describePredecessors(Action action) {
     Set<String> found = new LinkedHashSet<>();
     for (Action other : predecessors(action).toList()) {
@@ -98,13 +101,19 @@ record DependencyExplainer(Cluster cluster, TransitionOutcome outcome) {
     return List.copyOf(found);
   }
 
-  /** Describes a collective's completion as the state reached, and any other action by name. */
+  /**
+   * Returns text such as "web is running" for the completion pseudo-action of a group or clone, or
+   * the name of any other action.
+   */
   private static String event(Action action) {
     Matcher finished = FINISHED.matcher(action.key);
     return finished.find() ? action.resource.id + " is " + finished.group(1) : action.toString();
   }
 
-  /** Returns the executed actions that an action waits for, directly or through its parents. */
+  /**
+   * Returns the executed actions that an action waits for, directly or through the actions of its
+   * parent resources.
+   */
   private Stream<Action> predecessors(Action action) {
     return action.inputs.stream()
         .filter(input -> input.inGraph() && outcome.has(input.other))

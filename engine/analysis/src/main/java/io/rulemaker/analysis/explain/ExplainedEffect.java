@@ -20,7 +20,7 @@ public record ExplainedEffect(String subject, String what, String because) {
     return because.isEmpty() ? Optional.empty() : Optional.of(subject + ": " + because);
   }
 
-  /** Returns all effects of a decision, fencings first. */
+  /** Returns all effects of a decision, starting with fencing operations. */
   public static List<ExplainedEffect> of(Decision decision, Explainer explainer) {
     List<ExplainedEffect> list = new ArrayList<>();
     for (TransitionSummary.Fencing fencing : decision.summary().fencings()) {

@@ -80,7 +80,7 @@ public final class Explainer {
 
   /**
    * Returns the obstacle that prevents a resource from running anywhere; empty if it will run, or
-   * if the node comparison is more informative.
+   * if its node scores explain the outcome better.
    *
    * @param asked true if the explanation was requested for this resource; advice is omitted for its
    *     children
@@ -125,7 +125,9 @@ public final class Explainer {
         + (isBlockedOnChosenNode(resource, choice) ? "; the start is blocked" : "");
   }
 
-  /** Describes the largest contribution to the score difference, if scores decided. */
+  /**
+   * Describes the largest contribution to the score difference, if the node was chosen by score.
+   */
   private String describeMainContribution(Resource resource, Reason.Choice choice) {
     if (choice == null || choice.by() != Criterion.SCORE || !choice.runnerUp().available()) {
       return "";
@@ -304,7 +306,7 @@ public final class Explainer {
     return list;
   }
 
-  /** Returns the final choice of a node for a resource, or null if there was none. */
+  /** Returns the last node choice recorded for a resource, or null if there is none. */
   private Reason.Choice choice(Resource resource) {
     List<Reason.Choice> choices = recording.of(resource, Reason.Choice.class);
     return choices.isEmpty() ? null : choices.get(choices.size() - 1);

@@ -54,7 +54,7 @@ record FiredRules(Cluster cluster) {
         conclusion -> conclusion instanceof PromotionVeto veto && veto.resource().equals(clone.id));
   }
 
-  /** Returns whether a source is a constraint id, in which case the matched facts are redundant. */
+  /** Returns whether a source is the id of a constraint. */
   boolean isConstraint(String source) {
     Element constraints = cluster.document.configuration("constraints");
     return constraints != null
@@ -81,7 +81,10 @@ record FiredRules(Cluster cluster) {
         .flatMap(conclusion -> cluster.policies.justify(conclusions, conclusion));
   }
 
-  /** Matches a source. For a user policy, the recorded source is prefixed with the rule. */
+  /**
+   * Returns whether a recorded score source matches the source in a conclusion. For a user policy,
+   * the recorded source has the rule name as a prefix.
+   */
   private static boolean matchesSource(String source, String given) {
     return source.equals(given) || ScoreSources.isRule(source) && source.endsWith(given);
   }

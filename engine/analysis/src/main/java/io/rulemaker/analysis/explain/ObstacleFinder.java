@@ -56,7 +56,7 @@ record ObstacleFinder(Cluster cluster, PlacementReasons recording, TransitionOut
       addScores(part, node, visited, obstacles);
     }
     if (outcome.of(part).isEmpty() || part.placement.assigned() == node) {
-      // The start is blocked regardless of the node.
+      // Scores alone do not explain the outcome, so check whether the start is blocked.
       for (Action start : part.plan.actionsCreatedFor(Task.START)) {
         addBlockingReasons(start, obstacles);
         part.plan.actionsCreatedFor(Task.STOP).forEach(stop -> addBlockingReasons(stop, obstacles));
@@ -147,7 +147,7 @@ record ObstacleFinder(Cluster cluster, PlacementReasons recording, TransitionOut
 
   private void addBan(
       Resource resource, Node node, int score, String source, Set<String> obstacles) {
-    // A request to stop is reported as a condition.
+    // Skip target-role and derived bans, which are reported separately.
     if (score <= -Score.INFINITY
         && !source.equals("target-role")
         && !ScoreSources.isConsequence(source)) {

@@ -64,8 +64,8 @@ final class PlacementOutcomes {
   }
 
   /**
-   * Returns what prevents a resource from running on any usable node, or its clone from being
-   * promoted on any: the reasons that all nodes have in common, or else all reasons.
+   * Explains why a resource runs nowhere or, for a promotable clone, is promoted nowhere. Returns
+   * the reasons common to all candidate nodes, or every reason if none is common.
    */
   List<String> everywhere(Resource resource, Iterable<Node> nodes) {
     Map<Node, Role> then = outcome.of(resource);

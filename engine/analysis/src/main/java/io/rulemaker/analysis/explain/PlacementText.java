@@ -47,7 +47,7 @@ final class PlacementText {
           .forEach((node, role) -> all.merge(node, role, (a, b) -> a.above(b) ? a : b));
     }
     if (resource instanceof Bundle bundle) {
-      // Report the role of the resource inside a container on the container's host.
+      // Attribute the role of the containerized resource to the container's host.
       for (Bundle.Replica replica : bundle.replicas) {
         Role inside = all.get(replica.node());
         for (Node host : places.apply(replica.container()).keySet()) {

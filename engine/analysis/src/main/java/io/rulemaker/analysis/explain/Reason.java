@@ -41,13 +41,13 @@ public sealed interface Reason {
   record PromotionChanged(String other, String constraint, int score) implements Reason {}
 
   /**
-   * A node was chosen.
+   * The scheduler chose a node for the resource.
    *
    * @param node null if the resource is not assigned to any node
    * @param runnerUp the next best node; null if there is none
    */
   record Choice(Node node, Node runnerUp, Criterion by) implements Reason {}
 
-  /** An instance was or was not chosen for promotion. */
+  /** The scheduler decided whether to promote an instance. */
   record Promotion(boolean promoted, int score, String why) implements Reason {}
 }

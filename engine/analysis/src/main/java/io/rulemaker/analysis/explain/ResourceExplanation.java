@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * Explains why a resource runs, or will run, on its nodes.
  *
- * @param agent empty for collectives
+ * @param agent the resource agent; empty for groups, clones and bundles
  * @param now its current nodes and roles, as a phrase
  * @param then its nodes and roles after the transition, as a phrase
  * @param decision the deciding factor, as a sentence
@@ -29,9 +29,9 @@ public record ResourceExplanation(
   /**
    * How a node scored during placement.
    *
-   * @param score its score at the time of the choice
-   * @param chosen whether the resource is assigned to it
-   * @param obstacle why it cannot run resources, such as {@code standby}; empty if it can
+   * @param score the node's score when the resource was assigned
+   * @param chosen whether the resource is assigned to the node
+   * @param obstacle why the node cannot run resources, such as {@code standby}; empty if it can
    */
   public record NodeExplanation(
       String node, int score, boolean chosen, String obstacle, List<Contribution> contributions) {}

@@ -35,7 +35,7 @@ record RestartExplainer(TransitionOutcome outcome) {
     return List.copyOf(why);
   }
 
-  /** Returns the starts on nodes where the resource is already active. */
+  /** Returns the start actions on nodes where the resource is already active. */
   private List<Action> restarts(Resource resource) {
     return outcome
         .executed(resource, Task.START)

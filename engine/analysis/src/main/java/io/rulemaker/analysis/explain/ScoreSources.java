@@ -11,7 +11,10 @@ final class ScoreSources {
   /** The source of a ban for lack of capacity. */
   static final String NO_CAPACITY = "__limit_utilization__";
 
-  /** Matches sources that only reflect a node's state or a ban on the whole clone. */
+  /**
+   * Matches score sources that merely result from an unavailable node, a removed instance or a ban
+   * on the whole clone.
+   */
   private static final Pattern CONSEQUENCE =
       Pattern.compile("node not available|removed instance|not allowed for .*");
 
@@ -86,7 +89,9 @@ final class ScoreSources {
     return CONSEQUENCE.matcher(source).matches();
   }
 
-  /** Returns a source without the reason text that a user-defined rule appends. */
+  /**
+   * Returns the name of a score source, without the reason text that a user-defined rule appends.
+   */
   static String name(String source) {
     int text = ruleTextIndex(source);
     return text > 0 ? source.substring(0, text - 2) : source;

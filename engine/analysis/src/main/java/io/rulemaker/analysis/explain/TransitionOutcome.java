@@ -20,8 +20,7 @@ import java.util.stream.Stream;
 
 /**
  * Calculates where resources run after a decision's transition. This may differ from their
- * placement: a fencing that no device can perform never completes, so the actions that wait for it
- * do not run.
+ * placement: if no device can fence a node, the actions that wait for its fencing do not run.
  */
 final class TransitionOutcome {
   private final Cluster cluster;
@@ -46,12 +45,12 @@ final class TransitionOutcome {
     return PlacementText.merged(resource, primitive -> places.getOrDefault(primitive, Map.of()));
   }
 
-  /** Returns whether an action runs. */
+  /** Returns whether the transition executes an action. */
   boolean has(Action action) {
     return executed.contains(action);
   }
 
-  /** Returns the actions of one task that run for the primitives of a resource. */
+  /** Returns the executed actions of the given task for all primitives of a resource. */
   Stream<Action> executed(Resource resource, Task task) {
     return resource.primitives().stream()
         .flatMap(primitive -> primitive.plan.actionsCreatedFor(task).stream())

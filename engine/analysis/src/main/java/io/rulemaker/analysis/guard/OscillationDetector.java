@@ -33,9 +33,9 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
- * Detects user policies that move services back and forth without any external event. The decision
- * and those that follow are executed on a copy of the cluster, with the clock held fixed, until no
- * service moves. If an earlier placement recurs, the cycle would repeat forever.
+ * Detects user policies that move services back and forth without any external event. It simulates
+ * successive decisions on a copy of the cluster, with the clock stopped, until no service moves. If
+ * an earlier placement recurs, the services would move forever.
  */
 public final class OscillationDetector {
   /**
@@ -64,7 +64,7 @@ public final class OscillationDetector {
     Set<String> oscillating = findOscillating(placements);
     if (oscillating.isEmpty()
         || !findOscillating(placements(snapshot, PolicySet.builtIn())).isEmpty()) {
-      return; // the cluster converges, or would oscillate even without user policies
+      return; // The cluster converges, or oscillates even without user policies.
     }
     String moved = oscillating.iterator().next();
     Map<String, Set<String>> last = placements.get(placements.size() - 1);
@@ -134,9 +134,9 @@ public final class OscillationDetector {
   }
 
   /**
-   * Returns the oscillating services: those that moved in the latest decision, if it restored an
-   * earlier placement. Once the decision limit is reached, also returns those that moved in at
-   * least half of the decisions; the others may just be waiting for their turn.
+   * Returns the oscillating services. A service oscillates if it moved in a decision that restored
+   * an earlier placement or, once the run limit is reached, if it moved in at least half of the
+   * runs.
    */
   private static Set<String> findOscillating(List<Map<String, Set<String>>> placements) {
     int last = placements.size() - 1;
@@ -166,7 +166,10 @@ public final class OscillationDetector {
     return nodes.isEmpty() ? "nowhere" : String.join(", ", nodes);
   }
 
-  /** Returns a rule that affects a resource's placement, or any rule if none refers to it. */
+  /**
+   * Returns a rule that affects a resource's placement, or an arbitrary user rule if no rule refers
+   * to the resource.
+   */
   static Derivation rule(Cluster cluster, String resource, UserPolicies user) {
     Conclusions conclusions = cluster.userConclusions;
     List<Object> named = new ArrayList<>();

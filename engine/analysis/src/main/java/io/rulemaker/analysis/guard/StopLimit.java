@@ -14,15 +14,18 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Prevents a policy with a missing condition from stopping most services. Policies may stop more
- * than a set percentage of services only if the operator raises {@code policy-stop-limit}.
+ * Prevents a faulty user policy from stopping most services. Policies may stop more than a set
+ * percentage of services only if the operator raises {@code policy-stop-limit}.
  */
 final class StopLimit {
   private static final String OPTION = "policy-stop-limit";
 
   private static final int DEFAULT_PERCENT = 50;
 
-  /** The number of services that may always stop; a small cluster soon reaches any percentage. */
+  /**
+   * The number of services that policies may always stop. In a small cluster, even a few stops
+   * would exceed the percentage limit.
+   */
   private static final int MIN_LIMIT = 3;
 
   private StopLimit() {}
@@ -50,7 +53,7 @@ final class StopLimit {
     }
     stopped.removeAll(stopped(new Scheduler(PolicySet.builtIn()).schedule(snapshot)));
     if (stopped.size() <= limit) {
-      return; // the same services stop without user policies
+      return; // Few enough of the stops are caused by user policies.
     }
     UserPolicies user = policies.user().get();
     Derivation rule = OscillationDetector.rule(decision.cluster(), stopped.iterator().next(), user);

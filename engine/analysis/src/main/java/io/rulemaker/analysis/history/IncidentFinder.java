@@ -21,9 +21,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds the incidents in a timeline. An incident starts in a busy period and lasts until the
- * services that stopped in that period run again. Busy periods in between belong to the same
- * incident, unless they cause outages of their own.
+ * Finds the incidents in a timeline. An incident starts during a period of cluster activity and
+ * lasts until the services that stopped in that period run again. Further activity during that time
+ * belongs to the same incident, unless it causes a new outage.
  */
 public final class IncidentFinder {
   private final Timeline timeline;
@@ -123,7 +123,7 @@ public final class IncidentFinder {
     if (!failures.isEmpty()) {
       return new Draft(failures.get(0), outagesSince(failures.get(0).atMs(), busy.toMs()), busy);
     }
-    // A move also interrupts a service, but restores it before the cluster becomes idle.
+    // Ignore outages caused by moves, which end before the cluster becomes idle.
     List<OutagePeriod> lost =
         outagesSince(busy.fromMs(), busy.toMs()).stream()
             .filter(
@@ -137,7 +137,10 @@ public final class IncidentFinder {
         .orElse(null);
   }
 
-  /** Returns the outages that a failure caused. One may begin before the failure is detected. */
+  /**
+   * Returns the outages that began in the given interval or shortly before it, because an outage
+   * can begin before the failure is detected.
+   */
   private List<OutagePeriod> outagesSince(long fromMs, long toMs) {
     return outages.stream()
         .filter(period -> period.last().toMs() >= fromMs - QUIET_MS && period.last().toMs() <= toMs)

@@ -48,7 +48,10 @@ public final class TimelineBuilder {
   private long toMs;
   private boolean quorate = true;
 
-  /** The services that should be running; null, meaning all, until a configuration is known. */
+  /**
+   * The services that should be running. Null until a configuration is known, in which case all
+   * services are assumed to be wanted.
+   */
   private Set<String> wanted;
 
   /** Creates an empty timeline, given the time it takes to detect a node failure, in ms. */
@@ -141,7 +144,10 @@ public final class TimelineBuilder {
     }
   }
 
-  /** Replaces the running services as of the given time; {@code places} has the nodes of each. */
+  /**
+   * Sets the services that run from the given time on; {@code places} maps each service to its
+   * nodes.
+   */
   public void runs(long atMs, Map<String, Set<String>> places) {
     Map<String, RunPeriod> before = new LinkedHashMap<>(running);
     for (String service : places.keySet()) {
@@ -225,7 +231,7 @@ public final class TimelineBuilder {
       }
       case MIGRATE_TO -> {} // The service keeps running until the target node takes over.
       default -> {
-        return; // does not affect which services run
+        return; // Other operations do not start or stop services.
       }
     }
     actions.add(

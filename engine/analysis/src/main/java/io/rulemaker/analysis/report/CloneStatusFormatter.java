@@ -120,7 +120,9 @@ record CloneStatusFormatter(
     return nodes;
   }
 
-  /** Returns the names of the nodes without an active instance, by status text in byte order. */
+  /**
+   * Returns the names of the nodes without an active instance, grouped and sorted by status text.
+   */
   private Map<String, List<String>> stoppedLists(Clone clone) {
     Collection<Node> occupied = activeNodes(clone);
     String plain = targetRole(clone) == Role.STOPPED ? "Stopped (disabled)" : "Stopped";

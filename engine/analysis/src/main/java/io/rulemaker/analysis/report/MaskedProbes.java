@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Failed probes that only indicate that a resource cannot run on a node, for example because its
- * agent is not installed there. They are shown next to the state Stopped rather than as failures
- * (SO-14).
+ * Tracks masked probes: failed probes that only indicate that a resource cannot run on a node, for
+ * example because its agent is not installed there. They are shown next to the state Stopped rather
+ * than as failures (SO-14).
  */
 final class MaskedProbes {
   private static final int INVALID_PARAMETER = 2;

@@ -78,7 +78,7 @@ final class NodeAttributeFormatter {
         : line;
   }
 
-  /** Returns the value of each ping attribute when all of its hosts are reachable. */
+  /** Returns the value that each ping attribute has when all of its target hosts are reachable. */
   private static Map<String, Integer> expectedConnectivity(Cluster cluster) {
     Map<String, Integer> expected = new HashMap<>();
     for (Primitive primitive : cluster.primitives()) {

@@ -13,7 +13,7 @@ import java.util.List;
 /** Formats the status line of a primitive: agent, state, node and flags (SO-11 to SO-15). */
 record PrimitiveStatusFormatter(MaskedProbes maskedProbes, boolean showPending) {
 
-  /** Returns the status line of a resource under its own name and node. */
+  /** Returns the status line of a resource using its display name and current node. */
   String of(Primitive resource) {
     return of(resource, DisplayNames.shown(resource), displayedNode(resource));
   }

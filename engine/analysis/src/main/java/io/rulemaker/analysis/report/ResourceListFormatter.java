@@ -17,7 +17,10 @@ final class ResourceListFormatter {
   private final PrimitiveStatusFormatter primitiveFormatter;
   private final CloneStatusFormatter cloneFormatter;
 
-  /** Creates a formatter that shows pending operations instead of roles if {@code showPending}. */
+  /**
+   * Creates a formatter. If {@code showPending} is set, pending operations are shown instead of
+   * roles.
+   */
   ResourceListFormatter(Cluster cluster, boolean showPending) {
     this.cluster = cluster;
     MaskedProbes maskedProbes = new MaskedProbes(cluster);

@@ -10,7 +10,8 @@ import java.util.Locale;
 import java.util.OptionalLong;
 
 /**
- * The time that a run uses as the current time, and its source (SO-1 step 2).
+ * The time that a simulation treats as the current time, and where that time came from (SO-1 step
+ * 2).
  *
  * @param given the time as entered by the user; null if none was given
  */
@@ -25,8 +26,8 @@ public record EffectiveTime(long epochSeconds, Source source, String given) {
   }
 
   /**
-   * Returns the effective time for a CIB: the given time, else the recorded execution date, else
-   * the wall clock.
+   * Returns the effective time for a CIB. In order of precedence, this is the given time, the
+   * recorded execution date or the wall clock time.
    *
    * @param given an ISO 8601 time, in UTC unless it has an offset, or null; the wall clock is used
    *     if it cannot be parsed (SO-38)

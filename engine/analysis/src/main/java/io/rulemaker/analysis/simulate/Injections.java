@@ -18,8 +18,8 @@ import java.util.function.Consumer;
  * ticket (SO-35 to SO-37). They are applied in a fixed order, not in the order requested. The lists
  * are mutable.
  *
- * @param quorum the value for {@code have-quorum}; null to leave it unchanged. It has no effect
- *     without another change (SO-37).
+ * @param quorum the value for {@code have-quorum}; null to leave it unchanged. The value is applied
+ *     only if another change is also requested (SO-37).
  * @param watchdog the value for {@code have-watchdog}; null to leave it unchanged
  * @param operations operation results in the form {@code RSC_TASK_INTERVALMS@NODE=RC}
  */
@@ -50,7 +50,7 @@ public record Injections(
         new ArrayList<>());
   }
 
-  /** Returns whether any change with an effect is requested. */
+  /** Returns whether any change other than {@code quorum} is requested. */
   public boolean any() {
     return watchdog != null
         || !nodesUp.isEmpty()
@@ -191,7 +191,10 @@ public record Injections(
         OperationRecord.Ending.simulated(spec.exitCode(), "Simulated action result", clockSeconds));
   }
 
-  /** Finds a primitive by id, or else the first one with that history id or clone child id. */
+  /**
+   * Finds a primitive by id, falling back to the first primitive with that history id or clone
+   * child id. Returns null if none matches.
+   */
   private static Primitive primitive(Cluster cluster, String name) {
     if (cluster.resource(name) instanceof Primitive primitive) {
       return primitive;

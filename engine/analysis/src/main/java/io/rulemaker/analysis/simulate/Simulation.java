@@ -48,8 +48,8 @@ public final class Simulation {
   }
 
   /**
-   * Creates a simulation with a session that caches what it read in earlier runs. The listeners are
-   * called in order; scores go only to the first one that requests them.
+   * Creates a simulation that reuses a scheduler session and its caches. The listeners are called
+   * in order; scores go only to the first listener that requests them.
    */
   public Simulation(
       SchedulerSession session,

@@ -15,7 +15,7 @@ public interface SimulationListener {
   /** Called before the requested changes are applied. */
   default void modifying() {}
 
-  /** Called for each change, before scheduling or for a failure injected during execution. */
+  /** Called for each injected change, including failures injected during the transition. */
   default void modified(String line) {}
 
   /** Called after all changes are applied and the cluster is observed again. */

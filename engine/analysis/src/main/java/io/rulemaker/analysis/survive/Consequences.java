@@ -108,7 +108,9 @@ record Consequences(Cluster cluster, Map<String, Set<String>> services, List<Lis
     }
   }
 
-  /** Returns a remedy that is not a configuration change, or null if there is none. */
+  /**
+   * Returns advice for a single network link or an unfenceable node, or null if neither applies.
+   */
   private String advice(FailureCase failure, FailureSimulation simulation) {
     if (failure.name().startsWith(FailureScenarios.SINGLE_LINK_FAILURE)) {
       return "give each member an address in a second network; see 'More than one link'"

@@ -50,7 +50,7 @@ public record DecisionDifference(
 
   private static List<String> without(List<String> left, List<String> right) {
     List<String> rest = new ArrayList<>(left);
-    right.forEach(rest::remove); // removes one occurrence each, because a line may occur twice
+    right.forEach(rest::remove); // Unlike removeAll, this preserves surplus duplicates.
     return rest.stream().map(String::strip).toList();
   }
 

@@ -52,8 +52,8 @@ final class EstimatedDurations {
   }
 
   /**
-   * Returns the duration of an action after a failure, in seconds. A stop is fast if the resource
-   * is no longer running and has not been restarted since.
+   * Returns the duration of an action after a failure, in seconds. Stopping a resource that has
+   * already crashed is assumed to be fast.
    */
   double of(GraphAction action, FailureCase failure) {
     if (action.isPseudo()) {

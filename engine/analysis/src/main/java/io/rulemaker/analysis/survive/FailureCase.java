@@ -27,7 +27,7 @@ record FailureCase(
   /** A wildcard node name, meaning that the failure may affect any resource. */
   static final String EVERYWHERE = "*";
 
-  /** No failure: the cluster just continues. */
+  /** The scenario in which nothing fails. */
   static final FailureCase NOTHING = new FailureCase("nothing", (cib, request) -> {});
 
   /** Applies a failure to a CIB, in place, and to the request for the next scheduler run. */

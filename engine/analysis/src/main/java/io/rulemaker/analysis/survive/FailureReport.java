@@ -31,7 +31,10 @@ import java.util.stream.Stream;
  * scheduler.
  */
 public final class FailureReport {
-  /** The maximum number of forecasts in a summary, because it is sent to every member. */
+  /**
+   * The maximum number of forecasts in a summary. Limited because the summary is sent to every
+   * member.
+   */
   private static final int MAX_FORECASTS = 200;
 
   private final Scheduler scheduler;
@@ -73,7 +76,7 @@ public final class FailureReport {
     this.parts = new IndependentParts(placed, this.cib, services.keySet(), disks);
   }
 
-  /** Returns the services that do not run in the baseline, which no failure can affect. */
+  /** Returns the services that are not running even before any failure. */
   public List<String> idle() {
     return cluster.primitives().stream()
         .filter(ServiceLocations::isService)
@@ -135,8 +138,8 @@ public final class FailureReport {
   }
 
   /**
-   * Returns whether the change is irrelevant to a failure. Effects on fencing are covered by the
-   * node failures.
+   * Returns whether the parts of the cluster that a failure affects are identical in both reports.
+   * Changes to fencing are detected through the node failure scenarios.
    */
   private boolean isUnaffectedByChange(FailureCase failure, FailureReport before) {
     Set<String> affected = parts.partsAffectedBy(failure);
@@ -160,7 +163,10 @@ public final class FailureReport {
         .toList();
   }
 
-  /** Returns the forecast for two simultaneous failures, simulating them only if they interact. */
+  /**
+   * Returns the forecast for two simultaneous failures, which are simulated together only if they
+   * interact.
+   */
   FailureForecast both(SimulatedFailure first, SimulatedFailure second) {
     return first.isIndependentOf(second)
         ? first.forecast().and(second.forecast())
@@ -227,7 +233,10 @@ public final class FailureReport {
     return simulate(failure).forecast();
   }
 
-  /** Simulates a failure. If it could be a network partition, simulates both sides. */
+  /**
+   * Simulates a failure. If the lost nodes might still be running in another partition, also
+   * simulates that partition.
+   */
   SimulatedFailure simulate(FailureCase failure) {
     SimulatedFailure simulated = simulateAffectedParts(failure);
     return votes
@@ -236,7 +245,10 @@ public final class FailureReport {
         .orElse(simulated);
   }
 
-  /** Simulates a failure on the parts that it affects, including those on fenced nodes. */
+  /**
+   * Simulates a failure on the affected parts of the cluster, including parts with services on
+   * nodes that get fenced.
+   */
   private SimulatedFailure simulateAffectedParts(FailureCase failure) {
     if (failure.nodes().isEmpty()
         && failure.affectedNodes().isEmpty()

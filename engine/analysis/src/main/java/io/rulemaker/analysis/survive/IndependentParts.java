@@ -110,7 +110,9 @@ final class IndependentParts {
         || !configuration.findAll(IndependentParts::isOnFailStandby).isEmpty();
   }
 
-  /** Matches {@code on-fail=standby}, with which one failure moves all resources of a node. */
+  /**
+   * Matches {@code on-fail=standby}, which moves all resources off a node when one resource fails.
+   */
   private static boolean isOnFailStandby(Element element) {
     return "standby".equals(element.get("on-fail"))
         || "on-fail".equals(element.get("name")) && "standby".equals(element.get("value"));
@@ -120,7 +122,10 @@ final class IndependentParts {
     return part(singlePart ? "" : InstanceIds.stripInstanceNumber(history.id()));
   }
 
-  /** Returns whether only the number of resources on each node decides the placement. */
+  /**
+   * Returns whether a service is placed only by load balancing, because several nodes tie at score
+   * 0.
+   */
   private static boolean movesForBalance(Primitive primitive) {
     Node chosen = primitive.placement.assigned();
     NodeTable table = primitive.placement.allowed();
@@ -139,7 +144,10 @@ final class IndependentParts {
     };
   }
 
-  /** Returns the resources, tags and templates that a constraint names; none for a pattern. */
+  /**
+   * Returns the resources, tags and templates that a constraint names; empty if it uses a resource
+   * pattern.
+   */
   private static List<String> named(Element constraint) {
     List<String> names = new ArrayList<>();
     constraint.walk(
@@ -161,7 +169,7 @@ final class IndependentParts {
     }
   }
 
-  /** Returns the part of an id: its root in the union-find forest. */
+  /** Returns the part that contains an id, identified by its root in the union-find forest. */
   private String part(String id) {
     String last = id;
     for (String next = parents.get(last); next != null && !next.equals(last); ) {
@@ -177,7 +185,7 @@ final class IndependentParts {
   /** Returns the parts that a failure affects directly. */
   Set<String> partsAffectedBy(FailureCase failure) {
     if (singlePart || failure.affectedNodes().contains(FailureCase.EVERYWHERE)) {
-      return all; // with a single part, even moving a fence device may displace a service
+      return all; // In a single-part cluster, even a moved fence device may displace a service.
     }
     Set<String> affected = on(failure.nodes());
     affected.addAll(on(failure.affectedNodes()));

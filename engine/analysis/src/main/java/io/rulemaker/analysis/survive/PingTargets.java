@@ -50,9 +50,9 @@ record PingTargets(String resource, String attribute, int multiplier, List<Strin
   }
 
   /**
-   * Returns the scenario in which one host is unreachable from all nodes, and for each node the
-   * scenario in which it reaches no host. The hosts are not named, because not every reader of the
-   * report may view parameters.
+   * Returns the ping failure scenarios: one target becomes unreachable from all nodes, or one node
+   * loses all targets. Scenario names omit the hosts, because some readers of the report are not
+   * allowed to view resource parameters.
    */
   List<FailureCase> failures(Collection<String> nodes) {
     List<FailureCase> failures = new ArrayList<>();

@@ -103,7 +103,7 @@ record Remedy(String command, String service, Change change) {
             .toList();
     for (Resource resource : cluster.resources) {
       String hosts = hosts(cluster, resource);
-      // A device with a single host cannot fence other hosts.
+      // Extend only multi-host devices; a single-host device is assumed to be tied to its host.
       if (!uncovered.isEmpty() && hosts.contains(",")) {
         String all = hosts + "," + String.join(",", uncovered);
         add.accept(

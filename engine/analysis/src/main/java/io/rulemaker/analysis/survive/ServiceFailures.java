@@ -19,17 +19,22 @@ import java.util.TreeMap;
 
 /** Enumerates the failure scenarios of services, and finds those that no monitor detects. */
 final class ServiceFailures {
-  /** The key fragment for a recurring monitor. The interval is arbitrary. */
+  /**
+   * The part of an operation specification that denotes a recurring monitor. The interval is
+   * arbitrary.
+   */
   private static final String MONITOR = "_monitor_10000@";
 
-  /** The number of other nodes on which a permanently failed resource is tried. */
+  /** The number of other nodes on which a permanently failed resource attempts to start. */
   private static final int MAX_START_ATTEMPTS = 4;
 
   private final Cluster cluster;
   private final Map<String, Set<String>> services;
   private final List<String> nodes;
 
-  /** For each service, the running instance that is made to fail: a promoted one if possible. */
+  /**
+   * For each service, the running instance that is made to fail: preferably the promoted instance.
+   */
   private final Map<String, Primitive> running = new TreeMap<>();
 
   private final Map<String, String> unmonitored = new TreeMap<>();
@@ -194,7 +199,10 @@ final class ServiceFailures {
     }
   }
 
-  /** Configures a remote node, because an injection treats an unlisted node as a new member. */
+  /**
+   * Adds a remote node to the nodes section. Otherwise, injecting a failure would create it as a
+   * full cluster member.
+   */
   private static void addRemoteNode(Element cib, Node node) {
     Element nodes = cib.getOrCreateChild("configuration").getOrCreateChild("nodes");
     if (nodes.children("node").stream().noneMatch(each -> node.name.equals(each.get("uname")))) {

@@ -31,7 +31,10 @@ final class SharedDisks {
     return disks.values().stream().filter(names -> names.size() > 1).toList();
   }
 
-  /** Returns whether several nodes may mount it at once: a network or cluster file system. */
+  /**
+   * Returns whether several nodes may mount the device at once, as with network and cluster file
+   * systems.
+   */
   private static boolean supportsMultipleMounts(String device, String type) {
     return switch (type.toLowerCase(Locale.ROOT)) {
       case "nfs", "nfs4", "cifs", "gfs2", "ocfs2", "glusterfs", "ceph", "lustre", "tmpfs", "none" ->

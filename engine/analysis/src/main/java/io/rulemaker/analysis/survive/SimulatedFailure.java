@@ -28,7 +28,10 @@ record SimulatedFailure(
         FailureCase.union(needed, other.needed));
   }
 
-  /** Returns whether two simultaneous failures have the same effects as each has alone. */
+  /**
+   * Returns whether two simultaneous failures do not interact, so that their separate forecasts can
+   * be combined.
+   */
   boolean isIndependentOf(SimulatedFailure other) {
     return Collections.disjoint(parts, other.parts)
         && Collections.disjoint(gone, other.needed)

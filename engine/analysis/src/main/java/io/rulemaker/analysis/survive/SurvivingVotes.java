@@ -61,7 +61,7 @@ final class SurvivingVotes {
 
   /**
    * Returns the scenarios for a partition that isolates every member. If a member can continue
-   * alone, either it fences the others or all members run every service; otherwise no member has
+   * alone, there is one scenario per such member. Otherwise, the only scenario is the loss of
    * quorum.
    */
   List<FailureCase> partitionScenarios(String name) {
@@ -84,9 +84,8 @@ final class SurvivingVotes {
   }
 
   /**
-   * Returns the same failure as seen by the lost nodes if only their network failed: from their
-   * side, the other nodes are lost. Empty if they cannot continue alone or if one side fences the
-   * other.
+   * Returns the failure from the viewpoint of the lost nodes, assuming that they are only
+   * disconnected. Returns empty if fencing is enabled or the lost nodes cannot continue alone.
    */
   Optional<FailureCase> fromOtherPartition(FailureCase failure) {
     Set<String> others = allExcept(failure.nodes());

@@ -87,8 +87,8 @@ record ClusterCheck(Cluster cluster) {
   }
 
   /**
-   * Checks the CIB version fields. A non-numeric version counts as 0, so any other copy would
-   * replace this one.
+   * Checks the CIB version fields. A non-numeric version counts as 0, so any other copy of the CIB
+   * would be considered newer.
    */
   private void checkVersion() {
     for (String name : List.of("admin_epoch", "epoch", "num_updates")) {

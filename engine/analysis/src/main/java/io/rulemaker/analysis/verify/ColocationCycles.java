@@ -34,7 +34,7 @@ final class ColocationCycles {
   void check(Element section) {
     for (Element colocation : section.children("rsc_colocation")) {
       if (colocation.has("rsc-role") || colocation.has("with-rsc-role")) {
-        // A colocation with a role only relates instances, which is valid in both directions.
+        // Role-specific colocations may point in both directions without forming a cycle.
         continue;
       }
       if (colocation.child("resource_set") != null) {
@@ -83,14 +83,16 @@ final class ColocationCycles {
     }
   }
 
-  /** Returns the vertex of a dependent: for a group, its first member, which the others follow. */
+  /**
+   * Returns the graph vertex for a dependent resource. A group is represented by its first member.
+   */
   private String first(Resource dependent) {
     return dependent instanceof Group group
         ? addMemberEdges(group).members.get(0).id
         : dependent.id;
   }
 
-  /** Returns the vertex of a primary: for a group, its last member. */
+  /** Returns the graph vertex for a primary resource. A group is represented by its last member. */
   private String last(Resource primary) {
     if (!(primary instanceof Group group)) {
       return primary.id;

@@ -15,8 +15,8 @@ import java.util.List;
 /** Validates a complete configuration. */
 public final class ConfigurationVerifier {
   /**
-   * Reported whenever watchdog fencing is enabled, because the configuration does not show whether
-   * the nodes are virtual machines.
+   * The warning reported whenever watchdog fencing is enabled, because the configuration does not
+   * show whether the nodes are virtual machines.
    */
   private static final Problem PAUSED_WATCHDOG =
       new Problem(
@@ -37,7 +37,7 @@ public final class ConfigurationVerifier {
    * @return each problem once: first those from reading, then those of each check in CIB order
    */
   public static List<Problem> verify(Element cib) {
-    // No problem depends on the current time.
+    // Validation does not depend on the current time, so pass 0.
     Cluster cluster = new Cluster(cib, 0, PolicySet.builtIn());
     ConfigurationReader.read(cluster);
     Element configuration = cib.child("configuration");

@@ -37,7 +37,7 @@ final class Cycles<V> {
     return constraints.get(new Edge<>(from, to));
   }
 
-  /** Returns the edges within a cycle that constraints define, in insertion order. */
+  /** Returns the constraint-defined edges of a cycle, in insertion order. */
   Map<Edge<V>, Element> constraintsWithin(Set<V> cycle) {
     Map<Edge<V>, Element> within = new LinkedHashMap<>(constraints);
     within.keySet().removeIf(edge -> !cycle.contains(edge.from()) || !cycle.contains(edge.to()));

@@ -6,10 +6,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Checks the {@code date_spec} fields in rules. A value that can never match makes the rule
- * useless.
- */
+/** Reports {@code date_spec} fields that are malformed or can never match. */
 record DateSpecCheck(Cluster cluster) {
   private static final Pattern RANGE =
       Pattern.compile("\\s*(\\d{1,9})?\\s*(-)?\\s*(\\d{1,9})?\\s*");

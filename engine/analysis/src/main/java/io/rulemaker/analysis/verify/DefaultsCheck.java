@@ -4,7 +4,7 @@ import io.rulemaker.cib.Element;
 import io.rulemaker.scheduler.model.Cluster;
 import java.util.List;
 
-/** Checks resource and operation defaults, because a misspelled one would be silently ignored. */
+/** Checks resource and operation defaults, because a misspelled name would be silently ignored. */
 record DefaultsCheck(Cluster cluster) {
   private static final List<String> OPERATION_DEFAULT_NAMES =
       List.of(

@@ -11,7 +11,10 @@ import java.util.Set;
 
 /** Checks for fence devices that would report success without isolating their target. */
 final class FenceDeviceCheck {
-  /** Agents that fence by removing a key, which a node registers only when it is unfenced. */
+  /**
+   * Agents that fence a node by removing its SCSI reservation key. The node registers that key only
+   * during unfencing.
+   */
   private static final Set<String> AGENTS_REQUIRING_UNFENCING = Set.of("fence_scsi", "fence_mpath");
 
   private final Cluster cluster;

@@ -47,7 +47,7 @@ final class OrderCycles {
     cycles.find().forEach(this::report);
   }
 
-  /** Returns whether an ordering is mandatory, by its kind or else by its score. */
+  /** Returns whether an ordering is mandatory, based on its kind or, if it has none, its score. */
   static boolean isMandatory(Cluster cluster, Element order) {
     String kind = order.get("kind");
     if (kind != null) {

@@ -88,8 +88,8 @@ final class RelationCheck {
   }
 
   /**
-   * Warns about an address or mount that is ordered but not colocated with a service. It is useful
-   * only on the service's node.
+   * Warns about an IP address or storage resource that is ordered, but not colocated, with a
+   * service. Such a resource is useful only on the service's node.
    */
   private void checkColocated(Pair order) {
     boolean firstIsAddressOrStorage =
@@ -115,8 +115,8 @@ final class RelationCheck {
   }
 
   /**
-   * Warns about a stop ordering that precedes the equivalent start ordering. Only the first of the
-   * two takes effect, and the stop ordering is weaker.
+   * Warns if a stop ordering is listed before the equivalent start ordering. Only the first
+   * constraint takes effect, and the stop ordering is the weaker one.
    */
   private void checkStopOrderedFirst(List<Pair> orders) {
     for (int i = 0; i < orders.size(); i++) {

@@ -201,7 +201,7 @@ final class ResourceCheck {
 
   /**
    * Checks for missing required parameters, duplicate addresses and missing netmasks. Without a
-   * netmask, the agent uses that of the matching network, which may differ between nodes.
+   * netmask, the agent uses the netmask of the matching network, which may differ between nodes.
    */
   private void checkParameters(Primitive primitive) {
     String type = primitive.config.agent().type();

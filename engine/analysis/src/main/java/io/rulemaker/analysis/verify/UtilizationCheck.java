@@ -51,8 +51,8 @@ record UtilizationCheck(Cluster cluster) {
   }
 
   /**
-   * Warns about values with a unit suffix: {@code 4GB} is read as 4, far less than a value of 4096
-   * elsewhere.
+   * Warns about utilization values with a unit suffix. The suffix is ignored, so {@code 4GB} is
+   * read as 4.
    */
   private void checkAmounts(Element owner) {
     for (Element block : owner.children("utilization")) {

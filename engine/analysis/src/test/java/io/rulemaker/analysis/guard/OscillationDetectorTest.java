@@ -26,8 +26,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests oscillation detection with a service on n1 of three nodes and policies that move it
- * elsewhere.
+ * Tests oscillation detection on a three-node cluster in which policies move a service away from
+ * n1.
  */
 class OscillationDetectorTest {
   private static final String PRIMITIVE =
@@ -214,10 +214,6 @@ class OscillationDetectorTest {
     assertTrue(stops.getMessage().contains("between nowhere and n"), stops.getMessage());
   }
 
-  /**
-   * These rules, based on configuration or time, move the service once, so no earlier placement
-   * recurs.
-   */
   @ParameterizedTest
   @ValueSource(
       strings = {

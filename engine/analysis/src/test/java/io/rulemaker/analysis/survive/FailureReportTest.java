@@ -131,7 +131,7 @@ class FailureReportTest {
   }
 
   @Test
-  void forecastsOutageWhenOnlyLinkFails() throws CibException {
+  void forecastsOutageWhenAllLinksFail() throws CibException {
     FailureForecast failure = report(FENCED, 1).singles().get(0);
     assertEquals("the only link between members fails", failure.failure());
     assertEquals(List.of("web"), failure.stopped());
@@ -142,7 +142,7 @@ class FailureReportTest {
   }
 
   @Test
-  void twoNodeClusterSurvivesNodeFailureOnlyWithWitness() throws CibException {
+  void twoNodeClusterNeedsWitnessToSurviveNodeFailure() throws CibException {
     String text = FENCED.replace("node n3\n", "") + "property witness=w:7820\n";
     FailureReport report = report(text);
     assertTrue(report.singles().stream().allMatch(FailureForecast::survived));
@@ -214,7 +214,7 @@ class FailureReportTest {
   }
 
   @Test
-  void assumesPromotionAndGrantedTicketsWhenStatusIsEmpty() throws CibException {
+  void assumesPromotionAndGrantedTicketsWithoutHistory() throws CibException {
     String text =
         FENCED
             + """

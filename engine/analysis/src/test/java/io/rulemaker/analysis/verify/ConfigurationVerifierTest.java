@@ -49,7 +49,9 @@ class ConfigurationVerifierTest {
         + "'/></cluster_property_set></crm_config>";
   }
 
-  /** Returns all problems except missing monitors, because almost no test resource has one. */
+  /**
+   * Returns all problems except missing-monitor warnings, which most test resources would trigger.
+   */
   private static List<String> problems(String options, String resources, String rest) {
     return allProblems(options, resources, rest).stream()
         .filter(problem -> !problem.contains("no monitor"))
@@ -415,7 +417,7 @@ class ConfigurationVerifierTest {
 
   /** In POSIX syntax, {@code [[:lower:]]} is a character class; in java.util.regex it is not. */
   @Test
-  void matchesResourcePatternLikeScheduler() {
+  void matchesResourcePatternWithPosixSyntax() {
     String ban =
         "<rsc_location id='not-%1$s' rsc-pattern='^[[:lower:]]r$' node='%1$s' score='-INFINITY'/>";
     List<String> found = ofConstraints(ban.formatted("n1"), ban.formatted("n2"));

@@ -158,7 +158,9 @@ class IncidentTest {
     assertEquals(39_000, incidents().get(0).toMs() - incidents().get(0).fromMs());
   }
 
-  /** A saved timeline records what ran before the restart; the next leader's CIB does not. */
+  /**
+   * Only the saved timeline, not the new leader's CIB, shows which services ran before the restart.
+   */
   @Test
   void continuesOutageAcrossRestart() {
     builder.runs(BEGIN_MS, Map.of("web", Set.of("s1")));

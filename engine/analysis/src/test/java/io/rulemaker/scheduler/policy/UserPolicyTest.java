@@ -166,7 +166,7 @@ class UserPolicyTest {
   }
 
   @Test
-  void policyFencesNodeUnlessFencingIsOnHold() throws Exception {
+  void policyFencesNodeUnlessAnotherRuleHoldsFencing() throws Exception {
     String cib = CIB.replace("FENCING", "true");
     String demand = rule("new FencingDemand( \"n2\", \"smoke\" )");
     Decision fenced = decide(cib, demand, new PlacementReasons());
@@ -214,7 +214,7 @@ class UserPolicyTest {
   }
 
   @Test
-  void reportsConclusionAboutUnknownNode() throws Exception {
+  void reportsPolicyThatRefersToUnknownNode() throws Exception {
     Decision decision =
         decide(CIB, rule("new NodeBan( \"a\", \"nowhere\", \"site\" )"), new PlacementReasons());
     assertTrue(

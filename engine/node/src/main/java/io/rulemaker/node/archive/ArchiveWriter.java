@@ -84,7 +84,7 @@ public final class ArchiveWriter implements AutoCloseable {
   @Override
   public void close() throws IOException {
     try {
-      out.close(); // may throw if the disk is full
+      out.close(); // This may throw if the disk is full.
     } finally {
       durable.close();
     }

@@ -38,7 +38,7 @@ final class ClientConnection {
   private boolean closeAfterReply;
   private long lastProgressNanos = System.nanoTime();
 
-  /** When the current partial frame or unread reply began. */
+  /** The time at which the transfer of the current request or reply started. */
   private long pendingSinceNanos;
 
   /**
@@ -137,7 +137,7 @@ final class ClientConnection {
       return;
     }
     reply = null;
-    pendingSinceNanos = System.nanoTime(); // restarts the timeout for any partially received frame
+    pendingSinceNanos = System.nanoTime(); // Restart the timeout for a partially received request.
     if (closeAfterReply) {
       close("it sent an invalid request");
     } else {

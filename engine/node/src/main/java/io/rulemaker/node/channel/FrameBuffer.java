@@ -18,7 +18,10 @@ final class FrameBuffer {
     return ByteBuffer.allocate(frame.length + 1).put(frame).put((byte) '\n').flip();
   }
 
-  /** Consumes a buffer. After an oversized frame, the rest of the stream cannot be parsed. */
+  /**
+   * Appends received bytes and splits them into frames. Throws if a frame is too long; the rest of
+   * the stream is then unusable.
+   */
   void append(ByteBuffer bytes) throws ProtocolException {
     while (bytes.hasRemaining()) {
       int end = bytes.position();
@@ -34,7 +37,7 @@ final class FrameBuffer {
       partial.writeBytes(part);
       bufferedBytes += length;
       if (bytes.hasRemaining()) {
-        bytes.get(); // the line break
+        bytes.get(); // Skip the newline.
         frames.add(partial.toByteArray());
         partial = new ByteArrayOutputStream();
       }

@@ -26,7 +26,7 @@ public final class LiveClient implements AutoCloseable {
   /** The default socket path of the node service. */
   public static final Path SOCKET = Path.of("/run/rulemaker/node.sock");
 
-  /** The default reply timeout, which allows for a quorum of members writing to disk. */
+  /** The default reply timeout, long enough for a quorum of members to write a change to disk. */
   public static final long TIMEOUT_MS = 60_000;
 
   /** The maximum size of a command or reply in bytes. */
@@ -47,7 +47,10 @@ public final class LiveClient implements AutoCloseable {
     this.selector = selector;
   }
 
-  /** Connects to a node service. The message of an exception is a single line for the user. */
+  /**
+   * Connects to a node service. On failure, the exception has a one-line message suitable for the
+   * user.
+   */
   public static LiveClient connect(Path socket) throws IOException {
     SocketChannel channel = null;
     try {

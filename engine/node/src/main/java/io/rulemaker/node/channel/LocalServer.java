@@ -30,13 +30,15 @@ import org.slf4j.LoggerFactory;
 /**
  * The node service's local socket server, accessible to root and one group. It receives commands
  * and sends replies. A single thread serves all clients with non-blocking I/O. It disconnects
- * clients that send invalid frames (after an error reply) or do not read, and rejects new
- * connections above the limit.
+ * clients that send invalid frames (after an error reply) or do not read their replies, and rejects
+ * new connections above the connection limit.
  */
 public final class LocalServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LocalServer.class);
 
-  /** The connection limit for root and, separately, for all other users together. */
+  /**
+   * The maximum number of connections. Applies once to root and once to all other users combined.
+   */
   static final int MAX_CLIENTS = 64;
 
   /** The connection limit for each user other than root. */
@@ -46,7 +48,10 @@ public final class LocalServer implements AutoCloseable {
 
   private static final long CHECK_INTERVAL_MS = 1_000;
 
-  /** The limit on buffered requests for root and, separately, for all other users together. */
+  /**
+   * The maximum size of buffered requests. Applies once to root and once to all other users
+   * combined.
+   */
   private static final long MAX_BUFFERED_BYTES = LiveClient.FRAME_LIMIT_BYTES;
 
   private final Path path;
@@ -168,7 +173,10 @@ public final class LocalServer implements AutoCloseable {
     }
   }
 
-  /** Returns whether a user may open another connection, given the user of each existing one. */
+  /**
+   * Returns whether a user may open another connection, given the owners of the existing
+   * connections.
+   */
   static boolean canAcceptClient(String user, List<String> connected) {
     long own = connected.stream().filter(user::equals).count();
     if (user.equals(ROOT)) {

@@ -11,7 +11,9 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Sends commands to the local member, or to a component in front of it. */
+/**
+ * Sends commands to the local member, either directly or through a wrapper such as the access gate.
+ */
 @FunctionalInterface
 public interface MemberClient {
   /** Sends a command without blocking. The callback is invoked once, on any thread. */
@@ -29,7 +31,7 @@ public interface MemberClient {
     }
   }
 
-  /** Returns a blocking connection for the admin API, which the member thread must not use. */
+  /** Returns a blocking connection for the admin API. It must not be used on the member thread. */
   default LiveConnection connection() {
     return command -> {
       Reply reply = await(command, LiveClient.TIMEOUT_MS);

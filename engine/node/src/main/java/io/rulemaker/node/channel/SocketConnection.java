@@ -41,7 +41,7 @@ public final class SocketConnection implements LiveConnection {
     try {
       client.close();
     } catch (IOException e) {
-      return; // no further replies are needed, and the socket is closed on exit
+      return; // Safe to ignore: no further replies are needed.
     }
   }
 }

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Writes and checks the files that make a host a node of a cluster. */
+/** Writes and checks the files that a host needs to join a cluster, such as {@code node.yaml}. */
 public final class ClusterFiles {
   private ClusterFiles() {}
 
@@ -115,7 +115,7 @@ log-level: info
     }
     configuration.add(new Element("resources"));
     configuration.add(new Element("constraints"));
-    // Defaults: do not move running resources for balancing, and move those that fail repeatedly.
+    // By default, running resources are not rebalanced, and move after three failures.
     Element defaults =
         configuration.add(new Element("rsc_defaults")).add(new Element("meta_attributes"));
     defaults.set("id", "rsc-options");
@@ -156,7 +156,10 @@ log-level: info
     }
   }
 
-  /** Writes a new file that only root may modify and, if it is secret, read. */
+  /**
+   * Writes a new file that only its owner can modify. A secret file is also readable only by its
+   * owner.
+   */
   public static void write(Path file, String text, boolean secret) throws CommandFailure {
     if (Files.exists(file)) {
       throw exists(file);

@@ -8,7 +8,7 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.util.Optional;
 import java.util.Set;
 
-/** Checks who can write to a file, because this host runs commands from it as root. */
+/** Checks that untrusted users cannot modify a file whose contents this host runs as root. */
 public final class FileOwnershipCheck {
   private static final String ROOT = "root";
 

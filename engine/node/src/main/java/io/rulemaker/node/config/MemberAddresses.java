@@ -13,7 +13,7 @@ import java.util.Objects;
  * so all members must have the same number of addresses.
  */
 final class MemberAddresses {
-  /** The maximum number of links, the same as in Corosync; more would not be worth the overhead. */
+  /** The maximum number of links between members, the same as in Corosync. */
   private static final int MAX_LINKS = 8;
 
   private static final int MAX_PORT = 65_535;
@@ -35,7 +35,10 @@ final class MemberAddresses {
 
   private MemberAddresses() {}
 
-  /** Validates the member list, in which addresses may be required, and returns it in order. */
+  /**
+   * Validates the member list and returns it in file order. If {@code required} is set, every
+   * member must have an address.
+   */
   static Map<String, List<String>> check(YamlFile yaml, Written written, boolean required)
       throws YamlException {
     if (written == null || written.addresses().isEmpty()) {

@@ -19,8 +19,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Updates {@code node.yaml} when the member list changes, so that a host that lost its data can
- * still find the cluster. As long as the data exist, the member list in the stored configuration
- * takes precedence.
+ * still find the cluster. While the data directory is intact, the member list in the stored
+ * configuration takes precedence.
  */
 public record MembersFile(Path file, NodeConfig config) {
   private static final Logger LOG = LoggerFactory.getLogger(MembersFile.class);
@@ -33,7 +33,7 @@ public record MembersFile(Path file, NodeConfig config) {
   /** Writes the member list to the file if it has changed. Errors are logged. */
   public void write(Members members) {
     if (!config.role().isExecutor() && !members.names().contains(config.node())) {
-      return; // keep the existing file: it may help to add this host again
+      return; // This host is no longer a member. Keep its file so that it can be added again.
     }
     try {
       String text = Files.readString(file);

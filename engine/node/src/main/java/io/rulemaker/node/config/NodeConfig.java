@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 /**
  * The configuration of a node service.
  *
- * @param node a member, an executor, or a node that is waiting to be added
+ * @param node the name of this node: a member, an executor, or a node that is waiting to be added
  * @param members the addresses by member name, one {@code host:port} per link; empty lists if the
  *     bus needs no addresses
  * @param key the file containing the key that all members share
@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
  * @param decisionTimeoutMs how long a decision may take before the previous policies are used
  * @param policies the files and directories of user policies
  * @param watchdog the device that resets this machine if the service hangs; null for none
- * @param watchdogTimeoutMs the timeout to set on the device, in ms; 0 to keep the driver's
+ * @param watchdogTimeoutMs the timeout to set on the device, in ms; 0 to keep the driver's default
  * @param logLevel {@code error}, {@code warn}, {@code info} or {@code debug}
  */
 public record NodeConfig(
@@ -84,7 +84,7 @@ public record NodeConfig(
         logLevel);
   }
 
-  /** Returns a path next to the socket. Its contents do not survive a reboot. */
+  /** Returns a path for runtime state, next to the socket. Files there do not survive a reboot. */
   public Path runtimePath(String name) {
     return socket.resolveSibling(socket.getFileName() + "." + name);
   }
@@ -99,7 +99,7 @@ public record NodeConfig(
     return members.getOrDefault(node, role.addresses());
   }
 
-  /** Returns the number of links between members; 0 if they need none. */
+  /** Returns the number of links between members; 0 if the bus needs no member addresses. */
   public int links() {
     return members.values().stream().mapToInt(List::size).min().orElse(0);
   }

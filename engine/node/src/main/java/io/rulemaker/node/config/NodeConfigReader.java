@@ -24,7 +24,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Reads and validates {@code node.yaml}. Errors are single lines with the line number. */
+/**
+ * Reads and validates {@code node.yaml}. Each error message is one line and includes the line
+ * number in the file.
+ */
 public final class NodeConfigReader {
   public static final String NAME = "[A-Za-z0-9][A-Za-z0-9._-]{0,62}";
   private static final int MAX_VOTES = 100;
@@ -310,7 +313,7 @@ public final class NodeConfigReader {
     return votes;
   }
 
-  /** Parses a duration in ms and checks its range. The default is not checked. */
+  /** Parses a duration in ms and checks its range. Returns {@code absent} if the text is null. */
   private long time(String pointer, String text, long absent, String min, String max)
       throws YamlException {
     if (text == null) {

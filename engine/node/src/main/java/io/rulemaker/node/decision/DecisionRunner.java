@@ -22,13 +22,16 @@ import org.slf4j.LoggerFactory;
 /**
  * Computes decisions on a dedicated thread, so that the member keeps running if a decision fails or
  * hangs. The thread caches what it has parsed for the next decision. Shortly before the deadline,
- * user rules are signaled to stop and report where they were. A thread that misses the deadline is
- * abandoned, together with its cache, and replaced.
+ * user rules are signaled to stop and to report which rule was running. A thread that misses the
+ * deadline is abandoned, together with its cache, and replaced.
  */
 public final class DecisionRunner implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DecisionRunner.class);
 
-  /** Timer checks per deadline. A process pause of any length counts as one check. */
+  /**
+   * The number of timer ticks into which the deadline is divided. A process pause of any length
+   * uses up only one tick.
+   */
   private static final int CHECKS_PER_DEADLINE = 10;
 
   private final Policies policies;
@@ -55,7 +58,7 @@ public final class DecisionRunner implements AutoCloseable {
   /** Starts computing a decision, abandoning any that is still in progress. */
   public synchronized void begin(MemberOutput.Decide request) {
     if (worker != null && worker.inProgress != null) {
-      worker.inProgress = null; // its result is no longer needed
+      worker.inProgress = null; // Discard the result of the superseded decision.
       worker.abandon();
       worker = null;
     }

@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
-/** Computes the member's decisions, saves their inputs, and analyzes these in the background. */
+/**
+ * Computes the member's decisions, saves their inputs, and analyzes the saved inputs in the
+ * background.
+ */
 public final class Decisions implements AutoCloseable {
   private final MemberLoop loop;
   private final NodeTimers timers;

@@ -49,7 +49,10 @@ public final class InputSeries implements AutoCloseable {
           InputSeries::newThread,
           (task, pool) -> LOG.warn("Dropped a scheduler input: too many are waiting to be saved"));
 
-  /** Creates a series whose callback receives each file on the thread that wrote it. */
+  /**
+   * Creates a series in a directory. The callback runs on the writer thread after each file is
+   * saved.
+   */
   public InputSeries(Path directory, BiConsumer<MemberOutput.SaveInput, Path> onSaved) {
     this.directory = directory;
     this.onSaved = onSaved;
@@ -108,7 +111,7 @@ public final class InputSeries implements AutoCloseable {
     try {
       return Long.parseLong(Files.readString(directory.resolve(series + ".last")).strip());
     } catch (IOException | NumberFormatException e) {
-      return nextSequenceNumber(series); // never written, or lost in a power failure
+      return nextSequenceNumber(series); // The counter file is missing or corrupt.
     }
   }
 

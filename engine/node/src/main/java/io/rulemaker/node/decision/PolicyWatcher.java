@@ -28,8 +28,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Loads user policies from the replicated configuration and from this node's files, at startup and
- * after each change. If new policies are rejected, the last valid ones stay active. They are stored
- * on disk, so this also holds after a restart.
+ * after each change. If new policies are rejected, the last valid policies stay active. Valid
+ * policies are stored on disk, so they remain available after a restart.
  */
 public final class PolicyWatcher {
   private static final Logger LOG = LoggerFactory.getLogger(PolicyWatcher.class);
@@ -46,7 +46,10 @@ public final class PolicyWatcher {
   /** A one-line reason why the newest policies were rejected, or null if they are active. */
   private volatile String problem;
 
-  /** Loads the configured policies and those in the paths; stores valid ones in the directory. */
+  /**
+   * Loads the policies from the configuration and from {@code paths}. Valid policy sets are stored
+   * in {@code directory}.
+   */
   public PolicyWatcher(List<Path> paths, Path directory, List<PolicySource> configured) {
     this.paths = paths;
     this.store = new PolicyStore(directory);
@@ -110,7 +113,7 @@ public final class PolicyWatcher {
     }
   }
 
-  /** Reloads the policies if their sources changed, and returns whether they did. */
+  /** Reloads the policies if their sources changed. Returns true if the sources changed. */
   private synchronized boolean reloadIfChanged() {
     Map<Path, String> now = fileStamps();
     List<PolicySource> replicated = configured;
@@ -146,20 +149,26 @@ public final class PolicyWatcher {
     problems.forEach(problem -> LOG.error("  {}", problem));
   }
 
-  /** Returns why a policies section is unusable together with this node's files; null if usable. */
+  /**
+   * Checks a policies section together with this node's policy files. Returns the problem, or null
+   * if they are valid.
+   */
   public String problem(Element section) {
     List<PolicySource> local;
     try {
       local = PolicySource.read(paths);
     } catch (PolicyException e) {
-      local = List.of(); // already reported, and not an error in the configured policies
+      local = List.of(); // Errors in local files are reported when they are loaded.
     }
     return ConfiguredPolicies.problem(section, local)
         .map(why -> formatOneLine(List.of(why)))
         .orElse(null);
   }
 
-  /** Joins the problems and names this node's version, because another may accept the policies. */
+  /**
+   * Joins the problems into one line and appends this node's Rulemaker version, because other
+   * versions may accept the policies.
+   */
   private static String formatOneLine(List<String> problems) {
     return String.join("; ", problems) + " (Rulemaker " + Version.number() + ")";
   }

@@ -33,7 +33,7 @@ public final class ShadowRunner {
   /** A decision to re-evaluate, the name of the shadow-mode policies, and the saved input. */
   private record ShadowRequest(long decision, String policies, Path input) {}
 
-  /** Creates a runner that reports the differences from the active policies' decisions. */
+  /** Creates a runner that reports how each shadow-mode decision differs from the active one. */
   public ShadowRunner(
       LowPriorityProcesses processes,
       Supplier<List<PolicySource>> activePolicies,

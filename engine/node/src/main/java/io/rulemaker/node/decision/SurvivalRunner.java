@@ -32,7 +32,7 @@ public final class SurvivalRunner {
   private static final Logger LOG = LoggerFactory.getLogger(SurvivalRunner.class);
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** Decisions that follow each other within this time count as one change. */
+  /** The analysis starts only after the relevant state has been unchanged for this long. */
   private static final long DEBOUNCE_MS = 3_000;
 
   private final LowPriorityProcesses processes;
@@ -49,7 +49,10 @@ public final class SurvivalRunner {
   private int changes;
   private boolean busy;
 
-  /** Creates a runner. The runtime facts apply until a fencing duration has been measured. */
+  /**
+   * Creates a runner. The fencing duration in {@code runtimeFacts} is used until an actual duration
+   * has been measured.
+   */
   public SurvivalRunner(
       LowPriorityProcesses processes,
       TaskTimer timers,

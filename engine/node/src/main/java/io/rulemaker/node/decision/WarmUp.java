@@ -23,7 +23,7 @@ import java.util.Queue;
 /**
  * Warms up the scheduler before this node joins the cluster, by simulating a small cluster that
  * starts, loses a node and recovers. The first decision loads rules and classes, which takes longer
- * than a leader may stay silent.
+ * than the failure timeout allows a leader to be unresponsive.
  */
 public final class WarmUp {
   private static final int MAX_EVENTS = 500;
@@ -36,7 +36,9 @@ public final class WarmUp {
     this.controller = controller;
   }
 
-  /** Runs the simulation with policies that are known to finish in time. */
+  /**
+   * Runs the simulation. There is no deadline, so the policies must be known to terminate promptly.
+   */
   public static void run(PolicySet policies) {
     Element cib;
     try (InputStream cluster = WarmUp.class.getResourceAsStream("/io/rulemaker/node/warm-up.xml")) {

@@ -50,7 +50,7 @@ public final class HostReport {
     this.part = part;
   }
 
-  /** Where the data comes from. */
+  /** The files and components from which a report is collected. */
   public record Source(
       Path nodeYaml, NodeConfig config, FileConfigurationStore store, MemberClient member) {
     /** Creates an archive for a time range in ms since the Unix epoch. */
@@ -86,7 +86,8 @@ public final class HostReport {
         addInput(input);
       }
     }
-    // The rest follows the scheduler inputs, so that secrets found in those are redacted too.
+    // Add the remaining files last, so that secrets found in scheduler inputs are also redacted
+    // from them.
     if (state.cib() != null) {
       out.add("cib.xml", secrets.without(state.cib()));
     }
@@ -103,7 +104,10 @@ public final class HostReport {
     addOutput("host/load", "uptime");
   }
 
-  /** Lists the configuration versions, and collects their secrets, which may have changed since. */
+  /**
+   * Lists the stored configuration versions, and collects their secrets so that old values are also
+   * redacted.
+   */
   private String history(FileConfigurationStore store) throws StoreException {
     StringBuilder text = new StringBuilder();
     for (Reply.StoredVersion each : store.history(null)) {
@@ -171,7 +175,10 @@ public final class HostReport {
     out.add(name, part);
   }
 
-  /** Adds a program's output, which is partial after a timeout, or why it cannot be run. */
+  /**
+   * Runs a command and adds its output to the archive. The output is partial if the command times
+   * out. If the command cannot be run, adds the error instead.
+   */
   private void addOutput(String name, String command) throws IOException {
     Path outputFile = part.resolveSibling(part.getFileName() + ".out");
     try {

@@ -102,7 +102,7 @@ public final class HostReports {
     try {
       if (request.offset() == 0) {
         if (Files.isDirectory(directory)) {
-          PrivateFiles.delete(directory); // left over from a download that was not completed
+          PrivateFiles.delete(directory); // Remove the leftovers of an incomplete download.
         }
         Files.createDirectory(directory, PrivateFiles.DIRECTORY_PERMISSIONS);
         source.write(archive, request.fromMs(), request.toMs());

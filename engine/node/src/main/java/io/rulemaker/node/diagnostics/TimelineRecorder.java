@@ -69,15 +69,20 @@ public final class TimelineRecorder implements AutoCloseable {
   /** The CIB from when the cluster was last idle, before the current incident. */
   private Element lastIdleCib;
 
-  /** Whether all events have been reported, so that an idle cluster causes no work. */
+  /**
+   * Whether all incidents have been reported. If so, polling an idle cluster skips the analysis.
+   */
   private boolean idleReported;
 
   /** Receives recorded steps and incidents. Implementations must not block. */
   public interface Listener {
-    /** Receives a step of the leader's controller, with its events that concern operators. */
+    /** Receives a step of the leader's controller, and the timeline events that it produced. */
     void onStep(long term, long step, Recording line, List<TimelineEvent> newEvents);
 
-    /** Receives an incident when it ends, and before that if it persists in an idle cluster. */
+    /**
+     * Receives an incident when it ends, and also earlier if it is still ongoing when the cluster
+     * becomes idle.
+     */
     void onIncident(Incident incident);
   }
 
@@ -124,7 +129,7 @@ public final class TimelineRecorder implements AutoCloseable {
         Incident incident = stored.incidents().get(0);
         if (incident.ongoing() && incident.toMs() > clock.nowMs() - MAX_RETENTION_MS) {
           ongoing.put(incident.id(), incident);
-          oldest = stored; // the oldest timeline includes those of the later incidents
+          oldest = stored; // The oldest incident's timeline also covers the later incidents.
         }
       } catch (IOException e) {
         LOG.error("Cannot read incident report '{}': {}", file, e.getMessage());
@@ -169,7 +174,10 @@ public final class TimelineRecorder implements AutoCloseable {
     }
   }
 
-  /** Returns the retention cutoff of the timeline, which is extended by ongoing incidents. */
+  /**
+   * Returns the time before which timeline entries are discarded. Entries of ongoing incidents are
+   * kept longer.
+   */
   private long retentionCutoffMs() {
     long nowMs = clock.nowMs();
     long neededMs =

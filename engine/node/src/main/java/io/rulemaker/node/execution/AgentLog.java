@@ -43,7 +43,9 @@ public final class AgentLog implements Executor {
   /** The last exit code of each recurring operation, by operation key. */
   private final Map<String, Integer> lastExitCodes = new ConcurrentHashMap<>();
 
-  /** Wraps an executor. Only root can read the directory, because agents may print passwords. */
+  /**
+   * Wraps an executor. Only root can read the log directory, because agents may print passwords.
+   */
   AgentLog(Executor agents, Path directory, Clock clock) {
     this.agents = agents;
     this.directory = directory;

@@ -116,7 +116,7 @@ public final class LocalWorker implements AutoCloseable {
     executor.probeStartedResources(instance);
   }
 
-  /** Returns whether this node runs no resource that another node could start. */
+  /** Returns whether this node runs no resource that could fail over to another node. */
   public boolean isIdle() {
     return executor.isIdle();
   }
@@ -125,7 +125,9 @@ public final class LocalWorker implements AutoCloseable {
     connections.see(view.members());
   }
 
-  /** Executes an output that concerns agents or fence devices; returns false for any other. */
+  /**
+   * Executes an output that concerns agents or fence devices; returns false for any other output.
+   */
   public boolean handle(MemberOutput output) {
     if (output instanceof MemberOutput.Perform perform) {
       whenConfirmed(output, () -> perform(perform.action()));
@@ -143,7 +145,10 @@ public final class LocalWorker implements AutoCloseable {
     return true;
   }
 
-  /** Runs an action. On the leader, it waits until the bus has confirmed the leadership. */
+  /**
+   * Runs an action. On the leader, the action is deferred until the bus confirms that this node is
+   * still the leader.
+   */
   private void whenConfirmed(MemberOutput output, Runnable action) {
     if (loop.leads()) {
       link.confirm(() -> loop.attempt(output, action));

@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Records the start request of each resource on this machine, one file per resource. The directory
- * is on a memory file system ({@code /run}), so a reboot removes the files along with the
- * resources. Only root can read them, because parameters may be secret.
+ * is on a memory file system ({@code /run}), so the files disappear on a reboot, which also stops
+ * the resources. Only root can read the files, because parameters may be secret.
  */
 public final class StartedFiles implements StartedResourceStore {
   private static final Logger LOG = LoggerFactory.getLogger(StartedFiles.class);

@@ -23,7 +23,10 @@ final class Authentication {
     this.users = users;
   }
 
-  /** Returns the sender of a request. Fails with 401, or with 429 after repeated failures. */
+  /**
+   * Returns the authenticated user of a request. Fails with 401, or with 429 after repeated
+   * failures.
+   */
   User authenticate(Request request) {
     users.reloadIfChanged();
     String[] credentials = credentials(request.getHeaders().get(HttpHeader.AUTHORIZATION));

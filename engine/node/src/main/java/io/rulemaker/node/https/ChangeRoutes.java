@@ -31,7 +31,10 @@ import java.util.function.Function;
  * admin API, which validates, authorizes, simulates and records the change.
  */
 record ChangeRoutes(Router router, Function<User, Admin> admins) {
-  /** Limits each of the two steps of a restart, which must meet the connection's deadline. */
+  /**
+   * The timeout for each phase (stop and start) of a restart. Both phases must finish before the
+   * connection's response deadline.
+   */
   private static final int TIMEOUT_SECONDS = 40;
 
   /** Marks a field that must be present and not null. */
@@ -168,7 +171,10 @@ record ChangeRoutes(Router router, Function<User, Admin> admins) {
         in -> ConfigurationChanges.applyRecipe(builtInRecipe(in.recipe), in.values));
   }
 
-  /** {@link Recipe#read} also accepts file names, which clients must not be able to specify. */
+  /**
+   * Returns a built-in recipe. The name is checked first because {@link Recipe#read} also accepts
+   * file names, which clients must not be able to specify.
+   */
   private static Recipe builtInRecipe(String name) {
     if (!Recipe.NAMES.contains(name)) {
       throw new AdminException(

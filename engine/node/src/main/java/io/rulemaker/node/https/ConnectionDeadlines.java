@@ -83,7 +83,7 @@ final class ConnectionDeadlines extends Handler.Wrapper implements SelectorManag
     Future<?> timer = HandshakeLimiter.after(delayMs, () -> abort(channel));
     Runnable previous = cancellations.replace(channel, () -> timer.cancel(false));
     if (previous == null) {
-      timer.cancel(false); // already closed
+      timer.cancel(false); // The connection is already closed.
     } else {
       previous.run();
     }

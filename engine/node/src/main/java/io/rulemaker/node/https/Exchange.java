@@ -80,7 +80,10 @@ record Exchange(
     return queryParameters().contains(name + "=true");
   }
 
-  /** Rejects other query parameters, so that a misspelled dry run cannot change the cluster. */
+  /**
+   * Rejects query parameters other than the given flags, so that a request with a misspelled {@code
+   * dryRun} cannot change the cluster.
+   */
   void requireOnlyFlags(List<String> names) {
     for (String parameter : queryParameters()) {
       if (names.stream().noneMatch(name -> parameter.matches(name + "=(true|false)"))) {
@@ -158,7 +161,10 @@ record Exchange(
     }
   }
 
-  /** Forms on other sites cannot send JSON, and their scripts cannot hide the origin. */
+  /**
+   * Requires a JSON content type and rejects a foreign {@code Origin}. Cross-site forms cannot send
+   * JSON, and cross-site scripts cannot hide their origin.
+   */
   private static void rejectCrossSiteRequest(HttpFields headers) {
     String type = headers.get(HttpHeader.CONTENT_TYPE);
     if (!JSON_TYPE.equalsIgnoreCase(HttpField.stripParameters(type))) {

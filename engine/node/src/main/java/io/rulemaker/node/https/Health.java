@@ -39,8 +39,8 @@ record Health(StateCache cache) implements Router.Endpoint {
     if (warnings.isEmpty()) {
       return new Result(true, "ok");
     }
-    // Only a warning that impairs this node fails the check, so that a load balancer does not drop
-    // all nodes because of a warning that they all report.
+    // Fail the check only for a warning that impairs this node. Otherwise, a cluster-wide warning
+    // would make a load balancer drop every node.
     boolean impaired =
         warnings.stream()
             .filter(warning -> warning.kind() == SafetyWarning.Kind.DATA_DIRECTORY_UNWRITABLE)

@@ -93,7 +93,10 @@ record HttpsApi(
     return recipes;
   }
 
-  /** Returns the timeline of the incident in the path or, if there is none, of the last day. */
+  /**
+   * Returns the timeline of the incident named in the path, or of the last day if the path names no
+   * incident.
+   */
   private Reply.Incidents timeline(Exchange http) {
     // Like the status, timelines contain no parameters, so ACLs do not apply.
     Admin admin = new Admin(member.forUser(null).connection(), http.user().caller());
@@ -140,7 +143,9 @@ record HttpsApi(
     http.sendJson(Map.of("attributesSet", changes.size()));
   }
 
-  /** Passes a command in the envelope format of the local socket to the member. */
+  /**
+   * Forwards a command to the member. The body uses the same envelope format as the local socket.
+   */
   private void forwardCommand(Exchange http) throws IOException {
     Envelope request = http.readBody(this::parseEnvelope);
     if (request == null || !(request.message() instanceof Command command)) {

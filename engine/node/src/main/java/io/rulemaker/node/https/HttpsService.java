@@ -51,7 +51,10 @@ public final class HttpsService implements AutoCloseable {
   private String lastFailure = "";
   private boolean closed;
 
-  /** Creates the service without starting it. Connections are reserved for the member hosts. */
+  /**
+   * Creates the service without starting it. Part of the handshake capacity is reserved for the
+   * hosts in {@code members}.
+   */
   public HttpsService(
       HttpsSettings settings,
       String node,

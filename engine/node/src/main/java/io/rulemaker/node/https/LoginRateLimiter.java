@@ -13,7 +13,7 @@ final class LoginRateLimiter {
 
   private static final long REFILL_INTERVAL_NANOS = 5_000_000_000L;
 
-  /** The maximum number of tracked clients; early eviction does not harm a client. */
+  /** The maximum number of tracked clients. Evicting a client only resets its failure count. */
   private static final int MAX_CLIENTS = 1_000;
 
   private final LongSupplier nanos;
@@ -31,7 +31,7 @@ final class LoginRateLimiter {
     return current(client).count() < MAX_BURST;
   }
 
-  /** Records a failed attempt, and returns whether it is the only unexpired one of this client. */
+  /** Records a failed attempt. Returns true if the client has no other unexpired failures. */
   synchronized boolean failed(String client) {
     Failures before = current(client);
     failures.put(client, new Failures(before.count() + 1, before.sinceNanos()));

@@ -138,7 +138,7 @@ final class Metrics {
     try {
       changed.value(Instant.parse(state.cib().get("cib-last-written", "")).getEpochSecond());
     } catch (DateTimeParseException e) {
-      return; // written by another tool in a different format: omit the sample
+      return; // Omit the sample if the timestamp is missing or in another format.
     }
   }
 
@@ -199,7 +199,10 @@ final class Metrics {
             });
   }
 
-  /** Counts a resource instance. All instances of a clone share one ID, and therefore a series. */
+  /**
+   * Counts a resource instance. All instances of a clone share one ID, and therefore one time
+   * series.
+   */
   private static void countInstance(Element instance, Gauge active, Map<String, Gauge> byFlag) {
     String id = instance.get("id");
     byFlag.forEach(

@@ -40,7 +40,7 @@ final class Pem {
 
   /**
    * Returns all certificates in a PEM text, in order. Uses only the JDK, because every remote
-   * command calls this and loading Bouncy Castle's signed jars is slow.
+   * command calls this method and loading Bouncy Castle's signed jars is slow.
    */
   static List<X509Certificate> certificates(String text) throws GeneralSecurityException {
     CertificateFactory factory = CertificateFactory.getInstance("X.509");

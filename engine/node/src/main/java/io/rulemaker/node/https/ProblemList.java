@@ -36,7 +36,7 @@ final class ProblemList {
   private final Cluster cluster;
   private final List<Problem> problems = new ArrayList<>();
 
-  /** From most to least severe. */
+  /** The severity of a problem, from most to least severe. */
   enum Severity {
     ERROR,
     WARNING,

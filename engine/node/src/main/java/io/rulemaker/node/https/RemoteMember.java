@@ -158,7 +158,9 @@ public final class RemoteMember implements LiveConnection {
     }
   }
 
-  /** Returns the status code, even of a rejected login, for which the JDK throws. */
+  /**
+   * Returns the HTTP status code. For a rejected login, the JDK reports the code in an exception.
+   */
   private static int status(HttpsURLConnection connection) throws IOException {
     try {
       return connection.getResponseCode();
@@ -186,7 +188,7 @@ public final class RemoteMember implements LiveConnection {
       byte[] problem = in == null ? new byte[0] : in.readNBytes(MAX_ERROR_BYTES);
       return new ObjectMapper().readTree(problem).path("detail").asText("no details");
     } catch (IOException e) {
-      return "no details"; // not problem details, for example the error page of a proxy
+      return "no details"; // The body is not JSON; it may be a proxy's error page.
     }
   }
 

@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
 final class Router extends Handler.Abstract {
   private static final Logger LOG = LoggerFactory.getLogger(Router.class);
 
-  /** Limits the threads that one user can occupy. Event streams are counted separately. */
+  /** The maximum number of concurrent requests per user. Event streams are counted separately. */
   static final int MAX_REQUESTS_PER_USER = 8;
 
   private static final HttpFields SECURITY_HEADERS =

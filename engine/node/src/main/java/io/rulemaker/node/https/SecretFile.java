@@ -11,7 +11,10 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 
-/** Reads and writes files that only their owner may access. Errors are lines for the operator. */
+/**
+ * Reads and writes files that only their owner may access. Exceptions have one-line messages
+ * suitable for the operator.
+ */
 public final class SecretFile {
 
   private static final int LIMIT_BYTES = 1 << 20;

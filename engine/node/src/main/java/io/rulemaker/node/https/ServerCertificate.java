@@ -30,7 +30,9 @@ public record ServerCertificate(PrivateKey key, List<X509Certificate> chain) {
     chain = List.copyOf(chain);
   }
 
-  /** Reads a PEM file. The message of an exception is a single line for the operator. */
+  /**
+   * Reads a PEM file. On failure, the exception has a one-line message suitable for the operator.
+   */
   public static ServerCertificate read(Path file) throws IOException {
     if (!Files.exists(file)) {
       throw new IOException(
@@ -55,7 +57,8 @@ public record ServerCertificate(PrivateKey key, List<X509Certificate> chain) {
   }
 
   /**
-   * Checked when loading, because a mismatch would otherwise surface only when a client connects.
+   * Returns whether the private key matches the certificate. Without this check, a mismatch would
+   * surface only when a client connects.
    */
   private boolean keyMatches() throws GeneralSecurityException {
     String kind = key.getAlgorithm();
@@ -91,7 +94,7 @@ public record ServerCertificate(PrivateKey key, List<X509Certificate> chain) {
     }
   }
 
-  /** Writes the result of {@link #generate} to a file with mode 0600. */
+  /** Generates a key and a self-signed certificate, and writes them to a file with mode 0600. */
   public static void make(Path file, Collection<String> names) throws IOException {
     ServerCertificate generated = generate(names);
     PemObject pkcs8 = new PemObject("PRIVATE KEY", generated.key().getEncoded());

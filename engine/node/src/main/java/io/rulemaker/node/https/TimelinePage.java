@@ -47,7 +47,7 @@ public final class TimelinePage {
     ObjectMapper json = new ObjectMapper();
     ObjectNode scripts = json.createObjectNode();
     for (String name : SCRIPTS) {
-      // Embedded scripts have no URL, so imports must use module names.
+      // Embedded scripts have no URL, so replace relative imports with import map names.
       String script = text(name).replaceAll("from '\\./([\\w.]+)\\.js'", "from '$1'");
       scripts.put(
           name.replaceAll("\\.js$", ""),

@@ -17,7 +17,9 @@ import org.slf4j.LoggerFactory;
 final class Users {
   private static final Logger LOG = LoggerFactory.getLogger(Users.class);
 
-  /** Checked for unknown names, so that they take as long to reject as invalid tokens. */
+  /**
+   * A placeholder for unknown user names, so that they take as long to reject as invalid tokens.
+   */
   private static final User DUMMY_USER = User.make("nobody", UserRole.VIEWER, User.newToken());
 
   private final WatchedFile file;
@@ -49,7 +51,9 @@ final class Users {
     }
   }
 
-  /** The fast path: returns the user if this token has been verified before, or else null. */
+  /**
+   * Returns the user if this token has been verified before, or null. Avoids the slow token hash.
+   */
   User findVerifiedUser(String name, String token) {
     Snapshot current = snapshot;
     byte[] expected = current.verified().get(name);
@@ -59,7 +63,8 @@ final class Users {
   }
 
   /**
-   * Returns a token's user; null if it is invalid. Serialized, because hashing is CPU-intensive.
+   * Verifies a token and returns its user, or null if the credentials are invalid. Only one token
+   * is hashed at a time, because hashing is CPU-intensive.
    */
   User verify(String name, String token) {
     Snapshot current = snapshot;

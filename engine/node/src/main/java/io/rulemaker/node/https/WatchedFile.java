@@ -5,8 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Detects changes to a file or its mode. Check before reading the file, so that a change during the
- * read is detected by the next check.
+ * Detects changes to a file or its mode. Call {@link #changed} before reading the file, so that the
+ * next call detects a change made during the read.
  */
 final class WatchedFile {
   private final Path path;

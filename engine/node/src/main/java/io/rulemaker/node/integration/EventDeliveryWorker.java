@@ -39,7 +39,7 @@ final class EventDeliveryWorker implements AutoCloseable {
   private boolean isLeader;
   private boolean closed;
 
-  /** Starts the thread. The listener handles the messages of an integration that receives. */
+  /** Starts the thread. For an inbound integration, the listener handles incoming messages. */
   EventDeliveryWorker(
       Integration integration, Reasons reasons, Runnable resetPriority, Consumer<String> listener) {
     this.integration = integration;
@@ -53,7 +53,10 @@ final class EventDeliveryWorker implements AutoCloseable {
     return integration;
   }
 
-  /** Queues an event, unless the integration does not subscribe to it or it was already queued. */
+  /**
+   * Queues an event, unless the integration does not subscribe to its kind or the event was already
+   * queued.
+   */
   synchronized void add(Notification event) {
     if (!integration.wants(event.kind()) || enqueued.covers(event.position())) {
       return;

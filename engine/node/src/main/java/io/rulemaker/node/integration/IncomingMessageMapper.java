@@ -56,7 +56,10 @@ public record IncomingMessageMapper(Integration integration, Collection<String> 
     return states.stream().map(state -> state.get("uname", "")).toList();
   }
 
-  /** Converts an alert to an attribute that lasts until it is resolved; ignores other hosts. */
+  /**
+   * Converts an alert to an attribute change: sets the attribute if the alert is firing, and
+   * removes it if resolved. Returns empty if the host is not a cluster node.
+   */
   private Optional<AttributeChanged> alert(JsonNode alert) {
     JsonNode labels = alert.path("labels");
     boolean resolved = "resolved".equals(alert.path("status").asText());
@@ -99,7 +102,7 @@ public record IncomingMessageMapper(Integration integration, Collection<String> 
     return new AttributeChanged(node, integration.id() + "-" + name, value);
   }
 
-  /** Resolves a node name, to which monitoring systems may add a domain and a port. */
+  /** Returns the cluster node for an address, which may include a domain and a port. */
   private Optional<String> node(String address) {
     String host = address == null ? "" : address.replaceFirst(":\\d+$", "");
     String shortName = host.replaceFirst("\\..*", "");

@@ -73,14 +73,17 @@ public final class Integrations implements AutoCloseable {
     for (int i = 0; i < events.size(); i++) {
       TimelineEvent each = events.get(i);
       Decided decided = each.kind() == Kind.DECISION ? decisions.next() : null;
-      // Each new recording segment repeats which member is the leader; that is not a new event.
+      // Every recording segment begins with a leader event; send it only once per term.
       if (newTerm || !each.text().endsWith(TimelineBuilder.BECAME_LEADER)) {
         add(Notification.of(cluster, Progress.at(stepEpoch, step, i), each, decided));
       }
     }
   }
 
-  /** Returns the step's decisions that have actions, without their graphs. Only these are sent. */
+  /**
+   * Returns the step's decisions that have actions, without their graphs. Decisions without actions
+   * are not sent.
+   */
   private static List<Decided> decisions(Recording line) {
     return line instanceof Recording.StepTaken taken
         ? taken.decisions().stream()
@@ -90,7 +93,7 @@ public final class Integrations implements AutoCloseable {
         : List.of();
   }
 
-  /** Queues an incident that has ended, or that persists while the cluster is idle. */
+  /** Queues an incident that has ended, or that is still ongoing while the cluster is idle. */
   public synchronized void onIncident(Incident incident) {
     add(Notification.of(cluster, incident));
   }
@@ -139,7 +142,10 @@ public final class Integrations implements AutoCloseable {
     }
   }
 
-  /** Incoming webhooks need no thread, because every member's HTTPS server handles them. */
+  /**
+   * Returns whether an integration needs a worker thread. Incoming webhooks do not, because every
+   * member's HTTPS server handles them.
+   */
   private static boolean needsDeliveryThread(Integration integration) {
     return !integration.receives() || integration.kind() != Integration.Kind.WEBHOOK;
   }
@@ -176,7 +182,7 @@ public final class Integrations implements AutoCloseable {
     }
   }
 
-  /** Handles an incoming message; throws if it must be redelivered. */
+  /** Handles an incoming message; throws if the message cannot be applied. */
   private void receive(Integration integration, String message) {
     LiveConnection connection = member.connection();
     List<String> nodes = IncomingMessageMapper.nodes(connection.state().cib());

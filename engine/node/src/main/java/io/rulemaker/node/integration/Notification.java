@@ -37,7 +37,10 @@ record Notification(
     return new Notification(position, kind, subject(cluster, event.text()), json, decided);
   }
 
-  /** Creates a notification for an incident, which may be sent before and after it ends. */
+  /**
+   * Creates a notification for an incident, which may be reported twice: while it is ongoing and
+   * after it ends.
+   */
   static Notification of(String cluster, Incident incident) {
     ObjectNode json = json(cluster, incident.id(), "incident", incident.toMs(), incident.account());
     json.put("subject", incident.subject());

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 public final class Reasons {
   private static final int MAX_INPUTS = 8;
 
-  /** The number of nodes times resources above which rerunning a decision is too expensive. */
+  /** The largest cluster, measured as nodes times resources, for which decisions are explained. */
   private static final int MAX_CLUSTER_SIZE = 20_000;
 
   private final Supplier<PolicySet> policies;

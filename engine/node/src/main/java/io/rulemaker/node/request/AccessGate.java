@@ -39,7 +39,10 @@ public record AccessGate(MemberAccess members, Clock clock, Function<String, Lis
     this(members, clock, AccessGate::systemGroups);
   }
 
-  /** Returns the client for an HTTPS user or, if null, for data that all users may see. */
+  /**
+   * Returns the client for an HTTPS user. A null user bypasses the ACLs and is only for data that
+   * all users may see.
+   */
   public MemberClient https(String user) {
     return user == null
         ? members.forUser(null)
@@ -103,7 +106,10 @@ public record AccessGate(MemberAccess members, Clock clock, Function<String, Lis
     }
   }
 
-  /** Serves the history only if ACLs are disabled: old versions may contain data they now hide. */
+  /**
+   * Serves the history only if ACLs are disabled, because old versions may contain data that the
+   * ACLs hide.
+   */
   private void history(
       MemberClient member, Command command, Reply current, Consumer<Reply> callback) {
     if (current instanceof Reply.State state
@@ -138,7 +144,10 @@ public record AccessGate(MemberAccess members, Clock clock, Function<String, Lis
         : redact(state, part, part.contentEquals(cib));
   }
 
-  /** Returns a user's groups; none for an unknown user. Throws on errors: a deny rule may apply. */
+  /**
+   * Returns a user's groups, or an empty list for an unknown user. Throws if the lookup cannot run,
+   * because omitting a group could bypass a deny rule.
+   */
   static List<String> systemGroups(String user) {
     try {
       Process id = HostCommand.await("id", "-Gn", "--", user);
@@ -155,7 +164,7 @@ public record AccessGate(MemberAccess members, Clock clock, Function<String, Lis
   /**
    * Unless the user may read everything, removes notes, policy errors and fence device messages,
    * which may contain arbitrary data. Also removes parameter digests, which could be used to
-   * confirm a guess.
+   * confirm a guessed password.
    */
   private static Reply redact(Reply.State state, Element part, boolean all) {
     Element configuration = part.getOrCreateChild("configuration");

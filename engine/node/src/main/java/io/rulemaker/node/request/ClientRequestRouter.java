@@ -67,8 +67,8 @@ public record ClientRequestRouter(
   }
 
   /**
-   * Forwards a change, and adds warnings about failures that the cluster no longer survives. In the
-   * CLI, loading the classes for this analysis would take longer than the change itself.
+   * Forwards a change, and adds warnings about failures that the cluster no longer survives. The
+   * analysis runs in the service because a CLI process would take too long to load its classes.
    */
   private void change(Command.ChangeConfiguration change, Reply before, Consumer<Reply> callback) {
     member.ask(

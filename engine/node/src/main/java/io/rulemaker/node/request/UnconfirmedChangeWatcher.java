@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reverts a configuration change that was not confirmed in time. The leader reverts it first; the
- * other members try a little later if it has not. Not thread-safe.
+ * Reverts a configuration change that was not confirmed in time. The leader attempts the revert
+ * first; the other members attempt it after a grace period. Not thread-safe.
  */
 public final class UnconfirmedChangeWatcher {
   private static final Logger LOG = LoggerFactory.getLogger(UnconfirmedChangeWatcher.class);
@@ -98,7 +98,7 @@ public final class UnconfirmedChangeWatcher {
     }
     Command command =
         configuration.contentEquals(cib.child("configuration"))
-            ? new Command.ConfirmChange() // already reverted by an operator or another node
+            ? new Command.ConfirmChange() // The change has already been reverted.
             : Command.ChangeConfiguration.of(
                 cib,
                 configuration,

@@ -16,7 +16,10 @@ public final class AttributePublisher {
   private final MemberLoop loop;
   private String value;
 
-  /** Whether the status is known to contain no value, not even a stale one from a previous run. */
+  /**
+   * Whether the attribute is known to be absent from the status, including any stale value from a
+   * previous run.
+   */
   private boolean knownAbsent;
 
   public AttributePublisher(String node, String name, MemberLoop loop) {
@@ -25,7 +28,10 @@ public final class AttributePublisher {
     this.loop = loop;
   }
 
-  /** Publishes a value (null for none) ahead of later results, and returns whether it changed. */
+  /**
+   * Publishes a value, or removes the attribute if the value is null. The update is queued before
+   * any later operation result. Returns true if the value changed.
+   */
   public synchronized boolean set(String newValue) {
     if (Objects.equals(value, newValue)) {
       return false;
@@ -36,7 +42,9 @@ public final class AttributePublisher {
     return true;
   }
 
-  /** Periodically republishes the value, because the status loses it when this node rejoins. */
+  /**
+   * Periodically republishes the value, because the attribute is cleared when this node rejoins.
+   */
   public void start(NodeTimers timers) {
     timers.every(RECONCILE_INTERVAL_MS, this::reconcile);
   }

@@ -26,7 +26,9 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The newest configuration stored on this node, and cached values from it. Thread-safe. */
+/**
+ * The newest configuration stored on this node, with cached values derived from it. Thread-safe.
+ */
 public final class CurrentConfiguration {
   private static final Logger LOG = LoggerFactory.getLogger(CurrentConfiguration.class);
 
@@ -44,7 +46,7 @@ public final class CurrentConfiguration {
     this.clock = clock;
   }
 
-  /** Replaces the configuration; null if there is none. */
+  /** Replaces the configuration. Null means that no configuration is stored. */
   public synchronized void set(Element newest) {
     if (newest != cib) {
       cib = newest;
@@ -92,7 +94,10 @@ public final class CurrentConfiguration {
     return fencing;
   }
 
-  /** The SBD devices that target this node; required if there is one and fencing is enabled. */
+  /**
+   * The SBD devices that target this node. {@code required} is true if there is at least one device
+   * and fencing is enabled.
+   */
   public record Sbd(List<SbdDevice> devices, boolean required) {}
 
   public synchronized Sbd sbd() {

@@ -15,8 +15,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Persists the CIB on a dedicated thread, so that a slow disk delays neither heartbeats nor
- * failovers. If several versions are queued, only the newest is written. It includes the changes of
- * the others, so all of them are reported as stored.
+ * failovers. If several versions are queued, only the newest is written. That version includes the
+ * earlier changes, so every queued version is reported as stored.
  */
 public final class DiskWriter implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DiskWriter.class);

@@ -3,7 +3,7 @@ package io.rulemaker.node.runtime;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 
-/** Runs the short system commands that replace calls that Java lacks, such as {@code mkfifo}. */
+/** Runs short system commands, such as {@code mkfifo}, for which Java has no equivalent. */
 public final class HostCommand {
   private static final long TIMEOUT_SECONDS = 10;
 
@@ -17,7 +17,9 @@ public final class HostCommand {
     }
   }
 
-  /** Runs a command whose output fits into a pipe, and returns the terminated process. */
+  /**
+   * Runs a command and returns the terminated process. The output must fit into the pipe buffer.
+   */
   public static Process await(String... command) throws IOException {
     Process process = new ProcessBuilder(command).start();
     try {

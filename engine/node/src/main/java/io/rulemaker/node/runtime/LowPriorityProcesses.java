@@ -20,8 +20,8 @@ public final class LowPriorityProcesses implements AutoCloseable {
 
   /**
    * A shell wrapper that makes a process the first OOM victim, gives it the lowest CPU priority,
-   * and kills it when this service exits. The last is needed because systemd leaves the service's
-   * child processes running, so that resources survive.
+   * and kills it when this service exits. The explicit kill is needed because systemd is configured
+   * to leave the service's children running, so that resources survive.
    */
   private static final String WRAPPER =
       "echo 1000 > /proc/self/oom_score_adj; { echo 19 > /proc/self/autogroup; } 2> /dev/null;"

@@ -100,7 +100,9 @@ public final class MemberLoop implements MemberClient, AutoCloseable {
         });
   }
 
-  /** Returns the cluster's watchdog requirements for this node. Only for the loop thread. */
+  /**
+   * Returns the cluster's watchdog requirements for this node. Must be called on the loop thread.
+   */
   public SelfFencing selfFencing() {
     return member.selfFencing(clock.nowMs());
   }
@@ -169,8 +171,8 @@ public final class MemberLoop implements MemberClient, AutoCloseable {
     stepHeartbeats.recordStepStart(nowMs);
     List<MemberOutput> results = advance(input, nowMs);
     leads = member.leads();
-    // A leader's outputs must be dispatched during its leadership: report gaining it before the
-    // outputs and losing it after them, unless the bus ended the leadership.
+    // Report a gain of leadership before dispatching the outputs, and a loss after, so that the
+    // outputs are sent as leader. If the bus revoked the leadership, report the loss first.
     if (member.supersedesOtherLeaders() && !leadershipReported) {
       leadershipReported = true;
       notifyLeadershipChange(true);
@@ -208,8 +210,8 @@ public final class MemberLoop implements MemberClient, AutoCloseable {
 
   private void handleOutput(MemberOutput output) {
     if (output instanceof MemberOutput.Send || output instanceof MemberOutput.Broadcast) {
-      // A heartbeat with the old follower list must not overtake the response to a new follower,
-      // which would conclude that it had been dropped and discard its actions.
+      // The lock stops a heartbeat with an outdated follower list from overtaking the response to a
+      // new follower. That follower would conclude it was dropped and discard its actions.
       synchronized (stepHeartbeats) {
         stepHeartbeats.saw(output);
         attempt(output, () -> outputs.accept(output));

@@ -17,7 +17,10 @@ public final class NodeClocks {
 
   private static final Logger LOG = LoggerFactory.getLogger(NodeClocks.class);
 
-  /** Smaller differences are ignored, in ms. NTP slews both clocks alike, so they do not drift. */
+  /**
+   * The smallest change in the clock offset that counts as a step, in ms. NTP slews both clocks
+   * equally, so slewing does not change the offset.
+   */
   private static final long MIN_STEP_MS = 100;
 
   private final Clock wall;
@@ -40,14 +43,17 @@ public final class NodeClocks {
     return wall;
   }
 
-  /** Returns a clock that never jumps. It equals the wall clock until that is first stepped. */
+  /**
+   * Returns a clock that never jumps. It equals the wall clock until the system time is first
+   * changed.
+   */
   public Clock monotonic() {
     return monotonic;
   }
 
-  /** Returns the input for the member if the wall clock was stepped since the last call. */
+  /** Returns a {@code ClockStepped} input if the wall clock was stepped since the last call. */
   public synchronized Optional<MemberInput> detectStep() {
-    // The process may be paused between two readings, so they only give bounds of the offset.
+    // The process may pause between readings, so they only give a range for the clock offset.
     long beforeMs = monotonic.nowMs();
     long wallMs = wall.nowMs();
     long afterMs = monotonic.nowMs();

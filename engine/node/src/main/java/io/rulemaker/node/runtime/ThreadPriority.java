@@ -48,7 +48,10 @@ public final class ThreadPriority {
     }
   }
 
-  /** Gives this thread compute priority, and returns its kernel thread ID; null on failure. */
+  /**
+   * Gives the calling thread a high, but not real-time, priority. Returns its kernel thread ID, or
+   * null on failure.
+   */
   public static String setCompute() {
     try {
       String thread = THIS_THREAD.toRealPath().getFileName().toString();
@@ -60,7 +63,7 @@ public final class ThreadPriority {
     }
   }
 
-  /** Creates a daemon thread that runs with compute priority. */
+  /** Creates a daemon thread that runs with the priority set by {@link #setCompute()}. */
   public static Thread computeThread(Runnable task, String name) {
     Runnable prioritized =
         () -> {

@@ -27,7 +27,7 @@ public final class NodeWatchdog {
   private final MemberLoop loop;
   private final AtomicBoolean joined = new AtomicBoolean();
 
-  /** Null if node.yaml configures no watchdog. */
+  /** The watchdog feeder, or null if node.yaml configures no watchdog. */
   private final WatchdogFeeder feeder;
 
   private long reportedMs;
@@ -35,7 +35,7 @@ public final class NodeWatchdog {
   /**
    * Checks the device without arming it.
    *
-   * @param idle returns whether this node runs no resource that another node could start
+   * @param idle returns whether this node runs no resource that could fail over to another node
    * @throws CommandFailure if the device is missing
    */
   public NodeWatchdog(NodeConfig config, MemberLoop loop, BooleanSupplier idle)

@@ -11,10 +11,11 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Keeps a node that may have been fenced from its storage out of the cluster until it has rebooted.
- * A node is unfenced before it is probed, so resources that survived a crash of the service would
- * regain access to storage that another node is using by then.
+ * A rejoining node is unfenced before it is probed, so resources that survived a crash of the
+ * service would regain access to storage that another node has taken over.
  *
- * @param marker exists while the service runs and after it has failed; a reboot must remove it
+ * @param marker a file that exists while the service runs and remains after a crash; it must be on
+ *     a file system that a reboot clears
  */
 public record RestartGuard(Path marker) implements AutoCloseable {
   /**

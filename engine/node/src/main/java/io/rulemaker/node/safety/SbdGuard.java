@@ -42,7 +42,9 @@ public final class SbdGuard implements AutoCloseable {
   private final ProcessRunner processes = new ProcessRunner(VERIFY_INTERVAL_MS, 1);
   private final SbdVerifier verifier = new SbdVerifier(processes);
 
-  /** Verification blocks while a disk hangs, which must not delay the timers of the member. */
+  /**
+   * A dedicated thread for verification, so that a hung disk does not delay the member's timers.
+   */
   private final NodeTimers thread = new NodeTimers(1);
 
   private List<SbdDevice> checkedDevices;
@@ -66,7 +68,10 @@ public final class SbdGuard implements AutoCloseable {
     this.marker = marker;
   }
 
-  /** Fails if sbd uses this service's watchdog (null for none), which can have only one owner. */
+  /**
+   * Fails if sbd uses the same watchdog device as this service, because a watchdog can have only
+   * one owner. Does nothing if {@code watchdog} is null.
+   */
   public static void requireSeparateWatchdog(Path watchdog) throws CommandFailure {
     if (watchdog != null
         && SbdDaemon.find().filter(sbd -> sbd.usesWatchdog(watchdog)).isPresent()) {
@@ -118,7 +123,7 @@ public final class SbdGuard implements AutoCloseable {
         release();
       }
     } else if (!(report instanceof SbdReport.Watching) || !devices.equals(checkedDevices)) {
-      // A verified daemon needs no further reads: it resets the machine when it loses its disks.
+      // Skip the disk check once verified: the daemon resets the machine if it loses its disks.
       report = SbdDaemon.find().map(sbd -> verify(sbd, devices)).orElse(SbdVerifier.NOT_RUNNING);
     }
     checkedDevices = devices;
@@ -164,7 +169,10 @@ public final class SbdGuard implements AutoCloseable {
     }
   }
 
-  /** Allows the daemon to stop, because the cluster will not fence this node with it any more. */
+  /**
+   * Allows the sbd daemon to exit without resetting the machine. Called when the cluster no longer
+   * relies on SBD to fence this node.
+   */
   public void release() {
     trusted = null;
     try {

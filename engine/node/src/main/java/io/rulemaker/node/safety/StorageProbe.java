@@ -33,10 +33,10 @@ public final class StorageProbe implements AutoCloseable {
   private final Path directory;
   private final AttributePublisher publisher;
 
-  /** A write blocks while the disk hangs, which must not delay the timers of the member. */
+  /** A dedicated thread for the probe, so that a hung disk does not delay the member's timers. */
   private final NodeTimers thread = new NodeTimers(1);
 
-  /** Creates a probe that publishes to all members why the directory is not writable. */
+  /** Creates a probe for a directory. Write failures are published to all members. */
   public StorageProbe(Path directory, AttributePublisher publisher) {
     this.directory = directory;
     this.publisher = publisher;
@@ -81,7 +81,10 @@ public final class StorageProbe implements AutoCloseable {
     }
   }
 
-  /** The probe is much smaller than a configuration, so its success proves little about space. */
+  /**
+   * Returns whether there is enough free space to store the configuration. The probe file is too
+   * small to show this.
+   */
   private static boolean hasRoom(Path directory) {
     File location = directory.toFile();
     long largestBytes = 0;

@@ -88,7 +88,10 @@ final class AgentChanges {
     return Result.OK;
   }
 
-  /** Changes the configuration without validation: agents cannot fix errors and have a timeout. */
+  /**
+   * Changes the configuration. Validation is skipped, because agents cannot fix errors and must
+   * finish within their timeout.
+   */
   Result configure(String description, Edit change) {
     return apply(
         context ->

@@ -116,7 +116,10 @@ public final class AgentTools implements AutoCloseable {
     }
   }
 
-  /** Handles a request: process ID, tool, resource and arguments, each followed by 0x1F. */
+  /**
+   * Handles a request line, which consists of the process ID, tool, resource and arguments, each
+   * followed by 0x1F.
+   */
   private void handle(String line) {
     List<String> words = List.of(line.replace('\u001e', '\n').split("\u001f", -1));
     if (words.size() < 4 || !words.get(0).matches("\\d{1,10}")) {
@@ -130,7 +133,7 @@ public final class AgentTools implements AutoCloseable {
   private ToolCall.Result run(ToolCall call) {
     try {
       return handler.apply(call);
-    } catch (RuntimeException e) { // the agent is waiting for a result
+    } catch (RuntimeException e) { // Always reply, because the agent is waiting for a result.
       LOG.error("Internal error while handling an agent's call to {}", call.tool(), e);
       return new ToolCall.Result(ExitCodes.INTERNAL, call.tool() + ": internal error");
     }

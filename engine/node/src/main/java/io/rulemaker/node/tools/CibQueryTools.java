@@ -28,7 +28,7 @@ import java.util.Set;
  * replicas.
  */
 record CibQueryTools(Admin admin, AgentChanges changes) {
-  /** Serializes scheduler runs, each of which needs much memory in a large cluster. */
+  /** Serializes scheduler runs, because each uses a lot of memory in a large cluster. */
   static final Object SCHEDULER_LOCK = new Object();
 
   private static final Set<String> CHANGES =
@@ -96,7 +96,10 @@ record CibQueryTools(Admin admin, AgentChanges changes) {
     return read(cib, options);
   }
 
-  /** Scripts such as the fence handlers of DRBD often understand only words, not timestamps. */
+  /**
+   * Replaces a membership timestamp with {@code up} or {@code down}, because scripts such as the
+   * DRBD fence handlers do not understand timestamps.
+   */
   private static void replaceTimestamp(Element state, String attribute, String up, String down) {
     String since = state.get(attribute, "");
     if (since.matches("\\d+")) {

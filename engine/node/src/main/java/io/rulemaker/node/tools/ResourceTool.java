@@ -18,7 +18,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Handles {@code crm_resource} as agents call it: reads and changes values, locates resources. */
+/**
+ * Handles {@code crm_resource} calls from agents, such as reading or changing parameters and
+ * locating resources.
+ */
 record ResourceTool(String node, Admin admin, AgentChanges changes) {
   Result run(ToolCall call) throws UsageException {
     ToolOptions options =
@@ -106,7 +109,7 @@ record ResourceTool(String node, Admin admin, AgentChanges changes) {
             : String.join("\n", lines));
   }
 
-  /** Prints the recorded operations on a node, or on all nodes if it is null. */
+  /** Prints the recorded operations on a node, or on all nodes if {@code target} is null. */
   private Result operations(String target) {
     List<String> lines = new ArrayList<>();
     for (Element state : new StateView(admin.state()).nodeStates()) {

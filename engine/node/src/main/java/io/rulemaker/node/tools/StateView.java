@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 
 /** A read-only view of the cluster state, for the agent tools. */
 record StateView(Reply.State state) {
-  /** Returns the effective value of a cluster property, as written. */
+  /** Returns the effective value of a cluster property, as unparsed text. */
   Optional<String> property(String name) {
     return ClusterProperties.of(state.cib(), Cibs.nowSeconds()).text(name);
   }

@@ -284,7 +284,7 @@ public final class ToolCommands {
         : Result.of(options.has("quiet") ? leader : "Designated Controller is: " + leader);
   }
 
-  /** Handles {@code crmadmin --status}, from the membership as this node sees it. */
+  /** Handles {@code crmadmin --status}, using this node's view of the membership. */
   private static Result controllerStatus(Reply.State state, String target, boolean quiet) {
     if (!state.members().contains(target)) {
       return new Result(ExitCodes.NOT_CONNECTED, "Node " + target + " is not connected.");

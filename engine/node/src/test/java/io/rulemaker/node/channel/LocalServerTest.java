@@ -170,7 +170,7 @@ class LocalServerTest {
   void doesNotBlockOnStalledClients() throws IOException {
     List<SocketChannel> stalled = new ArrayList<>();
     try {
-      for (int i = 0; i < 20; i++) { // each requests a large reply and never reads it
+      for (int i = 0; i < 20; i++) { // Each client requests a large reply and never reads it.
         SocketChannel client = rawClient();
         stalled.add(client);
         String query = "{\"schema\":1,\"sender\":\"x\",\"number\":1,\"body\":{\"is\":\"Query\"}}\n";

@@ -24,7 +24,7 @@ class MembersFileTest {
       Map.of("s1", List.of("10.0.0.1:7800"), "s2", List.of("10.0.0.2:7800"));
 
   @Test
-  void removesTwoNodeForThirdMemberAndRestoresItOnRemoval() {
+  void setsTwoNodeOptionOnlyWhileClusterHasTwoMembers() {
     Map<String, List<String>> all =
         Map.of(
             "s1", List.of("10.0.0.1:7800"),

@@ -66,7 +66,7 @@ class TimelineRecorderTest {
   }
 
   @Test
-  void persistsIncidentAndCompletesItAfterRestart() throws Exception {
+  void persistsOngoingIncidentAndResolvesItAfterRestart() throws Exception {
     lines.add(segmentStart(BEGIN_MS));
     lines.add(
         new Recording.StepTaken(

@@ -69,7 +69,7 @@ class CertificatesTest {
   }
 
   @Test
-  void opensslVerifiesGeneratedCertificateForItsHosts() throws Exception {
+  void generatedCertificatePassesOpensslHostVerification() throws Exception {
     write(first);
     String verify = "openssl verify -check_ss_sig -purpose sslserver -CAfile https.pem ";
     for (String host : List.of("hostname s1", "ip 10.0.0.1", "ip ::1")) {

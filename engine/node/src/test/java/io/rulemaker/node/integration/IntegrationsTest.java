@@ -151,7 +151,7 @@ class IntegrationsTest {
   }
 
   @Test
-  void reportsLeaderOncePerTerm() throws Exception {
+  void sendsLeaderEventOncePerTerm() throws Exception {
     Integrations member = member("n1");
     recordFailure(member, 1, "n1" + TimelineBuilder.BECAME_LEADER);
     recordFailure(member, 2, "n1" + TimelineBuilder.BECAME_LEADER);

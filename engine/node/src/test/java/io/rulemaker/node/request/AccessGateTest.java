@@ -135,7 +135,7 @@ class AccessGateTest {
   }
 
   @Test
-  void showsRestrictedUserOnlyPermittedObjectsAndNoNotes() throws Exception {
+  void hidesForbiddenObjectsAndNotesFromRestrictedUser() throws Exception {
     Reply.State state = (Reply.State) ask("bob", new Command.Query());
     String text = CibWriter.write(state.cib());
     assertTrue(text.contains("id=\"web\""), text);

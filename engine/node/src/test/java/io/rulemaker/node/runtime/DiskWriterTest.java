@@ -56,7 +56,7 @@ class DiskWriterTest {
   }
 
   @Test
-  void writesNewestQueuedDocumentAndAcknowledgesAll() throws Exception {
+  void writesOnlyNewestDocumentAndAcknowledgesAllRequests() throws Exception {
     try (DiskWriter writer = new DiskWriter(store, reports::add)) {
       for (long writeId = 1; writeId <= 5; writeId++) {
         writer.store(new MemberOutput.Store(writeId, new MemberDocument(writeId, 0, null)));

@@ -12,7 +12,10 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The time limits are long, because the child process runs only when the CPU is otherwise idle. */
+/**
+ * Tests low-priority child processes. The timeouts are long because the child process runs only
+ * when the CPU is otherwise idle.
+ */
 @Timeout(value = 8, unit = TimeUnit.MINUTES)
 class LowPriorityProcessesTest {
   /** A program that keeps running until it is killed. */
@@ -32,13 +35,16 @@ class LowPriorityProcessesTest {
         .findFirst();
   }
 
-  /** Tests that run concurrently start JVMs, too. The JDK truncates long command lines. */
+  /**
+   * Returns whether a process runs {@link Endless} and not another test's JVM. Reads {@code /proc}
+   * directly, because the JDK truncates long command lines.
+   */
   private static boolean runsEndless(ProcessHandle process) {
     try {
       byte[] command = Files.readAllBytes(Path.of("/proc/" + process.pid() + "/cmdline"));
       return new String(command, StandardCharsets.UTF_8).contains(Endless.class.getName());
     } catch (IOException e) {
-      return false; // it has exited
+      return false; // The process has exited.
     }
   }
 

@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that a leader's messages stay in order although two threads send them, and that output
+ * Tests that a leader's messages stay in order even when two threads send them, and that output
  * failures are handled.
  */
 class MemberLoopTest {
@@ -78,10 +78,10 @@ class MemberLoopTest {
             sent.add(((Heartbeat) send.message()).followers());
             responseSent.countDown();
           } else if (stepStarted.getCount() > 0) {
-            return; // the first heartbeat
+            return; // Ignore the initial heartbeat.
           } else {
             heartbeatStarted.countDown();
-            // Gives the other thread time to overtake, if it can.
+            // Give the loop thread a chance to send its response before this heartbeat.
             try {
               responseSent.await(500, TimeUnit.MILLISECONDS);
             } catch (InterruptedException e) {
@@ -110,7 +110,10 @@ class MemberLoopTest {
     assertEquals(1, ended.getCount());
   }
 
-  /** Every output handler throws; the member is notified for the outputs whose result it awaits. */
+  /**
+   * Every output handler throws; the member receives a failure for each output that expects a
+   * result.
+   */
   @Test
   void reportsFailedOutputsToMemberAndKeepsRunning() throws Exception {
     AgentId agent = new AgentId("ocf", "heartbeat", "Dummy");

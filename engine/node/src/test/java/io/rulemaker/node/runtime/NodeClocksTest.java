@@ -21,7 +21,7 @@ class NodeClocksTest {
   }
 
   @Test
-  void reportsStepOnceWithoutAffectingMonotonicTime() {
+  void reportsWallClockStepOnceAndKeepsMonotonicTime() {
     for (long offsetMs : new long[] {HOUR_MS, -HOUR_MS, 0}) {
       steppedMs = offsetMs;
       elapsedMs += 1_000;
@@ -32,7 +32,7 @@ class NodeClocksTest {
   }
 
   @Test
-  void doesNotTreatPauseBetweenReadingsAsStep() {
+  void doesNotTreatProcessPauseAsClockStep() {
     pauseMs = 5_000;
     assertEquals(Optional.empty(), clocks.detectStep());
   }

@@ -119,7 +119,7 @@ class AgentToolsTest {
   }
 
   @Test
-  void printsMembershipTimestampsAsBooleanWords() throws Exception {
+  void cibadminPrintsMembershipStatesInsteadOfTimestamps() throws Exception {
     cib.child("status").child("node_state").set("in_ccm", "1700000000").set("crmd", "0");
 
     String output = run("cibadmin", "-Q").output();
@@ -203,7 +203,7 @@ class AgentToolsTest {
   }
 
   @Test
-  void returnsBeforeSendingDampenedUpdateAndSkipsSupersededOne() throws Exception {
+  void sendsOnlyLatestDampenedUpdateInBackground() throws Exception {
     List<Runnable> queued = new CopyOnWriteArrayList<>();
     background = queued::add;
     assertEquals(new ToolOutput(0, ""), run("attrd_updater", "-n", "pingd", "-U", "0", "-d", "2s"));
@@ -309,7 +309,7 @@ class AgentToolsTest {
   }
 
   @Test
-  void sendsPrivateAttributeUpdateAsPrivate() throws Exception {
+  void privateOptionCreatesPrivateAttribute() throws Exception {
     String[] set = {
       "attrd_updater", "--private", "--lifetime", "reboot", "--name", "lsn", "--update", "7"
     };
@@ -372,6 +372,6 @@ class AgentToolsTest {
   void exitsWithNotConnectedWhenServiceIsDown() throws Exception {
     tools.close();
     assertEquals(102, run("crm_node", "-n").exitCode());
-    open(); // the teardown closes the tools again
+    open(); // Reopen the tools, because the teardown closes them.
   }
 }
