@@ -27,7 +27,10 @@ class ManPages {
     }
   }
 
-  /** Makes each synopsis a literal block; AsciiDoc would drop some options in brackets. */
+  /**
+   * Makes each synopsis a literal block, because AsciiDoc would otherwise drop some bracketed
+   * options.
+   */
   private static void quoteSynopses(CommandLine command) {
     String synopsis =
         command.setColorScheme(Help.defaultColorScheme(Help.Ansi.OFF)).getHelp().synopsis(0);

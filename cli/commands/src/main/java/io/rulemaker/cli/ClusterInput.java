@@ -68,12 +68,15 @@ final class ClusterInput {
     this.output = session.output;
   }
 
-  /** Reads the CIB and upgrades it to the latest schema; without a status, all nodes are online. */
+  /**
+   * Reads the CIB and upgrades it to the latest schema. If the input has no status section, all
+   * nodes are assumed to be online.
+   */
   Element read() throws CibException {
     return read(Status.NODES_UP);
   }
 
-  /** Like {@link #read()}, with the status to assume if the input has no status section. */
+  /** Like {@link #read()}, but assumes the given status if the input has no status section. */
   Element read(Status defaultStatus) throws CibException {
     if (live && file != null) {
       throw INVALID_ARGUMENT.exception("Specify either --live or --xml-file, not both.");
@@ -139,7 +142,9 @@ final class ClusterInput {
     return EffectivePolicies.of(activePolicies, policyFiles);
   }
 
-  /** Returns the time recorded in the CIB, or else the current time, in epoch seconds. */
+  /**
+   * Returns the time recorded in the CIB or, if there is none, the current time, in epoch seconds.
+   */
   long now(Element cib) {
     return Cibs.decisionTime(cib, Cibs.nowSeconds());
   }

@@ -82,10 +82,10 @@ final class CommandRegistry {
   private CommandRegistry() {}
 
   /**
-   * Registers the command named by the first argument. Registers all commands if that argument
-   * names none, or names one that needs all of them, such as {@code completion}.
+   * Registers the command named by the first argument. Registers all commands if that argument is
+   * not a command name, or is {@code completion}, which needs the full list.
    *
-   * @param extraCommands additional commands that are not in this table, by name
+   * @param extraCommands additional commands that are not in this registry, by name
    */
   static void addTo(
       CommandLine root, String[] args, Map<String, Class<?>> extraCommands, IFactory factory) {
@@ -112,21 +112,23 @@ final class CommandRegistry {
     for (Class<?> part : classes.subList(1, classes.size())) {
       Collection<CommandLine> subcommands =
           new CommandLine(part, factory).getSubcommands().values();
-      subcommands.stream().distinct().forEach(command::addSubcommand); // aliases repeat a command
+      // A subcommand appears once per alias.
+      subcommands.stream().distinct().forEach(command::addSubcommand);
     }
     switch (name) {
       case "resource" -> PcsCommand.addTo(command, factory);
       case "configure" -> DefineCommand.addTo(command, factory);
-      case "tool" -> command.setStopAtPositional(true); // the other arguments belong to the tool
+      // The remaining arguments belong to the tool.
+      case "tool" -> command.setStopAtPositional(true);
       default -> {}
     }
     return command;
   }
 
   /**
-   * Returns the class of a command, followed by the classes that contribute subcommands. Their
-   * methods must be static, because picocli would invoke them on an instance of the first class.
-   * Commands in pcs syntax have no class of their own.
+   * Returns the class of a command, followed by the classes that contribute subcommands. The
+   * methods of the contributing classes must be static, because picocli would otherwise invoke them
+   * on an instance of the first class. Commands in pcs syntax have no class of their own.
    */
   private static List<Class<?>> classes(String name) {
     return switch (name) {

@@ -23,9 +23,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A command shell with the levels of {@code crm}: {@code configure} enters a level and {@code up}
- * leaves it. Edits made at the {@code configure} level are submitted as a single change by {@code
- * commit}.
+ * A command shell with nested levels like those of {@code crm}: {@code configure} enters a level
+ * and {@code up} leaves it. Edits made at the {@code configure} level are submitted as a single
+ * change by {@code commit}.
  */
 final class CrmShell {
   private static final Set<String> LEVELS =
@@ -69,7 +69,10 @@ final class CrmShell {
     this.interactive = interactive;
   }
 
-  /** Returns whether the command line names a script, or has no command other than a level. */
+  /**
+   * Returns whether a command line starts the shell: it names a script, consists of just a level
+   * name, or is a bare {@code crm}.
+   */
   static boolean isFor(TranslatedCommandLine typed) {
     List<String> words = typed.words();
     return typed.script() != null
@@ -101,8 +104,8 @@ final class CrmShell {
    * Executes commands until the end of the input.
    *
    * @param begin the initial level; empty for the top level
-   * @return the exit code of the first failed command, at which a script stops; an interactive
-   *     session continues after failures
+   * @return for a script, the exit code of the first failed command, which stops the script; an
+   *     interactive session continues after a failed command and returns 0
    */
   int run(String begin, BufferedReader input) {
     int worst = enter(begin);
@@ -131,7 +134,7 @@ final class CrmShell {
       console.warn("cannot read the commands: " + e.getMessage());
       return ExitCodes.BAD_INPUT;
     }
-    // A script commits its pending changes at the end; an interactive user gets a warning.
+    // At the end of the input, a script commits pending changes; an interactive user is warned.
     if (draft != null && draft.changed()) {
       if (!interactive && worst == ExitCodes.OK) {
         return executeLine(List.of("commit"));
@@ -161,7 +164,7 @@ final class CrmShell {
           matcher.group(1) != null
               ? matcher.group(1).replaceAll("\\\\(.)", "$1")
               : matcher.group(2) != null ? matcher.group(2) : matcher.group(3);
-      if (matcher.start() == end) { // ip="10.0.0.1" is one word
+      if (matcher.start() == end) { // Join adjacent parts, as in ip="10.0.0.1".
         words.set(words.size() - 1, words.get(words.size() - 1) + text);
       } else {
         words.add(text);
@@ -205,7 +208,7 @@ final class CrmShell {
                   + " them with 'refresh'");
           return ExitCodes.USAGE;
         }
-        int code = commit(false); // a script that leaves the level commits its changes
+        int code = commit(false); // A script commits its changes when it leaves the level.
         if (code != ExitCodes.OK) {
           return code;
         }

@@ -24,7 +24,7 @@ import picocli.CommandLine.ScopeType;
 public final class Main {
   private Main() {}
 
-  /** Runs a command; the exit codes are those of {@link ExitCodes}. */
+  /** Runs a command and exits with one of the {@link ExitCodes}. */
   public static void main(String[] args) {
     System.exit(run(args, Console.standard()));
   }

@@ -11,7 +11,10 @@ import io.rulemaker.scheduler.Decision;
 import io.rulemaker.scheduler.model.Cluster;
 import io.rulemaker.scheduler.model.Problem;
 
-/** Warns on standard error about custom policies that look wrong for the simulated cluster. */
+/**
+ * Prints warnings on standard error about likely mistakes in the custom policies of the simulated
+ * cluster.
+ */
 record PolicyAdvice(Console console) implements SimulationListener {
   @Override
   public void current(Cluster cluster, EffectiveTime time) {

@@ -18,7 +18,7 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Replays the decisions of a recording. Prints them as text while it runs, and collects them as
+ * Replays the decisions of a recording, printing each one as text and collecting all of them as
  * JSON.
  */
 final class RecordingPrinter implements RecordingReplay.Listener {
@@ -33,7 +33,10 @@ final class RecordingPrinter implements RecordingReplay.Listener {
     this.json = json;
   }
 
-  /** Replays a recording with custom policies, and returns whether all decisions match it. */
+  /**
+   * Replays a recording with the given custom policies, and returns true if every decision matches
+   * the recorded one.
+   */
   boolean run(Path file, List<Path> policies) throws IOException, RecordingException {
     PolicySet policySet = EffectivePolicies.of(List.of(), policies);
     RecordingReplay.Result result;

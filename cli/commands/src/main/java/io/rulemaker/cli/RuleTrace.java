@@ -34,7 +34,10 @@ final class RuleTrace {
             (file, text) -> BuiltInTexts.rules(text).forEach(rule -> files.put(rule.name(), file)));
   }
 
-  /** Schedules a CIB, and lists the conclusions that contain a word, or all if it is null. */
+  /**
+   * Runs the scheduler on a CIB and lists the conclusions that contain {@code word}, or all
+   * conclusions if {@code word} is null.
+   */
   static List<String> of(Element cib, PolicySet policies, long nowSeconds, String word) {
     RuleTrace trace = new RuleTrace();
     Decision decision =
@@ -50,7 +53,7 @@ final class RuleTrace {
     ClusterSnapshot snapshot = new ClusterSnapshot(cib, nowSeconds);
     long begin = System.nanoTime();
     for (int i = 0; i < MAX_WARM_UPS && System.nanoTime() - begin < WARM_UP_NANOS; i++) {
-      scheduler.schedule(snapshot); // warm up the JIT to match a running service
+      scheduler.schedule(snapshot); // Warm up the JIT so that timings match a running service.
     }
     long[] whole = new long[1];
     List<RuleProfiler.RuleTiming> rules =

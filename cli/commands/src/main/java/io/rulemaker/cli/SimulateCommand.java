@@ -144,7 +144,10 @@ final class SimulateCommand implements Callable<Integer> {
     }
   }
 
-  /** Returns the file to read, or null. With --live, {@code CIB_file} replaces the cluster. */
+  /**
+   * Returns the input file, or null to read standard input or the running cluster. With {@code
+   * --live}, the environment variable {@code CIB_file} names a file to read instead of the cluster.
+   */
   private Path source() {
     if (!input.live) {
       return input.file;

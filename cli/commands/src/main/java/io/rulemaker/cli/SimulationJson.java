@@ -24,7 +24,9 @@ final class SimulationJson implements SimulationListener {
   private final boolean withScores;
   private final Consumer<String> errors;
 
-  /** Errors are passed to the consumer, and are also added to the document. */
+  /**
+   * Creates a collector that passes errors to {@code errors} and also adds them to the document.
+   */
   SimulationJson(boolean withScores, Consumer<String> errors) {
     this.withScores = withScores;
     this.errors = errors;

@@ -12,14 +12,14 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A typed command line translated to Rulemaker's syntax. The name of the original program ({@code
+ * A user's command line, translated to Rulemaker's syntax. The name of the original program ({@code
  * crm}, {@code pcs} …) and the options that it accepts before the command are removed.
  *
  * @param words the Rulemaker arguments
  * @param file the CIB file to operate on instead of the running cluster; null if not specified
  * @param script a file of commands to execute in sequence; null if not specified
- * @param crm whether the line was written for {@code crm}, which reads commands from its input when
- *     given none
+ * @param crm whether the line was written for {@code crm}, which reads commands from standard input
+ *     if no command is given
  */
 record TranslatedCommandLine(List<String> words, Path file, Path script, boolean crm) {
   private static final Set<String> SHELLS = Set.of("crm", "pcs");
@@ -28,8 +28,8 @@ record TranslatedCommandLine(List<String> words, Path file, Path script, boolean
       Set.of("-d", "--debug", "-R", "--regression-tests", "-F", "--display=plain");
 
   /**
-   * The crm_mon options in {@link ToolOptions} syntax. Filter options are ignored, so everything is
-   * shown. Layout options and options for sections that are always shown are also ignored.
+   * The crm_mon options in {@link ToolOptions} syntax. Options that filter the output, change its
+   * layout or enable a section that is always shown are accepted but ignored.
    */
   private static final String MONITOR_OPTIONS =
       "1/one-shot A/show-node-attributes f/failcounts X/as-xml !/output-as: i/interval: x/xml-file:"
@@ -41,7 +41,10 @@ record TranslatedCommandLine(List<String> words, Path file, Path script, boolean
           + " N/-,disable-ncurses V/-,verbose Q/-,quiet W/-,watch-fencing p/-,pid-file:"
           + " e/-,external-recipient: !/-,output-to: !/-,text-fancy";
 
-  /** Options of pcs that always apply in Rulemaker, or that affect only the layout. */
+  /**
+   * The pcs options to ignore, because they describe Rulemaker's default behavior or affect only
+   * the layout.
+   */
   private static final Set<String> IGNORED_PCS_OPTIONS =
       Set.of(
           "--strict",
@@ -79,7 +82,7 @@ record TranslatedCommandLine(List<String> words, Path file, Path script, boolean
       String option = words.get(0);
       boolean crmFile = program.equals("crm") && (option.equals("-f") || option.equals("--file"));
       if (crmFile && words.size() > 1) {
-        // "-" is standard input, as without the option
+        // "-" means standard input, which is also the default.
         script = words.get(1).equals("-") ? null : Path.of(words.get(1));
         words.subList(0, 2).clear();
       } else if (Set.of("-f", "-c", "--cib").contains(option) && words.size() > 1) {
@@ -93,7 +96,7 @@ record TranslatedCommandLine(List<String> words, Path file, Path script, boolean
       } else if (shell && IGNORED.contains(option)) {
         words.remove(0);
       } else {
-        break; // a Rulemaker option
+        break; // Stop at the first option that Rulemaker itself handles.
       }
     }
     words.addAll(behind);
@@ -139,8 +142,8 @@ record TranslatedCommandLine(List<String> words, Path file, Path script, boolean
   }
 
   /**
-   * Translates {@code crm_mon} options to a {@code status} command. On a terminal, it runs until
-   * interrupted unless {@code -1} is given.
+   * Translates {@code crm_mon} options to a {@code status} command. On a terminal, the command
+   * refreshes the status until interrupted unless {@code -1} is given.
    */
   private static List<String> monitor(List<String> typed) throws UnsupportedCommandException {
     ToolOptions options;
@@ -195,7 +198,7 @@ record TranslatedCommandLine(List<String> words, Path file, Path script, boolean
     return words;
   }
 
-  /** Returns a connector to the CIB file if one was specified, or else to the running cluster. */
+  /** Returns a connector to the CIB file, or to the running cluster if no file was specified. */
   LiveConnector source(LiveConnector running) {
     return file == null ? running : member -> new FileCluster(file);
   }

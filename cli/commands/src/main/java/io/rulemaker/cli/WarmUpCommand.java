@@ -21,8 +21,8 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 
 /**
- * Runs typical short commands so that the launcher can archive the classes they load. Needed once
- * per installation; without the archive, commands work but start more slowly.
+ * Runs typical short commands so that the launcher can archive the classes they load. This runs
+ * once per installation; without the archive, commands work but start more slowly.
  */
 @Command(name = "warm-up", hidden = true, description = "Load the classes used by short commands.")
 final class WarmUpCommand implements Callable<Integer> {

@@ -19,9 +19,9 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Verifies that built-in rules can be overridden. For each kind of built-in policy, a file is
- * copied and one word or number is changed. The decision must change, and the explanation must name
- * the rule.
+ * Verifies that built-in rules can be overridden. For each kind of built-in policy, the test copies
+ * the file and makes one small edit. The decision must change, and the explanation must name the
+ * rule.
  */
 class ChangedRulesTest {
   /**
@@ -49,7 +49,7 @@ class ChangedRulesTest {
     }
   }
 
-  /** The parts of a CIB as XML fragments; the attributes and history belong to n2. */
+  /** The parts of a CIB as XML fragments; the attributes and history belong to node n2. */
   record ClusterParts(
       boolean quorate,
       boolean lost,
@@ -160,7 +160,7 @@ class ChangedRulesTest {
             "web",
             "will be started on n1",
             "no change"),
-        // Applies even if no stickiness is configured.
+        // The edited rule applies even if no stickiness is configured.
         new Change(
             "place/stickiness.drl",
             "stickiness >= 1, $resource : id, $score : stickiness )",
@@ -331,9 +331,8 @@ class ChangedRulesTest {
   }
 
   /**
-   * Returns the changes to placement policies, each in the built-in package and in another one.
-   * Changes that remove an effect are excluded, because they cannot work while the built-in rule is
-   * active.
+   * Returns each edit of a placement policy twice: in the built-in package and in a custom package.
+   * Excludes edits that work only if the built-in rule is replaced.
    */
   static Stream<Arguments> renamedCopies() {
     return changes()
@@ -346,7 +345,7 @@ class ChangedRulesTest {
   }
 
   /**
-   * A changed copy with different rule names leaves the built-in rule active and adds to its
+   * An edited copy whose rules are renamed does not replace the built-in rules, so both take
    * effect.
    */
   @ParameterizedTest
@@ -366,7 +365,6 @@ class ChangedRulesTest {
     assertTrue(after.matches("(?s).*rule \"here .*mine.drl.*"), after);
   }
 
-  /** The trace of a decision shows which rules apply to a resource. */
   @Test
   void traceListsConclusionsByPolicyFile() throws IOException {
     Change location = changes().findFirst().orElseThrow();
@@ -388,7 +386,7 @@ class ChangedRulesTest {
     return Main.run(words, new Console(both, both));
   }
 
-  /** An overriding rule is tested with the same facts that the built-in rule matches. */
+  /** A policy test runs an overriding rule with the same facts that the built-in rule matches. */
   @Test
   void overriddenRuleCanBeTestedAndTimed() throws IOException {
     String text = BuiltInTexts.all().get("place/stickiness.drl");

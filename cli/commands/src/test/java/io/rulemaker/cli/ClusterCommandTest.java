@@ -160,7 +160,7 @@ class ClusterCommandTest {
   }
 
   @Test
-  void restoresMemberFromBackupAlone() throws Exception {
+  void restoresDestroyedMemberFromBackup() throws Exception {
     String archive = directory.resolve("backup.tar.gz").toString();
     assertEquals(ExitCodes.OK, run("s1", "backup", archive), () -> err.toString());
     NodeConfig first = NodeConfigReader.read(config("s1"));

@@ -25,7 +25,7 @@ class CommandOverviewTest {
   static final class DeveloperCommand {}
 
   @Test
-  void fitsOneScreenIncludingDeveloperCommands() {
+  void helpFitsOneScreenIncludingDeveloperCommands() {
     String help = run(Map.of("bench", DeveloperCommand.class), "--help");
 
     assertTrue(help.contains("Test and benchmark Rulemaker: bench\n"), help);
@@ -78,7 +78,7 @@ class CommandOverviewTest {
         .forEach(argument -> assertTrue(argument.description().length > 0, name + " " + argument));
     for (CommandLine subcommand : command.subcommands().values()) {
       var help = subcommand.getCommandSpec().usageMessage();
-      // A command without a description would inherit that of its parent.
+      // A command without a description would inherit its parent's description.
       assertNotEquals(
           List.of(command.usageMessage().description()), List.of(help.description()), name);
       if (!help.hidden()) {

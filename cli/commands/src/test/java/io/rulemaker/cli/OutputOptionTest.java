@@ -16,9 +16,11 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Verifies that a new command cannot be added without the output option. */
+/**
+ * Verifies that every command has the {@code --output-as} option, apart from the listed exceptions.
+ */
 class OutputOptionTest {
-  /** The commands that have no result to render, with the reason. */
+  /** The commands that have no {@code --output-as} option, keyed by the reason. */
   private static final Map<String, List<String>> EXCEPTIONS =
       Map.of(
           "runs a service until it is stopped",
@@ -45,7 +47,7 @@ class OutputOptionTest {
   }
 
   @Test
-  void explainsWhyServiceRejectsTheOutputOption() {
+  void witnessRunRejectsJsonOptionWithExplanation() {
     StringWriter errors = new StringWriter();
     PrintWriter writer = new PrintWriter(errors);
 

@@ -64,7 +64,10 @@ class PublishedClustersTest {
     assertTrue(out.toString().contains("'rulemaker verify --live'"), out::toString);
   }
 
-  /** Without stickiness, the resource would move back to its preferred node. */
+  /**
+   * Verifies that {@code default-resource-stickiness} and {@code is-managed-default} become
+   * resource defaults.
+   */
   @Test
   void convertsLegacyPropertiesToResourceDefaults() throws IOException {
     String text = TWO_NODES + "primitive a Dummy\nlocation l a 50: n1\nproperty ";

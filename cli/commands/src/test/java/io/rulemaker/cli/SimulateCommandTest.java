@@ -142,7 +142,7 @@ Revised Cluster Status:
   }
 
   @Test
-  void countsAndRecordsInjectedFailure() throws IOException {
+  void injectedFailureUpdatesFailCountAndHistory() throws IOException {
     String changed = directory.resolve("changed.xml").toString();
     assertEquals(0, simulate("-x", cib, "-i", "db_monitor_10000@n1=1", "-I", changed));
     assertTrue(

@@ -27,7 +27,10 @@ public final class Admin {
   private final LiveConnection connection;
   private final Caller caller;
 
-  /** Creates a client. The connection must be authenticated as the caller, and is not closed. */
+  /**
+   * Creates a client. The connection must be authenticated as the caller; this class does not close
+   * it.
+   */
   public Admin(LiveConnection connection, Caller caller) {
     this.connection = connection;
     this.caller = caller;

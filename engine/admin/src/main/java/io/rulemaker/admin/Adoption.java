@@ -28,19 +28,22 @@ import java.util.function.Supplier;
 
 /**
  * Hands over a running cluster from one cluster manager to another. Nothing is started, stopped or
- * fenced during the handover, and afterwards every resource must be where it was.
+ * fenced during the handover, and every resource must stay on its node.
  */
 public final class Adoption {
   /** The cluster properties that freeze the cluster during the handover. */
   private static final Map<String, String> FREEZE_PROPERTIES =
       Map.of("maintenance-mode", "true", "stonith-enabled", "false");
 
-  /** The prefix of the properties that store the values from before the handover. */
+  /**
+   * The prefix of the cluster properties that save the original values of {@link
+   * #FREEZE_PROPERTIES}.
+   */
   private static final String FORMER = "before-adoption-";
 
   private Adoption() {}
 
-  /** Returns the CIB's configuration with the properties that freeze the cluster. */
+  /** Returns the CIB's configuration, with maintenance mode enabled and fencing disabled. */
   public static Element frozen(Element cib) {
     ConfigurationEdit edit = new ConfigurationEdit(Cibs.upgraded(cib));
     freeze(edit);
@@ -128,8 +131,8 @@ public final class Adoption {
   }
 
   /**
-   * Polls until no resource differs from its former location or the timeout expires, and returns
-   * the remaining differences. A cluster manager that has just started is still probing.
+   * Polls until every resource is at its former location or the timeout expires, and returns the
+   * remaining differences. Polling gives a newly started cluster manager time to finish its probes.
    */
   public static List<String> moved(Element former, Supplier<Element> current, int timeoutSeconds) {
     List<String> lines = new ArrayList<>();
@@ -144,8 +147,8 @@ public final class Adoption {
   }
 
   /**
-   * Returns the roles by node for each primitive ID. Clone instances are merged, because it does
-   * not matter which instance runs where.
+   * Maps each primitive ID to the role of that primitive on each node. Clone instances are merged,
+   * because it does not matter which instance runs where.
    */
   private static Map<String, Map<String, Role>> locations(Cluster cluster) {
     Map<String, Map<String, Role>> places = new TreeMap<>();
@@ -176,7 +179,7 @@ public final class Adoption {
   }
 
   /**
-   * Unfreezes the cluster if every resource is where it was and would stay there.
+   * Unfreezes the cluster if no resource has moved and unfreezing would trigger no actions.
    *
    * @param former the previous cluster manager's CIB
    * @param force whether to unfreeze even if these checks fail

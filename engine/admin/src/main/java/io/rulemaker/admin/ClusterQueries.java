@@ -34,9 +34,12 @@ public final class ClusterQueries {
     this.connection = connection;
   }
 
-  /** The state of all resources; serialized as in the status. */
+  /** The state of a list of resources, serialized in the same format as in the cluster status. */
   public record ResourceList(Cluster cluster, List<? extends Resource> resources) {
-    /** Returns only the fence devices, or only the other resources. */
+    /**
+     * Returns only the fence devices if the argument is true, or only the other resources if it is
+     * false.
+     */
     public ResourceList only(boolean fenceDevices) {
       return new ResourceList(
           cluster, resources.stream().filter(each -> isDevice(each) == fenceDevices).toList());
@@ -52,7 +55,7 @@ public final class ClusterQueries {
     }
   }
 
-  /** The state of all nodes; serialized as in the status. */
+  /** The state of all nodes, serialized in the same format as in the cluster status. */
   public record NodeList(Cluster cluster) {
     @JsonValue
     JsonNode document() {
@@ -90,7 +93,10 @@ public final class ClusterQueries {
     return LinkStatus.of(connection.state());
   }
 
-  /** Returns where a resource is active or, if requested, where it is promoted. */
+  /**
+   * Returns the nodes where a resource is active or, if {@code promoted} is true, where it is
+   * promoted.
+   */
   public ResourceLocation locate(String id, boolean promoted) {
     Map<String, String> nodes = new LinkedHashMap<>();
     ActiveNodes.of(ActiveNodes.require(observe(), id))
@@ -111,7 +117,10 @@ public final class ClusterQueries {
     return new ResourcePresence(id, name, ActiveNodes.runsOn(resource, name, promoted));
   }
 
-  /** Returns the fail counts of a resource on a node; a null argument means all. */
+  /**
+   * Returns the fail counts of a resource on a node. A null ID selects all resources, and a null
+   * node selects all nodes.
+   */
   public List<ResourceFailures> failCounts(String id, String node) {
     Cluster cluster = observe();
     List<ResourceFailures> failures = new ArrayList<>();
@@ -133,7 +142,10 @@ public final class ClusterQueries {
     return failures;
   }
 
-  /** Returns the recent fencing operations on a node, or on all nodes if it is null. */
+  /**
+   * Returns the recent fencing operations that targeted a node, or all recent operations if the
+   * node is null.
+   */
   public List<Reply.Fencing> fencings(String node) {
     return connection.state().fencings().stream()
         .filter(fencing -> node == null || node.equals(fencing.target()))

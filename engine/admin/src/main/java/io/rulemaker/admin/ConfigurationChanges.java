@@ -21,11 +21,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
-/** Changes to individual objects and to the version of the configuration. */
+/**
+ * Changes that edit individual configuration objects, or that revert or confirm an earlier change.
+ */
 public final class ConfigurationChanges {
   private ConfigurationChanges() {}
 
-  /** Sets cluster properties, and removes those that are null. */
+  /** Sets cluster properties. A null value removes the property. */
   public static Change setProperties(Map<String, String> values) {
     return Change.edit(
         (edit, state) -> {
@@ -43,7 +45,7 @@ public final class ConfigurationChanges {
     return Change.edit(
         (edit, state) -> {
           new CrmshLoader(edit.result(), false).statement(statement);
-          // Viewers can read the description, so it names an ID but never a value.
+          // Viewers can read the change description, so it must not contain parameter values.
           String id = statement.get(1);
           return "Configured " + statement.get(0) + (id.matches("[\\w.:-]+") ? " " + id : "");
         });
@@ -101,7 +103,9 @@ public final class ConfigurationChanges {
         });
   }
 
-  /** Changes an ID and all references to it. A running resource requires the force option. */
+  /**
+   * Changes an ID and all references to it. Renaming a running resource requires the force option.
+   */
   public static Change rename(String id, String newId) {
     return context ->
         context.edit(
@@ -129,7 +133,7 @@ public final class ConfigurationChanges {
         });
   }
 
-  /** Restores a configuration version; null reverts the last change. */
+  /** Restores a configuration version, or reverts the last change if the version is null. */
   public static Change undo(String version) {
     return context -> {
       String target = version == null ? HistoryQueries.previous(context.connection()) : version;
@@ -146,7 +150,9 @@ public final class ConfigurationChanges {
     };
   }
 
-  /** Confirms a change that would otherwise be reverted after its undo delay. */
+  /**
+   * Confirms a change that would otherwise be reverted automatically when its undo delay expires.
+   */
   public static Change confirm() {
     return context -> context.submit(new Command.ConfirmChange(), "Confirmed the change");
   }

@@ -47,10 +47,10 @@ public final class ConfigurationQueries {
   }
 
   /**
-   * Returns the values of a resource or node.
+   * Returns the name-value pairs of a resource or node, such as its parameters.
    *
    * @param owner the resource or node; null for the contacted member
-   * @param names the names to return, all of which must be set; empty for all
+   * @param names the names to look up, each of which must be set; empty to return all pairs
    */
   public Map<String, String> values(ValueSet set, String owner, List<String> names) {
     Reply.State state = connection.state();
@@ -58,7 +58,10 @@ public final class ConfigurationQueries {
     return pick(set.read(state.cib(), id), names, set.label() + " of '" + id + "'");
   }
 
-  /** Like {@link #values}, for the transient attributes of a node. */
+  /**
+   * Returns the named transient attributes of a node, or all of them if the list is empty. A null
+   * node means the contacted member.
+   */
   public Map<String, String> transientAttributes(String node, List<String> names) {
     Reply.State state = connection.state();
     String name = Objects.requireNonNullElse(node, state.node());
@@ -67,7 +70,7 @@ public final class ConfigurationQueries {
         TransientAttributes.of(state.cib(), name), names, "transient attributes of '" + name + "'");
   }
 
-  /** Like {@link #values}, for the cluster properties. */
+  /** Returns the named cluster properties, or all of them if the list is empty. */
   public Map<String, String> properties(List<String> names) {
     return pick(Cibs.properties(cib()), names, "cluster properties");
   }

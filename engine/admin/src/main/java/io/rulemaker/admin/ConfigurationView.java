@@ -29,7 +29,10 @@ public record ConfigurationView(Element cib, List<String> selectors) {
   private static final String OBSCURE = "obscure:";
   private static final String RELATED = "related:";
 
-  /** Creates a view; the word {@code obscure:GLOB} masks the values of all matching names. */
+  /**
+   * Creates a view from selectors. An argument {@code obscure:GLOB} masks each value whose name
+   * matches the glob.
+   */
   static ConfigurationView of(Element cib, List<String> words) {
     Element copy = cib.copy();
     copy.removeChildren(child -> child.is("status"));
@@ -95,7 +98,10 @@ public record ConfigurationView(Element cib, List<String> selectors) {
     return selectors.stream().anyMatch(selector -> filter(selector) != null);
   }
 
-  /** Returns the test for the statements that a selector matches, or null if it is an ID. */
+  /**
+   * Returns a filter for the statements that a selector matches, or null if the selector is an
+   * object ID or node name.
+   */
   private static Predicate<String> filter(String selector) {
     String verb = selector.replaceFirst("^type:", "");
     if (CrmshLoader.VERBS.contains(verb)) {
@@ -108,7 +114,7 @@ public record ConfigurationView(Element cib, List<String> selectors) {
     return Pattern.compile("[\\s:]" + name + "(?![\\w.-])").asPredicate();
   }
 
-  /** Returns the element with the given ID, or else the node with that name. */
+  /** Returns the element with the given ID or, if there is none, the node with that name. */
   public Element find(String id) {
     ConfigurationTree tree = new ConfigurationEdit(cib).tree();
     Element element = tree.find(id);

@@ -57,7 +57,10 @@ public final class DocumentChanges {
         });
   }
 
-  /** Replaces the configuration, or the section or object in the source. Nodes are kept. */
+  /**
+   * Replaces the whole configuration or, if the source contains only one section or object, only
+   * that part. Replacing the whole configuration keeps the nodes.
+   */
   public static Change replace(ConfigurationSource source) {
     Element xml = source.configuration();
     return replaceWith(
@@ -100,7 +103,10 @@ public final class DocumentChanges {
         });
   }
 
-  /** Applies a patch in the format of {@code crm_diff}, by default only to its source version. */
+  /**
+   * Applies a patch in the format of {@code crm_diff}. Unless {@code anyVersion} is true, fails if
+   * the patch was created for another configuration version.
+   */
   public static Change patch(ConfigurationSource source, boolean anyVersion) {
     Element xml = source.requireXml("a patch", INVALID_INPUT);
     return Change.edit(
@@ -119,7 +125,8 @@ public final class DocumentChanges {
   }
 
   /**
-   * Replaces the configuration with an edited copy, unless it has changed in the meantime.
+   * Replaces the configuration with an edited copy, and fails if the configuration has changed
+   * since the copy was made.
    *
    * @param original the CIB from which the copy was made
    * @param xml whether the copy is XML rather than crmsh statements
@@ -154,7 +161,7 @@ public final class DocumentChanges {
         });
   }
 
-  /** Deletes everything except the nodes, which are cluster members. */
+  /** Deletes all configuration objects except the nodes. */
   public static Change erase() {
     return replaceWith(
         "Erased the configuration",
@@ -167,7 +174,10 @@ public final class DocumentChanges {
         });
   }
 
-  /** Replaces the configuration. Removing all resources requires force: it stops every service. */
+  /**
+   * Replaces the configuration. Removing all resources requires the force option, because it stops
+   * every service.
+   */
   static Change replaceWith(String description, Replacement replacement) {
     return context ->
         context.edit(
@@ -192,7 +202,10 @@ public final class DocumentChanges {
     configuration.children().forEach(section -> edit.result().add(section.copy()));
   }
 
-  /** Compares the write time as well as the version, which an isolated member can reuse. */
+  /**
+   * Fails if the configuration has changed. Also compares the write time, because an isolated
+   * member can reuse a version number.
+   */
   static void requireUnchanged(Element original, Element current) {
     if (!CibVersion.of(original).configuration().equals(CibVersion.of(current).configuration())
         || !Objects.equals(original.get(CibVersion.WRITTEN), current.get(CibVersion.WRITTEN))) {
@@ -205,7 +218,7 @@ public final class DocumentChanges {
     return section == null ? 0 : section.children().size();
   }
 
-  /** Returns a configuration with the same sections, all empty except for the policies. */
+  /** Returns a configuration that keeps the policies but has all other sections empty. */
   private static Element empty(Element configuration) {
     Element empty = new Element("configuration");
     ConfiguredPolicies.keep(configuration, empty);

@@ -13,7 +13,7 @@ public record FenceCheck(boolean passed, List<NodeResult> nodes, List<SafetyWarn
   /**
    * The result for one node.
    *
-   * @param passed whether a fencing level was verified, or only other hosts can check this node
+   * @param passed true if a fencing level was verified, or if only other hosts can check this node
    * @param findings the response of each device, and the reason for a failure
    */
   public record NodeResult(String node, boolean passed, List<String> findings) {}

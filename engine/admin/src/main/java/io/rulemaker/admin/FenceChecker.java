@@ -28,7 +28,7 @@ import java.util.function.Consumer;
 
 /** Verifies the fence devices by querying the power state of every node, without fencing it. */
 final class FenceChecker {
-  /** The delay between TERM and KILL for an agent that has timed out. */
+  /** The delay between SIGTERM and SIGKILL for an agent that has timed out. */
   private static final long KILL_GRACE_MS = 5_000;
 
   private FenceChecker() {}
@@ -107,7 +107,7 @@ final class FenceChecker {
     if (coverage.isUnfenceable(node)) {
       findings.add("NO DEVICE can fence it: " + coverage.remedy(node));
     } else if (answers.isEmpty() && node.name.equals(localNode)) {
-      // A host is usually banned from the device that fences it.
+      // A host is usually banned from running its own fence device.
       findings.add("only other hosts can use its device; run the check there too");
       passed = true;
     } else if (answers.isEmpty()) {

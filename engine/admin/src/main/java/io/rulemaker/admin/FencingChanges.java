@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
-/** Manual fencing. */
+/** Changes that fence a node manually or confirm that it is down. */
 public final class FencingChanges {
   private static final Set<String> ACTIONS = Set.of("off", "reboot", "on");
   private static final int NEW_LEADER_TIMEOUT_SECONDS = 60;
@@ -47,7 +47,10 @@ public final class FencingChanges {
     };
   }
 
-  /** A fenced leader cannot reply, so the result appears in the history of the next leader. */
+  /**
+   * Waits until the next leader's fencing history shows the result, because a fenced leader cannot
+   * reply.
+   */
   private static void awaitNewLeader(
       ChangeContext context, String node, List<Reply.Fencing> before) {
     BooleanSupplier fenced = () -> isFenced(context.state(), node, before);
@@ -71,7 +74,9 @@ public final class FencingChanges {
     return false;
   }
 
-  /** Treats a node as fenced because the operator confirms it is down. Requires force. */
+  /**
+   * Treats a node as fenced because the operator confirms it is down. Requires the force option.
+   */
   public static Change confirmDown(String node) {
     return context -> {
       Cibs.requireNode(context.state().cib(), node);

@@ -35,7 +35,7 @@ public final class HistoryQueries {
    *
    * @param version the resulting version, {@code admin_epoch.epoch}
    * @param what the description of the change
-   * @param origin the program and user that made it
+   * @param origin the program and user that made the change
    */
   public record Revision(String version, String written, String what, String origin) {
     static Revision of(Reply.StoredVersion past) {
@@ -55,7 +55,10 @@ public final class HistoryQueries {
     return previous(connection);
   }
 
-  /** Returns a version as crmsh statements, followed by its policies and redacted integrations. */
+  /**
+   * Returns a configuration version as crmsh statements, followed by its policies and its
+   * integrations. Integration secrets are redacted.
+   */
   public String text(String version) {
     caller.requireOperator();
     Element configuration = configuration(connection, version);
@@ -72,7 +75,10 @@ public final class HistoryQueries {
     return text.toString();
   }
 
-  /** Returns one incident and its timeline or, for a null ID, all and the last day's timeline. */
+  /**
+   * Returns an incident and its timeline. If the ID is null, returns all incidents and the timeline
+   * of the last day.
+   */
   public Reply.Incidents incidents(String id) {
     Reply reply = connection.ask(new Command.GetIncidents(id));
     if (reply instanceof Reply.Incidents incidents) {
@@ -84,7 +90,10 @@ public final class HistoryQueries {
         : failure;
   }
 
-  /** Returns the controller steps after a position from the previous reply; pass zeros to start. */
+  /**
+   * Returns the controller steps recorded after the position given in the previous reply. Pass 0
+   * for both arguments in the first call.
+   */
   public Reply.Recorded recording(long epoch, long after) {
     caller.requireOperator();
     return connection.ask(new Command.Record(epoch, after), Reply.Recorded.class);
@@ -93,7 +102,7 @@ public final class HistoryQueries {
   /**
    * Downloads a node's diagnostic archive for a time range in milliseconds since the Unix epoch.
    *
-   * @return the reason why the node did not provide it; empty on success
+   * @return the reason why the download failed; empty on success
    */
   public Optional<String> diagnostics(String node, long fromMs, long toMs, OutputStream out)
       throws IOException {

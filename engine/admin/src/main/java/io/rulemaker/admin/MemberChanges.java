@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
 
-/** Changes to the set of voters. */
+/** Changes to the cluster membership and to the witness. */
 public final class MemberChanges {
   private static final String WITNESS_PROPERTY = "witness";
   private static final int WITNESS_TIMEOUT_SECONDS = 20;
@@ -104,8 +104,8 @@ public final class MemberChanges {
   }
 
   /**
-   * Requests a removal and returns whether it is complete. The request must be repeated, because
-   * the leader may change or be the member that leaves.
+   * Requests the removal of a member, and returns true if the removal is complete. The request must
+   * be repeated, because the leader may change or may itself be the member being removed.
    */
   private static boolean requestRemoval(ChangeContext context, String node, boolean first) {
     Reply reply = context.connection().ask(new Command.RemoveMember(node));
@@ -126,7 +126,8 @@ public final class MemberChanges {
   /**
    * Sets the witness and waits until it has a vote.
    *
-   * @param lookUp given the number of members, returns the witness's address and certificate
+   * @param lookUp a function that takes the number of members and returns the witness's address and
+   *     certificate
    */
   public static Change addWitness(IntFunction<String> lookUp) {
     return context -> {
@@ -165,7 +166,8 @@ public final class MemberChanges {
   }
 
   /**
-   * Returns the member count; fails if one is disconnected, since it would keep the old witness.
+   * Returns the number of members. Fails if any member is disconnected, because that member would
+   * keep using the old witness.
    */
   private static int requireAllConnected(Reply.State state) {
     List<String> members =

@@ -33,7 +33,7 @@ public final class NodeChanges {
     };
   }
 
-  /** Ends both permanent and transient standby. */
+  /** Takes nodes out of standby, whether it was set permanently or until restart. */
   public static Change online(List<String> nodes) {
     return context -> {
       Reply.State state = context.state();
@@ -52,12 +52,12 @@ public final class NodeChanges {
     return attribute(nodes, MAINTENANCE, "true", "Put %s in maintenance mode");
   }
 
-  /** Ends maintenance mode. */
+  /** Takes nodes out of maintenance mode. */
   public static Change ready(List<String> nodes) {
     return attribute(nodes, MAINTENANCE, null, "Took %s out of maintenance mode");
   }
 
-  /** Deletes nodes that are no longer members from the configuration. */
+  /** Deletes nodes from the configuration. Fails if a node is still a member. */
   public static Change delete(List<String> nodes) {
     return Change.edit(
         (edit, state) -> {
@@ -70,7 +70,8 @@ public final class NodeChanges {
   }
 
   /**
-   * Sets attributes that last until a node leaves the cluster, and removes those that are null.
+   * Sets attributes that last until a node leaves the cluster, and removes each attribute whose
+   * value is null.
    *
    * @param node the node; null for the contacted member
    */
@@ -87,7 +88,10 @@ public final class NodeChanges {
     };
   }
 
-  /** Rejects the deletion of a member, which would immediately be added again. */
+  /**
+   * Fails if the node is a connected member, because the cluster would immediately add the deleted
+   * node again.
+   */
   static void rejectMember(Reply.State state, String node) {
     if (state.members().contains(node)) {
       throw INVALID_ARGUMENT.exception(

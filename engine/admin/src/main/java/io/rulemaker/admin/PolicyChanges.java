@@ -50,7 +50,7 @@ public final class PolicyChanges {
             });
   }
 
-  /** Activates the named shadow policies, or all of them if there are no names. */
+  /** Activates the named shadow policies, or all of them if the list is empty. */
   public static Change promote(List<String> names) {
     return Change.edit(
         (edit, state) -> {
@@ -68,7 +68,10 @@ public final class PolicyChanges {
         });
   }
 
-  /** Removes policies. If a policy also exists in shadow mode, only that version is removed. */
+  /**
+   * Removes policies. If a policy has both an active and a shadow version, removes only the shadow
+   * version.
+   */
   public static Change remove(List<String> names) {
     return Change.edit(
         (edit, state) -> {
@@ -86,7 +89,10 @@ public final class PolicyChanges {
         });
   }
 
-  /** Restores the policies of a configuration version; null reverts the last policy change. */
+  /**
+   * Restores the policies of a configuration version, or reverts the last policy change if the
+   * version is null.
+   */
   public static Change rollback(String version) {
     return context -> {
       String target = version == null ? lastDifferingVersion(context) : version;

@@ -17,7 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Queries for the custom policies of the cluster. Viewers may not read their source. */
+/** Queries for the custom policies of the cluster. Viewers may not read the policy source code. */
 public final class PolicyQueries {
   private final LiveConnection connection;
   private final Caller caller;
@@ -58,7 +58,10 @@ public final class PolicyQueries {
     }
   }
 
-  /** Returns the source of the named active policies, or of all if there are no names. */
+  /**
+   * Returns the source code of the named active policies, or of all active policies if the list is
+   * empty.
+   */
   public List<PolicySource> sources(List<String> names) {
     caller.requireOperator();
     return PolicyChanges.select(ConfiguredPolicies.of(connection.state().cib()), names);
@@ -89,7 +92,8 @@ public final class PolicyQueries {
   }
 
   /**
-   * Compares the decisions of the active policies with those after loading other policies.
+   * Compares the decisions of the active policies with the decisions that would result from loading
+   * the candidate policies.
    *
    * @param savedInputs a directory of scheduler inputs to evaluate as well; may be null
    */

@@ -35,8 +35,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Changes to the state and placement of resources. Moves and bans use the location constraints that
- * other tools also recognize (L-39).
+ * Changes to the state and placement of resources. Moves and bans create location constraints in
+ * the form that other cluster tools recognize (L-39).
  */
 public final class ResourceChanges {
   private static final String TARGET_ROLE = "target-role";
@@ -155,7 +155,10 @@ public final class ResourceChanges {
     };
   }
 
-  /** Returns the target role set directly on each resource, or null where there is none. */
+  /**
+   * Maps each resource ID to the target role set directly on that resource, or to null if none is
+   * set.
+   */
   private static Map<String, String> targetRoles(ConfigurationEdit edit) {
     Map<String, String> roles = new LinkedHashMap<>();
     for (Element resource : edit.tree().resources()) {
@@ -164,7 +167,10 @@ public final class ResourceChanges {
     return roles;
   }
 
-  /** Clears the failures of a resource on a node; a null argument means all. */
+  /**
+   * Clears the failures of a resource on a node. A null ID selects all resources, and a null node
+   * selects all nodes.
+   */
   public static Change cleanup(String id, String node) {
     return clearHistory(id, node, true);
   }
@@ -177,7 +183,7 @@ public final class ResourceChanges {
   private static Change clearHistory(String id, String node, boolean failuresOnly) {
     return context -> {
       Element cib = context.state().cib();
-      // A deleted resource can still have history.
+      // Accept a deleted resource if it still has operation history.
       if (id != null && ActiveNodes.find(Cibs.observe(cib), id) == null) {
         new ConfigurationEdit(cib).tree().resource(id);
       }
@@ -231,7 +237,10 @@ public final class ResourceChanges {
         });
   }
 
-  /** Bans a resource from a node, or from its current node if that is null. See {@link #move}. */
+  /**
+   * Bans a resource from a node, or from its current node if {@code node} is null. See {@link
+   * #move}.
+   */
   public static Change ban(String id, String node, String lifetime, boolean promoted) {
     String expiry = expiry(lifetime);
     return Change.edit(
@@ -243,7 +252,10 @@ public final class ResourceChanges {
         });
   }
 
-  /** Removes the constraints of moves and bans for a node, or for all nodes if it is null. */
+  /**
+   * Removes the constraints that moves and bans created for a resource on a node, or on all nodes
+   * if {@code node} is null.
+   */
   public static Change clear(String id, String node, boolean expiredOnly) {
     String expiredAt = expiredOnly ? TIME.format(Instant.now()) : null;
     return Change.edit(

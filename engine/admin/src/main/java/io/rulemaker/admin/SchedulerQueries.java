@@ -31,7 +31,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Queries for what the scheduler concludes from the current state. Available to viewers. */
+/** Queries that run the scheduler on the current cluster state. Available to viewers. */
 public final class SchedulerQueries {
   private final LiveConnection connection;
   private final Caller caller;
@@ -43,7 +43,10 @@ public final class SchedulerQueries {
     this.policies = policies;
   }
 
-  /** The placement of a resource, what excludes each node, and the related resources. */
+  /**
+   * The placement of a resource, the reasons why it cannot run on each excluded node, and the
+   * related resources.
+   */
   public record Explanation(
       @JsonUnwrapped ResourceExplanation placement,
       Map<String, List<String>> obstacles,
@@ -76,7 +79,7 @@ public final class SchedulerQueries {
     return new Explanation(placement, obstacles, Relation.of(cluster, resource));
   }
 
-  /** Returns the member's latest analysis of the failures that the cluster survives. */
+  /** Returns the member's latest analysis of which failures the cluster would survive. */
   public ResilienceSummary resilience() {
     ResilienceSummary summary = connection.state().findings().survival();
     if (summary == null) {

@@ -16,7 +16,10 @@ import java.util.List;
 public final class TicketChanges {
   private TicketChanges() {}
 
-  /** Changes a ticket. A ticket that has no state and no constraint requires the force option. */
+  /**
+   * Changes the state of a ticket. Requires the force option if the ticket has no recorded state
+   * and no constraint refers to it.
+   */
   public static Change of(String ticket, TicketAction action) {
     return context -> {
       List<TicketState> tickets = TicketState.of(Cibs.observe(context.state().cib()));

@@ -35,7 +35,7 @@ public enum ValueSet {
   }
 
   /**
-   * Sets values, and removes those that are null.
+   * Sets name-value pairs. A null value removes the pair.
    *
    * @param owner the resource or node; null for the contacted member
    */
@@ -46,7 +46,7 @@ public enum ValueSet {
           for (Map.Entry<String, String> value : values.entrySet()) {
             setter.set(edit, id, value.getKey(), value.getValue());
           }
-          // Parameters may be passwords, and the description is visible to viewers.
+          // Omit parameter values: they may be passwords, and viewers can read the description.
           String details =
               this == PARAMETERS ? String.join(", ", values.keySet()) : describe(values);
           return "Updated the " + label + " of " + id + ": " + details;

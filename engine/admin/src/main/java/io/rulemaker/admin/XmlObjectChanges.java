@@ -24,7 +24,7 @@ public final class XmlObjectChanges {
 
   private XmlObjectChanges() {}
 
-  /** Whether an object may or must exist already. */
+  /** Whether an object must be new, must already exist, or may be either. */
   public enum Mode {
     CREATE,
     MODIFY,
@@ -45,7 +45,7 @@ public final class XmlObjectChanges {
   private static void put(ConfigurationEdit edit, Element given, String scope, Mode mode)
       throws EditException {
     if (given.is("status")) {
-      return; // every full CIB includes the status, which is not configuration
+      return; // Skip the status section of a full CIB: it is not configuration.
     }
     if (given.id() == null && !given.is("node")) {
       boolean holdsSections = given.is("cib") || given.is("configuration");
@@ -80,7 +80,7 @@ public final class XmlObjectChanges {
   /**
    * Deletes the first element that matches either an XPath, or the tag and attributes of a sample.
    *
-   * @param all whether to delete every match, which requires the force option
+   * @param all whether to delete every match; this requires the force option
    */
   public static Change delete(String xpath, ConfigurationSource sample, String scope, boolean all) {
     if ((xpath == null) == (sample == null)) {

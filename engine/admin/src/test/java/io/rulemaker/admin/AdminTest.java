@@ -58,7 +58,7 @@ class AdminTest {
   }
 
   @Test
-  void dryRunSendsNothingToTheMember() {
+  void dryRunSendsNoChangesToMember() {
     cluster.members(List.of("n1", "n2"));
     for (Change change : changes()) {
       ChangeResult result = operator.apply(change, DRY_RUN);
@@ -69,7 +69,7 @@ class AdminTest {
   }
 
   @Test
-  void changeDescriptionContainsNoValues() {
+  void changeDescriptionOmitsParameterValues() {
     String xml =
         "<primitive id='vault' class='ocf' provider='heartbeat' type='Dummy'>"
             + "<instance_attributes id='a'><nvpair id='b' name='password' value='s3cret'/>"
@@ -121,7 +121,7 @@ class AdminTest {
   }
 
   @Test
-  void enablesFencingAndWatchdogsInOneChange() {
+  void allowsEnablingFencingTogetherWithWatchdogFencing() {
     cluster.members(List.of("n1", "n2", "n3"));
     Change withoutDevice = ConfigurationChanges.setProperties(Map.of("stonith-enabled", "true"));
     assertEquals(
@@ -178,7 +178,7 @@ class AdminTest {
   }
 
   @Test
-  void undoOfRestartRestoresTheVersionBeforeItsFirstStep() {
+  void restartReportsOriginalVersionForUndo() {
     cluster.carriesOut = true;
     ChangeResult result =
         operator.apply(ResourceChanges.restart("vip", null), ChangeOptions.DEFAULT);
@@ -187,7 +187,7 @@ class AdminTest {
   }
 
   @Test
-  void draftIsNotCommittedOverConcurrentChange() {
+  void draftCommitFailsAfterConcurrentChange() {
     Draft draft = new Draft(operator);
     new Admin(draft, Caller.local()).apply(ConfigurationChanges.delete(List.of("web")), FORCED);
     operator.apply(ResourceChanges.stop(List.of("db")), FORCED);

@@ -68,8 +68,8 @@ public final class FakeCluster implements LiveConnection {
   public Runnable meanwhile = () -> {};
 
   /**
-   * Whether to simulate the actions that follow from a change; the operations in {@link #failing}
-   * fail.
+   * Whether to simulate the actions that follow from a change. The operations listed in {@link
+   * #failing} fail.
    */
   public boolean carriesOut;
 
@@ -161,7 +161,10 @@ public final class FakeCluster implements LiveConnection {
 </cib>
 """;
 
-  /** The timeline and incidents that the member reports: a power failure of n3. */
+  /**
+   * The timeline and incidents that the member reports. By default, they describe a power failure
+   * of n3.
+   */
   public Reply.Incidents account = lossOfN3();
 
   private static Reply.Incidents lossOfN3() {
@@ -296,7 +299,7 @@ public final class FakeCluster implements LiveConnection {
     try {
       return SurvivalWarnings.after((Reply.State) ask(new Command.Query()), change.configuration());
     } catch (AdminException e) {
-      return List.of(); // an invalid policy, which some tests load with --force
+      return List.of(); // Some tests load an invalid policy with --force.
     }
   }
 
@@ -343,8 +346,8 @@ public final class FakeCluster implements LiveConnection {
   }
 
   /**
-   * Simulates several transitions so that the cluster converges, because a failed resource may be
-   * retried elsewhere.
+   * Simulates four transitions, because the cluster may need several to converge when a failed
+   * resource is retried on another node.
    */
   private void execute(Consumer<SimulationRequest> beginning) {
     SimulationRequest first = new SimulationRequest(SimulationRequest.Stage.SIMULATE, null);

@@ -36,7 +36,9 @@ final class AdoptionBlockers {
               "limits watchdog fencing to some nodes: delete it, and give only those nodes a"
                   + " 'watchdog' in node.yaml");
 
-  /** Parameter values that select shared storage with distributed locks. */
+  /**
+   * The parameter settings, as {@code NAME=VALUE}, that require the distributed lock manager (DLM).
+   */
   private static final Set<String> DLM_PARAMETERS =
       Set.of("fstype=gfs2", "vg_access_mode=lvmlockd", "vg_access_mode=clvmd");
 
@@ -61,7 +63,10 @@ final class AdoptionBlockers {
     configuration.walk(blockers::checkElement);
   }
 
-  /** Reports nodes that Pacemaker fences by running the devices of a level on different members. */
+  /**
+   * Reports a blocker for each node whose fencing level needs devices that run on different
+   * members. Pacemaker supports such levels, but Rulemaker does not.
+   */
   static void findSplitLevels(Element cib, Findings findings) {
     Element upgraded = cib.copy();
     try {

@@ -33,7 +33,7 @@ public final class AdoptionPlan {
    *
    * @param membership {@code corosync.conf} or {@code ha.cf}
    * @param sbd the environment file of sbd; null if there is none
-   * @param isMissing whether an agent is not installed on this host
+   * @param isMissing tests whether an agent is not installed on this host
    * @throws AdminException if a file is unreadable or invalid
    */
   public AdoptionPlan(Element cib, Path membership, Path sbd, Predicate<AgentId> isMissing) {

@@ -20,7 +20,7 @@ public record AdoptionReport(
     List<String> blockers,
     List<String> actions) {
 
-  /** Returns whether nothing would break or move. */
+  /** Returns true if there are no blockers and adoption would trigger no actions. */
   @JsonProperty
   public boolean adoptable() {
     return blockers.isEmpty() && actions.isEmpty();

@@ -20,8 +20,8 @@ final class CorosyncReader {
   /**
    * An entry of the node list.
    *
-   * @param id 0 if the file specifies none
-   * @param addresses one for each link
+   * @param id the node ID; 0 if the file specifies none
+   * @param addresses one address per link
    */
   record Node(String name, long id, long votes, List<String> addresses) {}
 
@@ -71,7 +71,8 @@ final class CorosyncReader {
   }
 
   private static void reportRemainingOptions(Section root, Findings findings) {
-    root.section("totem").text("version"); // marks the file format version as read
+    // Mark the format version as read so that it is not reported.
+    root.section("totem").text("version");
     String watchdog = root.section("resources").text("watchdog_device").orElse("");
     if (!watchdog.isEmpty() && !watchdog.equals("off")) {
       findings.block(
@@ -81,7 +82,8 @@ final class CorosyncReader {
     if (unused.removeIf(name -> name.startsWith("nozzle."))) {
       findings.block("the nozzle device needs Corosync: move its traffic to another interface");
     }
-    unused.removeIf(name -> name.startsWith("quorum.")); // VoteQuorum has reported them
+    // VoteQuorum has already reported the quorum options.
+    unused.removeIf(name -> name.startsWith("quorum."));
     if (!unused.isEmpty()) {
       findings.note("these options only apply to Corosync: " + String.join(", ", unused));
     }

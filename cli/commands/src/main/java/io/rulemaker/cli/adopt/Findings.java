@@ -8,12 +8,12 @@ final class Findings {
   final List<String> blockers = new ArrayList<>();
   final List<String> differences = new ArrayList<>();
 
-  /** Records a blocker: something that adoption would break. The line includes the fix. */
+  /** Records a problem that blocks adoption. The message must include the fix. */
   void block(String line) {
     blockers.add(line);
   }
 
-  /** Records a difference that affects neither quorum, fencing nor resources. */
+  /** Records a difference that does not affect quorum, fencing or resources. */
   void note(String line) {
     differences.add(line);
   }

@@ -11,12 +11,12 @@ import java.util.regex.Pattern;
  *
  * @param disks the shared disks; empty for diskless SBD
  * @param watchdog the path of the watchdog device
- * @param watchdogSeconds the timeout of the device in diskless mode, as written
+ * @param watchdogSeconds the watchdog timeout in diskless mode, as written in the file
  */
 record SbdSettings(String disks, String watchdog, String watchdogSeconds) {
   private static final Pattern ASSIGNMENT = Pattern.compile("\\s*(SBD_\\w+)=[\"']?([^\"'#]*).*");
 
-  /** Reads the file, or returns the defaults of the daemon if it is null. */
+  /** Reads the file, or returns sbd's default settings if the file is null. */
   static SbdSettings read(Path file) {
     Map<String, String> values = new HashMap<>();
     if (file != null) {

@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A section of {@code corosync.conf}, or the whole file. It remembers which options were read, so
- * that all others can be reported.
+ * A section of {@code corosync.conf}, or the whole file. Tracks which options were read, so that
+ * the unread ones can be reported.
  */
 final class Section {
   private final Path file;
@@ -69,7 +69,10 @@ final class Section {
     return children.stream().filter(section -> section.name.equals(child)).toList();
   }
 
-  /** Returns a subsection, which is empty if the file has none. Repeated ones are merged. */
+  /**
+   * Returns the named subsection, or an empty section if there is none. Subsections with the same
+   * name are merged.
+   */
   Section section(String child) {
     Section merged = new Section(file, child);
     for (Section section : all(child)) {
@@ -106,7 +109,10 @@ final class Section {
     return number(option, absent ? 1 : 0) != 0;
   }
 
-  /** Returns the unread options of this section and its subsections, named like {@code a.b.c}. */
+  /**
+   * Returns the dotted names, such as {@code totem.token}, of the unread options in this section
+   * and its subsections.
+   */
   List<String> unread() {
     List<String> names = new ArrayList<>(options.keySet());
     names.removeAll(read);

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 
 /**
  * Translates the settings of votequorum(5) into the {@code quorum} section of {@code node.yaml}. A
- * setting without an exact equivalent is a blocker and is left out.
+ * setting without an exact equivalent is omitted and reported as a blocker.
  */
 final class VoteQuorum {
   private static final long DEFAULT_WINDOW_MS = 10_000;
@@ -66,8 +66,8 @@ final class VoteQuorum {
   }
 
   /**
-   * Translates the tie breaker, always naming the node explicitly: Corosync defaults to the lowest
-   * ID, Rulemaker to the first name.
+   * Translates the tie breaker options. Always names the node explicitly, because Corosync defaults
+   * to the lowest node ID while Rulemaker defaults to the first node by name.
    */
   private void tieBreaker() {
     String choice = quorum.text("auto_tie_breaker_node").orElse("lowest");

@@ -10,14 +10,14 @@ import java.util.List;
 
 /** Parses the member addresses in arguments such as {@code s1=IP} and {@code s1=IP:PORT}. */
 final class AddressArgumentParser {
-  /** Default port of members. */
+  /** The default port on which members listen. */
   static final int PORT = 7800;
 
   private AddressArgumentParser() {}
 
   /**
-   * Completes the addresses of a member with the default port. If none is given, the member's name
-   * is resolved.
+   * Appends the default port to each address that has no port. If no address is given, resolves the
+   * member's name.
    *
    * @param typed comma-separated addresses, one per link; may be empty
    * @param port the default port; 0 if members are connected through brokers
@@ -52,7 +52,7 @@ final class AddressArgumentParser {
         return found.getHostAddress();
       }
     } catch (UnknownHostException e) {
-      // an unknown name is reported like one that resolves to a loopback address
+      // Fall through to the error below, as for a name that resolves to a loopback address.
     }
     throw INVALID_ARGUMENT.exception(
         "Cannot resolve '%1$s': specify its address as %1$s=IP.", name);

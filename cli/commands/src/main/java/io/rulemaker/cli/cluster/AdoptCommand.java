@@ -63,7 +63,10 @@ public final class AdoptCommand implements Callable<Integer> {
   /** The file next to node.yaml that stores Pacemaker's CIB from before the takeover. */
   private static final String PACEMAKER_CIB_FILE = "pacemaker.xml";
 
-  /** The file next to node.yaml that stores this cluster's CIB from when it was handed back. */
+  /**
+   * The file next to node.yaml that stores Rulemaker's CIB at the time the cluster is handed back
+   * to Pacemaker.
+   */
   private static final String HANDBACK_CIB_FILE = "handed-back.xml";
 
   private static final List<Path> SBD_SETTINGS =
@@ -77,7 +80,7 @@ public final class AdoptCommand implements Callable<Integer> {
 
   @ArgGroup private Step step = new Step();
 
-  /** The step to run; if none is given, this host is prepared. */
+  /** The adoption step to run. If no step is given, the command prepares this host for adoption. */
   private static final class Step {
     @Option(
         names = "--check",

@@ -31,7 +31,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 
-/** Writes everything that a new host of this cluster needs into one archive. */
+/** Writes a backup archive with all files needed to restore a host of this cluster. */
 @Command(
     name = "backup",
     description =

@@ -33,7 +33,10 @@ final class BrokerOptions {
         : new Bus.Kafka(bootstrap, replication, properties);
   }
 
-  /** Returns whether any property is secret, so that only root may read node.yaml. */
+  /**
+   * Returns whether any Kafka property is secret, in which case node.yaml must be readable only by
+   * root.
+   */
   boolean containSecrets() {
     return properties.keySet().stream().anyMatch(KafkaSettings::isSecret);
   }

@@ -36,7 +36,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Commands that add this host to a cluster and remove it again. */
+/** Commands that create a cluster and manage its members, users and backups. */
 @Command(
     name = "cluster",
     subcommands = {
@@ -162,7 +162,7 @@ public final class ClusterCommand {
     return nodeConfig.read();
   }
 
-  /** Returns the file of HTTPS users, which may exist before node.yaml enables HTTPS. */
+  /** Returns the path of the HTTPS users file, even if node.yaml does not enable HTTPS yet. */
   Path usersFile() throws CommandFailure {
     HttpsSettings http = config().http();
     return http == null ? beside(HttpsSettings.USERS) : http.users();
@@ -185,7 +185,10 @@ public final class ClusterCommand {
         : launcher() + " node run" + option();
   }
 
-  /** Returns the --config option for suggested commands; empty for the default path. */
+  /**
+   * Returns the {@code --config} option to append to suggested commands, or an empty string if
+   * node.yaml is at the default path.
+   */
   String option() {
     return file().equals(NodeConfig.FILE) ? "" : " --config " + file();
   }
@@ -195,7 +198,10 @@ public final class ClusterCommand {
     return file().toAbsolutePath().resolveSibling(name);
   }
 
-  /** Returns the name of this node, by default the host name, and fails unless it is a member. */
+  /**
+   * Returns the given node name or, if it is null, the host name. Fails if the name is not in
+   * {@code members}.
+   */
   static String member(String named, Set<String> members) {
     String self = named == null ? hostName() : named;
     if (!members.contains(self)) {

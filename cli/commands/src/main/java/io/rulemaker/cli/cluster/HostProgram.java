@@ -45,7 +45,8 @@ final class HostProgram {
     output.progress("+ " + command);
     ProcessBuilder builder = new ProcessBuilder(arguments).inheritIO();
     if (!output.isText()) {
-      builder.redirectOutput(ProcessBuilder.Redirect.DISCARD); // it would corrupt the JSON document
+      // The program's output would corrupt the JSON document.
+      builder.redirectOutput(ProcessBuilder.Redirect.DISCARD);
     }
     try {
       int code = builder.start().onExit().join().exitValue();

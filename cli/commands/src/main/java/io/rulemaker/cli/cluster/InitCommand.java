@@ -99,7 +99,7 @@ public final class InitCommand extends InvitationCommand {
     }
   }
 
-  /** Returns what the operator must still do so that the cluster can fence. */
+  /** Returns the steps that the operator must still take to make fencing work. */
   private List<String> advice(int memberCount, boolean watchdog) {
     if (witness != null && !watchdog) {
       return List.of(

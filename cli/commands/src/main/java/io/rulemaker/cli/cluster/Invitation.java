@@ -69,7 +69,7 @@ final class Invitation implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Invitation.class);
 
-  /** Covers the TLS handshake and the join request. */
+  /** The time limit for the TLS handshake and the join request together. */
   private static final int HANDSHAKE_TIMEOUT_MS = 10_000;
 
   private final ServerCertificate certificate;
@@ -80,7 +80,7 @@ final class Invitation implements AutoCloseable {
   private final BlockingQueue<Guest> joined = new LinkedBlockingQueue<>();
   private final int nodePort;
 
-  /** The host and the files that belong to a join code. */
+  /** The invited host of a join code, and the files to send to that host. */
   private record Offer(Guest guest, Map<String, byte[]> files) {}
 
   /**
@@ -117,7 +117,11 @@ final class Invitation implements AutoCloseable {
     return server.getLocalPort();
   }
 
-  /** Creates a join code for one host, which will receive the given files by name. */
+  /**
+   * Creates a join code for one host.
+   *
+   * @param files the contents of the files to send to the host, by file name
+   */
   synchronized JoinCode invite(Guest guest, Map<String, byte[]> files)
       throws GeneralSecurityException {
     JoinCode code = JoinCode.make(certificate.chain().get(0));
@@ -163,7 +167,10 @@ final class Invitation implements AutoCloseable {
     }
   }
 
-  /** Removes a code, so that it can be used only once, and returns its offer. */
+  /**
+   * Redeems the code that matches a secret, so that the code cannot be reused. Returns its offer,
+   * or null if no code matches.
+   */
   private synchronized Offer redeem(byte[] secret) {
     for (JoinCode code : codes.keySet()) {
       if (code.admits(secret)) {

@@ -74,8 +74,9 @@ abstract class InvitationCommand implements Callable<Integer> {
   abstract void execute() throws CommandFailure;
 
   /**
-   * Prints a join command for each host, and waits until all have joined. The result, with these
-   * commands added as {@code invitations}, is printed before the wait, because the hosts need them.
+   * Prints a join command for each host, and waits until all have joined. Adds the join commands to
+   * the result as {@code invitations} and prints the result before waiting, because the hosts
+   * cannot join without them.
    */
   void invite(Output output, List<Invitation.Guest> guests, Object result) throws CommandFailure {
     if (now) {
@@ -169,7 +170,7 @@ abstract class InvitationCommand implements Callable<Integer> {
     String own = Files.readString(cluster.file());
     if (!guest.addresses().isEmpty() || !config.members().containsKey(guest.node())) {
       Map<String, List<String>> others = new HashMap<>(config.members());
-      others.remove(guest.node()); // not a member until the configuration lists it
+      others.remove(guest.node()); // The guest is not a member until the configuration lists it.
       own =
           guest.role().equals(NodeRole.MEMBER_NAME) ? MembersFile.updated(own, others, false) : own;
     }

@@ -19,7 +19,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Invites other hosts to join: prints a join code for each and waits until all have been used. */
+/**
+ * Invites other hosts to join. Prints a join code for each host and waits until all codes have been
+ * used.
+ */
 @Command(
     name = "invite",
     description =
@@ -74,7 +77,7 @@ public final class InviteCommand extends InvitationCommand {
       }
       return addresses;
     } catch (AdminException e) {
-      return Map.of(); // the service is not running yet, because this host is creating the cluster
+      return Map.of(); // The service is not running yet while the cluster is being created.
     }
   }
 }

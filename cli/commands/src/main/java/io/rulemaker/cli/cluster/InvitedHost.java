@@ -21,9 +21,8 @@ import javax.net.ssl.SSLSocket;
 /**
  * The data that a joining host received in exchange for its join code.
  *
- * @param welcome its name, role and files
- * @param address the local address of its connection to the inviting host, at which that host can
- *     reach it
+ * @param welcome the joining host's name, role and files
+ * @param address the joining host's local address on the connection to the inviting host
  */
 record InvitedHost(Invitation.Welcome welcome, InetAddress address) {
   private static final int CONNECT_TIMEOUT_MS = 5_000;

@@ -60,7 +60,7 @@ record JoinCode(byte[] certificate, byte[] secret) {
     return MessageDigest.isEqual(certificate, digest(shown));
   }
 
-  /** Compares a secret with that of this code, in constant time. */
+  /** Returns whether a secret matches this code. The comparison takes constant time. */
   boolean admits(byte[] other) {
     return MessageDigest.isEqual(secret, other);
   }

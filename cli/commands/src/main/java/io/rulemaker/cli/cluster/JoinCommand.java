@@ -48,7 +48,10 @@ import picocli.CommandLine.ParentCommand;
         "Join this host to an existing cluster. Use the address and code printed by 'rulemaker"
             + " cluster invite' on another host, or a copy of that host's configuration directory.")
 public final class JoinCommand implements Callable<Integer> {
-  /** Above this clock skew, the logs of the hosts no longer line up, so a warning is printed. */
+  /**
+   * The clock skew above which a warning is printed, because the hosts' logs become hard to
+   * correlate.
+   */
   private static final long CLOCK_SKEW_WARNING_MS = 5_000;
 
   @Mixin private Output output;
@@ -103,7 +106,9 @@ public final class JoinCommand implements Callable<Integer> {
   @Option(names = "--now", description = "Start the service immediately.")
   private boolean now;
 
-  /** Whether this host joins with a code, so that the inviting host sets its name and role. */
+  /**
+   * Whether this host joins with a code, in which case the inviting host sets its name and role.
+   */
   private boolean byCode;
 
   @Override
@@ -114,7 +119,7 @@ public final class JoinCommand implements Callable<Integer> {
           "Specify HOST:PORT and CODE, as printed by 'rulemaker cluster invite'.");
     }
     if (Files.exists(cluster.file())) {
-      throw ClusterFiles.exists(cluster.file()); // check before the single-use code is redeemed
+      throw ClusterFiles.exists(cluster.file()); // Fail before the single-use code is redeemed.
     }
     if (now) {
       HostProgram.requireService(cluster);
@@ -195,7 +200,8 @@ public final class JoinCommand implements Callable<Integer> {
             ? executor(other)
             : added ? node : ClusterCommand.member(node, other.members().keySet());
     String lines = "node: " + self;
-    if (added) { // added to a running cluster: the other members make it a voter later
+    // A host added to a running cluster is not yet listed in node.yaml, so it needs an address.
+    if (added) {
       lines += "\naddress: " + ClusterFiles.addresses(addresses == null ? List.of() : addresses);
     }
     if (executor) {
@@ -213,7 +219,7 @@ public final class JoinCommand implements Callable<Integer> {
       DurableFile.create(key, Files.readAllBytes(from.resolve(ClusterCommand.KEY)), Access.PRIVATE);
       ClusterKey shared = ClusterKey.read(key);
       if (executor && shared.isMemberKey()) {
-        // An executor must not keep the members' key; replace it with its own.
+        // An executor must not keep the members' shared key, so issue it a key of its own.
         Path own = cluster.beside(ClusterCommand.KEY + ".own");
         shared.issue(self, own);
         DurableFile.write(key, Files.readAllBytes(own), Access.PRIVATE);
@@ -238,7 +244,10 @@ public final class JoinCommand implements Callable<Integer> {
         Map.of("cluster", other.cluster(), "node", self, "role", role, "startCommand", start));
   }
 
-  /** Warns about addresses that are not local to this host, because the service cannot start. */
+  /**
+   * Warns about configured addresses that do not belong to this host, because they would prevent
+   * the service from starting.
+   */
   private void warnIfAddressesNotLocal(NodeConfig config) {
     for (String address : config.addresses()) {
       String name = address.substring(0, address.lastIndexOf(':'));
@@ -256,7 +265,10 @@ public final class JoinCommand implements Callable<Integer> {
     }
   }
 
-  /** Copies the other host's HTTPS users, but not its certificate: each host has its own. */
+  /**
+   * Copies the other host's HTTPS users. The certificate is not copied, because each host has its
+   * own.
+   */
   private void copyUsers() throws IOException, CommandFailure {
     Path target = cluster.usersFile();
     Path source = from.resolve(HttpsSettings.USERS);

@@ -100,7 +100,7 @@ public final class RestoreCommand implements Callable<Integer> {
     try {
       return NodeConfigReader.read(file);
     } catch (CommandFailure e) {
-      Files.delete(file); // otherwise a retry would fail because node.yaml already exists
+      Files.delete(file); // Remove node.yaml so that the restore can be retried.
       throw e;
     }
   }

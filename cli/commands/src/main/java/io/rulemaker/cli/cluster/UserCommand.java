@@ -88,7 +88,7 @@ public final class UserCommand {
     output.show(new Entry(removed));
   }
 
-  /** A user without the hash of the token. */
+  /** A user as shown in command output, without the token hash. */
   private record Entry(String name, String role) {
     Entry(User user) {
       this(user.name(), user.role().text());

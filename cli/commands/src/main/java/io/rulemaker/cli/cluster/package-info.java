@@ -1,2 +1,2 @@
-/** The commands that create a cluster and add this host to it, or remove it again. */
+/** The commands that create, join, leave, adopt, back up and restore a cluster. */
 package io.rulemaker.cli.cluster;

@@ -25,7 +25,7 @@ public final class CommandErrorHandling {
     commandLine.setOut(console.out());
     commandLine.setErr(console.err());
     commandLine.setCaseInsensitiveEnumValuesAllowed(true);
-    commandLine.setExpandAtFiles(false); // '@NAME' refers to a template in crmsh syntax
+    commandLine.setExpandAtFiles(false); // In crmsh syntax, '@NAME' is a template, not a file.
     commandLine.setParameterExceptionHandler(
         (exception, arguments) -> usageError(exception, console));
     commandLine.setExecutionExceptionHandler(

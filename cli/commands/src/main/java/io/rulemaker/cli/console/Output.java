@@ -14,7 +14,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import picocli.CommandLine.Option;
 
-/** The output option of all commands. It renders one result as text, JSON or XML. */
+/**
+ * The output format options shared by all commands. Renders a command's result as text, JSON or
+ * XML.
+ */
 public final class Output {
   private enum Format {
     TEXT,
@@ -64,7 +67,10 @@ public final class Output {
     showAll(result, text, () -> List.of(xml.get()));
   }
 
-  /** Like {@link #show(Object, Runnable, Supplier)}, for several XML documents. */
+  /**
+   * Like {@link #show(Object, Runnable, Supplier)}, for a result whose XML form consists of several
+   * documents.
+   */
   public void showAll(Object result, Runnable text, Supplier<List<Element>> xml) {
     if (format() == Format.XML) {
       xml.get().forEach(element -> console.line(CibWriter.write(element).stripTrailing()));
@@ -73,12 +79,15 @@ public final class Output {
     }
   }
 
-  /** Prints a result whose text form has been printed as {@link #progress}, or is empty. */
+  /**
+   * Prints a result as JSON if requested. In text format, prints nothing; use this when the text
+   * was already printed with {@link #progress}.
+   */
   public void show(Object result) {
     show(result, () -> {});
   }
 
-  /** In the text format only, prints and flushes a line before the result is complete. */
+  /** Prints and flushes a progress line. Does nothing unless the output format is text. */
   public void progress(String line) {
     if (isText()) {
       console.line(line);
@@ -96,7 +105,10 @@ public final class Output {
     show(items, items.stream().map(line).toList());
   }
 
-  /** Prints a list of records. In the XML form, each is an element with an attribute per field. */
+  /**
+   * Prints a list of records. In the XML form, each record is an element with one attribute per
+   * field.
+   */
   public <T extends Record> void list(
       List<T> items, Function<T, String> line, String listTag, String itemTag) {
     show(items, () -> list(items, line), () -> toXml(items, listTag, itemTag));
@@ -120,7 +132,10 @@ public final class Output {
     }
   }
 
-  /** Rejects XML. A command calls this before any work that has effects or takes time. */
+  /**
+   * Fails if XML output was requested. Commands call this before any work that is slow or has side
+   * effects.
+   */
   public void rejectXml() {
     if (format() == Format.XML) {
       throw INVALID_ARGUMENT.exception("This command has no XML output: expected text or json.");

@@ -2,7 +2,10 @@ package io.rulemaker.cli.console;
 
 /** The program name and debug setting of this process. */
 public final class Program {
-  /** Set by the compatibility scripts to the name of the program that they emulate. */
+  /**
+   * The environment variable in which the compatibility scripts pass the name of the program that
+   * they emulate.
+   */
   private static final String NAME_VARIABLE = "RULEMAKER_PROGRAM";
 
   private static boolean verbose;
@@ -15,7 +18,10 @@ public final class Program {
     return name == null || name.isEmpty() ? "rulemaker" : name;
   }
 
-  /** Returns whether this process emulates the given program, and must use its messages. */
+  /**
+   * Returns whether this process emulates the given program and must therefore reproduce its
+   * messages.
+   */
   public static boolean isEmulating(String program) {
     return program.equals(System.getenv(NAME_VARIABLE));
   }

@@ -14,7 +14,10 @@ import java.util.function.Function;
 public final class Arguments {
   private Arguments() {}
 
-  /** Returns the values of a variadic parameter, which picocli passes as null if there are none. */
+  /**
+   * Returns the values of a variadic parameter, or an empty list in place of the null that picocli
+   * passes when there are none.
+   */
   static List<String> orEmpty(List<String> arguments) {
     return arguments == null ? List.of() : arguments;
   }
@@ -29,7 +32,10 @@ public final class Arguments {
     return ms;
   }
 
-  /** Returns the values by name, with null for those to be removed ({@code NAME=}). */
+  /**
+   * Parses {@code NAME=VALUE} arguments into a map. {@code NAME=} yields a null value, which
+   * requests removal.
+   */
   static Map<String, String> parse(List<String> arguments) {
     Map<String, String> values = new LinkedHashMap<>();
     for (String argument : orEmpty(arguments)) {
@@ -48,7 +54,7 @@ public final class Arguments {
     return orEmpty(arguments).stream().anyMatch(argument -> argument.indexOf('=') > 0);
   }
 
-  /** Sets values of a node or resource, or shows them if there is no assignment. */
+  /** Sets values of a node or resource, or shows them if the arguments contain no assignment. */
   static void showOrSet(ChangeSession session, ValueSet set, String owner, List<String> arguments) {
     if (assigns(arguments)) {
       session.apply(set.set(owner, parse(arguments)));
@@ -57,7 +63,10 @@ public final class Arguments {
     }
   }
 
-  /** Shows the requested values. A single one is printed without its name, for use in scripts. */
+  /**
+   * Shows the requested values. If exactly one is requested, prints it without its name, for use in
+   * scripts.
+   */
   static void show(
       LiveSession session, List<String> names, Function<List<String>, Map<String, String>> query) {
     Map<String, String> values = query.apply(orEmpty(names));

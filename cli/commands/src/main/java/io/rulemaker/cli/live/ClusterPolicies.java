@@ -185,7 +185,10 @@ public final class ClusterPolicies extends ClusterChangeCommand {
         description = "Policy files (.drl), or directories of them.")
     private List<Path> paths;
 
-    /** Names each policy by its file name alone, because directories differ between hosts. */
+    /**
+     * Reads the policy files. Each policy is named after its file without the directory, because
+     * directories differ between hosts.
+     */
     List<PolicySource> read() {
       Map<String, PolicySource> policies = new LinkedHashMap<>();
       try {

@@ -3,7 +3,10 @@ package io.rulemaker.cli.live;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ScopeType;
 
-/** The exit codes of commands that query the cluster, and of their subcommands. */
+/**
+ * Base class that declares the exit codes of commands that query the cluster, including their
+ * subcommands.
+ */
 @Command(
     scope = ScopeType.INHERIT,
     exitCodeList = {

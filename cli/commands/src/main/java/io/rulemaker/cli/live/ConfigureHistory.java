@@ -8,7 +8,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Commands for earlier configuration versions, as stored on the disk of the contacted member. */
+/**
+ * Commands that list, compare and restore the earlier configuration versions stored on the
+ * contacted member.
+ */
 @Command(name = "configure")
 public final class ConfigureHistory extends ClusterChangeCommand {
 

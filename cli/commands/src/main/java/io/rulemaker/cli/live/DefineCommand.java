@@ -78,7 +78,7 @@ public final class DefineCommand extends ClusterChangeCommand implements Runnabl
     for (String verb : CrmshLoader.VERBS) {
       CommandLine command = new CommandLine(DefineCommand.class, factory);
       command.setUnmatchedOptionsArePositionalParams(
-          true); // scores such as -inf: look like options
+          true); // Scores such as -inf: would otherwise be parsed as options.
       command.getCommandSpec().name(verb).usageMessage().description(HELP.get(verb));
       configure.addSubcommand(verb, command);
     }

@@ -14,7 +14,10 @@ import java.util.stream.Stream;
 final class Editor {
   private Editor() {}
 
-  /** Opens an editor, which detects the syntax from the file suffix, and returns the saved text. */
+  /**
+   * Opens the text in an editor and returns the saved result. The file suffix lets the editor
+   * detect the syntax.
+   */
   static String edit(String text, String suffix) {
     String editor =
         Stream.of(System.getenv("VISUAL"), System.getenv("EDITOR"))
@@ -23,7 +26,7 @@ final class Editor {
             .orElse("vi");
     try (TemporaryDirectory directory = new TemporaryDirectory()) {
       Path file = Files.writeString(directory.file("configuration" + suffix), text);
-      // Run through a shell, because these variables may contain options.
+      // Run through a shell, because $VISUAL and $EDITOR may contain options.
       List<String> command = List.of("sh", "-c", editor + " \"$1\"", "edit", file.toString());
       int code = new ProcessBuilder(command).inheritIO().start().onExit().join().exitValue();
       if (code != 0) {
@@ -36,7 +39,9 @@ final class Editor {
     }
   }
 
-  /** Saves text that cannot be applied now to a temporary file, and returns its path. */
+  /**
+   * Saves edited text that could not be applied to a temporary file, and returns the file's path.
+   */
   static Path keep(String text, String suffix) {
     try {
       return Files.writeString(Files.createTempFile("rulemaker-kept-", suffix), text);

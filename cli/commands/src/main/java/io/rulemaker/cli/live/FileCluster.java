@@ -32,7 +32,7 @@ public final class FileCluster extends CibBackedCluster {
 
   @Override
   public boolean isOnThisMachine() {
-    return true; // agent checks use the agents of this machine
+    return true; // Check the file's resources against this machine's agents.
   }
 
   @Override

@@ -65,7 +65,9 @@ public final class IncidentCommand extends ClusterQueryCommand {
         () -> xml(incident));
   }
 
-  /** Warns that this member may have missed the newest incident because it was down itself. */
+  /**
+   * Warns if this member may have missed the latest incident because the member itself was down.
+   */
   private static void warnIfIncomplete(LiveSession session, Reply.Incidents reply) {
     boolean upToDate = reply.incidents().stream().anyMatch(each -> each.toMs() >= reply.sinceMs());
     if (!upToDate) {

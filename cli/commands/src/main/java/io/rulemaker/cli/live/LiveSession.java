@@ -28,7 +28,7 @@ public class LiveSession {
     this.connection = new ReconnectingConnection(() -> connector.open(member));
   }
 
-  /** Returns the admin API of the selected member, which is connected on first use. */
+  /** Returns the admin API of the selected member. The connection is opened on first use. */
   public Admin admin() {
     return new Admin(connection, Caller.local());
   }
@@ -38,7 +38,10 @@ public class LiveSession {
     output.show(execute(change, options));
   }
 
-  /** Applies a change and prints only its text form: step by step, before any wait. */
+  /**
+   * Applies a change and returns its result. In text format, prints each step as it completes; in
+   * JSON format, prints nothing to standard output.
+   */
   public ChangeResult execute(Change change, ChangeOptions options) {
     output.rejectXml();
     String prefix = options.dryRun() ? "[dry run] " : "";

@@ -45,8 +45,9 @@ public final class MemberOptions {
   private Path tokenFile;
 
   /**
-   * Connects to the member that the options or, failing that, the environment specify. As in
-   * Pacemaker's tools, {@code CIB_file} names a CIB file to use instead of the running cluster.
+   * Connects to the member specified by the options or, if there are none, by environment
+   * variables. As in Pacemaker's tools, {@code CIB_file} names a CIB file to use instead of the
+   * running cluster.
    */
   public LiveConnection connect() {
     if (socket != null && server != null) {

@@ -16,12 +16,12 @@ public class MutatingSession extends LiveSession {
     super(console, connector);
   }
 
-  /** Applies a change with the options of the command line, and prints its result. */
+  /** Applies a change with the options given on the command line, and prints its result. */
   public void apply(Change change) {
     apply(change, options());
   }
 
-  /** Returns the options of the command line. */
+  /** Returns the change options given on the command line. */
   public ChangeOptions options() {
     return ChangeOptions.DEFAULT.withDryRun(dryRun);
   }

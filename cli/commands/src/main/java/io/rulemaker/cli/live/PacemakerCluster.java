@@ -30,8 +30,8 @@ public final class PacemakerCluster extends CibBackedCluster {
   }
 
   /**
-   * Returns whether Pacemaker is installed. Only a binary counts, because a script of the same name
-   * may be our own wrapper, which calls Rulemaker.
+   * Returns whether Pacemaker is installed. Only an ELF binary named {@code cibadmin} counts,
+   * because a script of that name may be Rulemaker's compatibility wrapper.
    */
   public static boolean isInstalled() {
     try (InputStream program = Files.newInputStream(PROGRAM)) {

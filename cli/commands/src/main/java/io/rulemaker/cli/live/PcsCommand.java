@@ -78,7 +78,8 @@ public final class PcsCommand extends ClusterChangeCommand implements Runnable {
 
   private static CommandLine make(String name, String form, IFactory factory) {
     CommandLine command = new CommandLine(PcsCommand.class, factory);
-    command.setUnmatchedOptionsArePositionalParams(true); // --group G, and scores such as -50
+    // Accept --group G and scores such as -50.
+    command.setUnmatchedOptionsArePositionalParams(true);
     command.getCommandSpec().name(name).usageMessage().description(form);
     return command;
   }

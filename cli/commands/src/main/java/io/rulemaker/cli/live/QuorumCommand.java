@@ -19,7 +19,7 @@ public final class QuorumCommand extends ClusterQueryCommand implements Runnable
     session.output.show(status, () -> print(status));
   }
 
-  /** Prints the layout of corosync-quorumtool. */
+  /** Prints the quorum status in the layout of {@code corosync-quorumtool}. */
   private void print(QuorumStatus status) {
     String flags = (status.twoNode() ? "2Node " : "") + (status.quorate() ? "Quorate" : "");
     session.line("Quorum information\n------------------");

@@ -6,7 +6,7 @@ import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 import java.util.function.Supplier;
 
-/** Connects on first use, and again after a failure. */
+/** A connection that is opened on first use and reopened after a failure. */
 final class ReconnectingConnection implements LiveConnection {
   private final Supplier<LiveConnection> connector;
   private LiveConnection current;
@@ -21,7 +21,7 @@ final class ReconnectingConnection implements LiveConnection {
     try {
       return connection.ask(command);
     } catch (AdminException e) {
-      connection.close(); // a late reply must not be mistaken for the reply to the next request
+      connection.close(); // A late reply must not be mistaken for the next request's reply.
       current = null;
       throw e;
     }

@@ -42,7 +42,10 @@ import picocli.CommandLine.Option;
       "124:the duration ended before recording could start"
     })
 public final class RecordCommand implements Callable<Integer> {
-  /** The delay between polls without new events; the member retains events for much longer. */
+  /**
+   * The delay after a poll that returned no new events. The member retains events much longer than
+   * this, so none are missed.
+   */
   private static final long POLL_INTERVAL_MS = 250;
 
   private static final long CLOSE_TIMEOUT_MS = 5_000;
@@ -101,7 +104,7 @@ public final class RecordCommand implements Callable<Integer> {
       try {
         Runtime.getRuntime().removeShutdownHook(hook);
       } catch (IllegalStateException e) {
-        return ExitCodes.OK; // shutdown has just begun: the hook will exit the process
+        return ExitCodes.OK; // Shutdown has begun, so the hook will exit the process.
       }
     }
     return segments == 0 && !interrupted ? ExitCodes.TIMEOUT : ExitCodes.OK;
@@ -121,7 +124,8 @@ public final class RecordCommand implements Callable<Integer> {
     interrupted = true;
     try {
       if (closed.await(CLOSE_TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
-        TimeUnit.MILLISECONDS.sleep(POLL_INTERVAL_MS); // let the summary line be printed
+        // Give the main thread time to print the summary.
+        TimeUnit.MILLISECONDS.sleep(POLL_INTERVAL_MS);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

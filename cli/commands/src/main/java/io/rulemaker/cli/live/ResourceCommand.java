@@ -87,7 +87,7 @@ public final class ResourceCommand extends ClusterChangeCommand {
 
   private static void print(LiveSession session, String id, Map<String, String> nodes) {
     if (nodes.isEmpty()) {
-      // Scripts take the last word of standard output as the node name.
+      // Use standard error: scripts read the last word of standard output as the node name.
       session.output.console.error("resource " + id + " is NOT running");
     }
     nodes.forEach(

@@ -100,13 +100,13 @@ public final class ResourceRequests extends ClusterChangeCommand {
     session.apply(ResourceChanges.refresh(scope.id, scope.node()));
   }
 
-  /** One or more resources. */
+  /** The resources that a command applies to. */
   static final class Resources {
     @Parameters(arity = "1..*", paramLabel = "RESOURCE", description = "Resource IDs.")
     private List<String> ids;
   }
 
-  /** Selects the history to clear. */
+  /** Selects the resource and node whose operation history is cleared. */
   static final class CleanupScope {
     @Parameters(
         index = "0",

@@ -47,7 +47,7 @@ public final class NodeRunCommand implements Callable<Integer> {
       throw INVALID_CONFIGURATION.exception(
           "%s: the role is '%s', but --role specifies '%s'.", nodeConfig.file, written, role);
     }
-    System.setProperty(LOG_LEVEL, config.logLevel()); // must be set before the first line is logged
+    System.setProperty(LOG_LEVEL, config.logLevel()); // Set the level before anything is logged.
     NodeService service = new NodeService(config, nodeConfig.file);
     Thread hook =
         new Thread(
@@ -63,7 +63,7 @@ public final class NodeRunCommand implements Callable<Integer> {
     try {
       Runtime.getRuntime().removeShutdownHook(hook);
     } catch (IllegalStateException e) {
-      return exitCode; // the shutdown hook is already running and will terminate the process
+      return exitCode; // The shutdown hook is already running and will terminate the process.
     }
     return exitCode;
   }

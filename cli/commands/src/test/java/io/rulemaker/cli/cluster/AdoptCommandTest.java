@@ -47,7 +47,10 @@ class AdoptCommandTest {
   private String constraints = "<constraints/>";
   private String sbd = "";
 
-  /** Writes corosync.conf; semicolons separate the lines of the two sections. */
+  /**
+   * Writes corosync.conf. In the {@code totem} and {@code quorum} arguments, semicolons separate
+   * lines.
+   */
   private void corosync(int nodes, String totem, String quorum) throws IOException {
     StringBuilder text = new StringBuilder("# comment;totem {;" + totem + ";};nodelist {;");
     for (int id = 1; id <= nodes; id++) {
@@ -207,7 +210,7 @@ class AdoptCommandTest {
     "2, token: 900000, '', out of range",
     "2, };nozzle {;name: n0, '', nozzle"
   })
-  void rejectsSettingsWithoutEquivalent(int nodes, String totem, String quorum, String reason)
+  void rejectsUnsupportedCorosyncSettings(int nodes, String totem, String quorum, String reason)
       throws Exception {
     corosync(nodes, totem, quorum);
     assertRefused(reason);
@@ -254,7 +257,7 @@ class AdoptCommandTest {
   }
 
   @Test
-  void takesOverWatchdogOfDisklessSbd() throws Exception {
+  void importsWatchdogSettingsFromDisklessSbd() throws Exception {
     corosync(3, "", "");
     property("stonith-watchdog-timeout", "30s");
     sbd = "#SBD_DEVICE=/dev/sdz\nSBD_WATCHDOG_DEV=\"/dev/watchdog1\"\nSBD_WATCHDOG_TIMEOUT=15\n";
@@ -264,7 +267,7 @@ class AdoptCommandTest {
   }
 
   @Test
-  void leavesWatchdogToDiskBasedSbd() throws Exception {
+  void doesNotImportWatchdogWhenSbdUsesDisks() throws Exception {
     corosync(2, "", "two_node: 1");
     property("have-watchdog", "true");
     sbd = "SBD_DEVICE=/dev/sdz\n";
@@ -280,7 +283,7 @@ class AdoptCommandTest {
   }
 
   @Test
-  void rejectsFencingLevelThatNoSingleMemberMayRun() throws Exception {
+  void rejectsFencingLevelWhoseDevicesRunOnDifferentMembers() throws Exception {
     corosync(3, "", "");
     nodes += "<node id='2' uname='db'/><node id='3' uname='app'/>";
     resources =
@@ -302,7 +305,7 @@ class AdoptCommandTest {
   }
 
   @Test
-  void rejectsWatchdogFencingThatIgnoresQuorum() throws Exception {
+  void rejectsWatchdogFencingWhenQuorumIsIgnored() throws Exception {
     corosync(3, "", "");
     property("stonith-watchdog-timeout", "10s");
     property("no-quorum-policy", "ignore");

@@ -28,7 +28,7 @@ class AdoptionTest extends LiveConnectionTest {
   @BeforeEach
   void handOver() throws CommandFailure {
     cluster.carriesOut = true;
-    ok("resource", "stop", "db"); // db has failed; this lets all other resources start
+    ok("resource", "stop", "db"); // Stop the failed db so that all other resources start.
     cluster.carriesOut = false;
     former = cluster.cib.copy();
     Element held = Adoption.frozen(cluster.cib);
@@ -51,7 +51,7 @@ class AdoptionTest extends LiveConnectionTest {
   }
 
   @Test
-  void unfreezesWhenAllResourcesAreInPlace() throws CommandFailure {
+  void unfreezesWhenNoResourceHasMoved() throws CommandFailure {
     session.apply(Adoption.finish(former, false, 0));
     assertFalse(options().contains("maintenance-mode"), options());
     assertFalse(options().contains("before-adoption"), options());

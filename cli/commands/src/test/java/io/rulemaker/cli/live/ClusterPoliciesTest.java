@@ -52,7 +52,10 @@ class ClusterPoliciesTest extends LiveConnectionTest {
     assertTrue(error.contains("Policy 'full.drl' not found"), error);
   }
 
-  /** The leader keeps using the previous policies for a short time after a change. */
+  /**
+   * Simulates a leader that still reports the removed policy as active, as it does briefly after a
+   * change.
+   */
   @Test
   void reloadsPolicyThatWasJustRemoved() {
     cluster.policies = List.of(new PolicySource("full.drl", NEVER_ON_N1));
@@ -136,7 +139,7 @@ class ClusterPoliciesTest extends LiveConnectionTest {
   }
 
   @Test
-  void removingShadowPolicyKeepsActiveOne() {
+  void removingShadowPolicyKeepsActivePolicy() {
     ok("policy", "load", file.toString());
     ok("policy", "load", "--shadow", file.toString());
     assertEquals("Removed full.drl from shadow mode\n", ok("policy", "remove", "full.drl"));
@@ -197,7 +200,7 @@ class ClusterPoliciesTest extends LiveConnectionTest {
   }
 
   @Test
-  void triesPolicyOnLiveClusterAndPastInputs() throws IOException {
+  void policyTryComparesDecisionsForLiveClusterAndSavedInputs() throws IOException {
     ok("configure", "primitive", "new", "ocf:heartbeat:Dummy");
     Path inputs = Files.createDirectory(directory.resolve("inputs"));
     Files.writeString(inputs.resolve("pe-input-1"), CibWriter.write(cluster.cib));

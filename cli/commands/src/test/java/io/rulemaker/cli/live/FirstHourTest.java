@@ -17,10 +17,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests the messages that an operator gets for common problems with a new cluster. Related
- * coverage: {@code scenarios/fixed-parameter} and {@code scenarios/first-hour} show that a service
- * starts after its parameters are fixed or its failures expire, and {@code AgentLogTest} shows that
- * agent output is kept.
+ * Tests the messages that an operator sees for common problems with a new cluster. See also {@code
+ * scenarios/fixed-parameter} and {@code scenarios/first-hour} for recovery from these problems, and
+ * {@code AgentLogTest} for agent output.
  */
 class FirstHourTest extends LiveConnectionTest {
   private static final String STATE =
@@ -50,7 +49,7 @@ class FirstHourTest extends LiveConnectionTest {
 
   /** The follow-up commands suggested by {@code cluster init} can be run exactly as printed. */
   @Test
-  void initSuggestsCommandsThatWorkOnThisHost() throws IOException {
+  void initSuggestsCommandsWithCustomConfigPath() throws IOException {
     Path config = directory.resolve("node.yaml");
     String[] init = {
       "cluster",

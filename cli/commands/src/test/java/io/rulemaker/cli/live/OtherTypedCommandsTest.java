@@ -15,9 +15,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Tests commands as they appear in manuals and runbooks, beyond those in the documented table. Each
- * is either executed ({@code +}) or rejected with one line that names the command to use instead
- * ({@code !}).
+ * Tests commands as they appear in manuals and runbooks, in addition to those in
+ * docs/reference/commands.md. Each command is either executed ({@code +}) or rejected with one line
+ * that names the command to use instead ({@code !}).
  */
 class OtherTypedCommandsTest extends LiveConnectionTest {
   private static final Path COMMANDS = Path.of("src/test/resources/typed-commands.txt");
@@ -41,7 +41,7 @@ class OtherTypedCommandsTest extends LiveConnectionTest {
     cluster.carriesOut = line.matches(".*(restart|--wait| -w ).*");
     List<String> words =
         Stream.of(line.substring(2).split(" "))
-            .map(word -> word.replace('\u00a0', ' ')) // stands for a space inside quotes
+            .map(word -> word.replace('\u00a0', ' ')) // A no-break space represents a quoted space.
             .map(word -> word.replace("PRIMITIVE", primitive.toString()))
             .map(word -> word.replace("CIB", whole.toString()))
             .toList();

@@ -48,10 +48,10 @@ class PlantedFaultsTest extends LiveConnectionTest {
   }
 
   /**
-   * Asserts that the impact is reported, applies the suggested fix, and asserts that the impact is
-   * gone.
+   * Asserts that {@code survive} reports the impact of a failure, applies the suggested fix, and
+   * asserts that the impact is gone.
    *
-   * @param kind the kind of impact, as named in the report
+   * @param kind the report field that lists the impact, such as {@code stopped}
    */
   private void assertRemedied(String failure, String kind, String impact, String remedy)
       throws Exception {

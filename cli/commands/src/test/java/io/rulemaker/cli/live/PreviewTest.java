@@ -51,10 +51,11 @@ class PreviewTest extends LiveConnectionTest {
   }
 
   /**
-   * The leader clears the failure, because the parameters have changed since the failed operation.
+   * The leader would clear the failure, because the parameters have changed since the operation
+   * failed.
    */
   @Test
-  void previewStartsFailedResourceAfterParameterChange() {
+  void dryRunPredictsStartOfFailedResourceAfterParameterChange() {
     newOnN1(
         """
 <lrm_resource id="new" class="ocf" provider="heartbeat" type="Dummy">
@@ -63,9 +64,12 @@ class PreviewTest extends LiveConnectionTest {
     assertTrue(startsOnN1(ok("resource", "param", "new", "state=/run/new", "--dry-run")), output);
   }
 
-  /** The leader clears the monitor failure but keeps the record that the resource is running. */
+  /**
+   * The leader would clear the old monitor failure but keep the record that the resource is
+   * running.
+   */
   @Test
-  void previewRestartsRunningResourceWithOldFailure() {
+  void dryRunPredictsRestartOfRunningResourceWithOldFailure() {
     newOnN1(
         """
 <lrm_resource id="new" class="ocf" provider="heartbeat" type="Dummy">
@@ -78,8 +82,8 @@ class PreviewTest extends LiveConnectionTest {
   }
 
   /**
-   * Configures a resource that prefers n1 with score INFINITY and has the given operation history
-   * there.
+   * Configures the resource {@code new} with an INFINITY preference for n1 and the given operation
+   * history on n1.
    */
   private void newOnN1(String history) {
     ok("configure", "primitive", "new", "ocf:heartbeat:Dummy");

@@ -71,8 +71,8 @@ class RecipesTest extends LiveConnectionTest {
   }
 
   /**
-   * The lab tests the recipes with real programs; this test only checks that the resources start in
-   * a simulation.
+   * This test only checks that the resources start in a simulation. The lab tests run the recipes
+   * with real applications.
    */
   @Test
   void everyRecipeCreatesResourcesThatStart() throws IOException {

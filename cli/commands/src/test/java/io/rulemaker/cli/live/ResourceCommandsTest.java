@@ -48,7 +48,7 @@ class ResourceCommandsTest extends LiveConnectionTest {
   }
 
   @Test
-  void whereReportsLocationByExitCode() {
+  void whereExitCodeIndicatesWhetherResourceRunsOnNode() {
     assertEquals("", ok("resource", "where", "web", "--here"));
     assertEquals(1, run("resource", "where", "web", "--on", "n2"));
     assertEquals(0, run("resource", "where", "st", "--on", "n2"));
@@ -90,7 +90,7 @@ class ResourceCommandsTest extends LiveConnectionTest {
   }
 
   @Test
-  void moveWithoutNodeRequiresSingleLocation() {
+  void rejectsMoveWithoutNodeIfResourceRunsOnSeveralNodes() {
     assertEquals(
         "rulemaker: Resource 'ms' is running on [n1, n2]. Specify a node.\n",
         refused(64, "resource", "move", "ms"));
@@ -107,7 +107,7 @@ class ResourceCommandsTest extends LiveConnectionTest {
   }
 
   @Test
-  void rejectsUnknownNamesBeforeSending() {
+  void rejectsUnknownResourceOrNodeWithoutSendingChange() {
     assertEquals(
         "rulemaker: resource 'wbe' is not configured; configured resources: [web, vip,"
             + " apache, ms, st, db]\n",
@@ -207,7 +207,7 @@ class ResourceCommandsTest extends LiveConnectionTest {
     assertTrue(cluster.receivedCommands.isEmpty());
     ok("resource", "meta", "db", "is-managed=maybe", "--force");
     assertEquals(1, cluster.receivedCommands.size());
-    // The error now exists already, so it does not block other changes.
+    // An existing error does not block other changes.
     ok("resource", "stop", "web");
   }
 
@@ -276,7 +276,7 @@ class ResourceCommandsTest extends LiveConnectionTest {
   }
 
   @Test
-  void reportsGroupSettingThatOverridesRequest() {
+  void manageWarnsIfParentGroupIsStillUnmanaged() {
     ok("configure", "primitive", "ua", "ocf:heartbeat:Dummy", "meta", "is-managed=false");
     ok("configure", "group", "ug", "ua", "meta", "is-managed=false");
     ok("resource", "manage", "ua");

@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Test;
 class StatusHintsTest extends LiveConnectionTest {
   private static final String NOTHING_STARTS = "No resources can start or stop: fencing is enabled";
 
-  /** Sets up a cluster with fencing enabled in which n1, which runs the group web, has failed. */
+  /**
+   * Sets up a cluster with fencing enabled and a fence device for the given hosts. Node n1, which
+   * runs the group web, has failed.
+   */
   private void lostWithDeviceFor(String hosts) {
     String member = "crmd=\"online\" join=\"member\" expected=\"member\"";
     String device =
@@ -82,7 +85,7 @@ class StatusHintsTest extends LiveConnectionTest {
   }
 
   @Test
-  void onlyFencingWithCurrentDevicesCountsAsVerification() {
+  void fencingIsVerifiedOnlyBySuccessWithCurrentDeviceConfiguration() {
     lostWithDeviceFor("n1 n2 n3");
     long now = System.currentTimeMillis();
     String digest = FencingDigest.of(cluster.cib);
@@ -171,7 +174,7 @@ class StatusHintsTest extends LiveConnectionTest {
   }
 
   @Test
-  void reportsRemedyWhenAllNodesAreOutOfService() {
+  void suggestsFixWhenAllNodesAreInStandbyOrMaintenance() {
     assertFalse(ok("status").contains("stays stopped"), output);
     cluster.carriesOut = true;
     ok("node", "standby", "--all", "--force");

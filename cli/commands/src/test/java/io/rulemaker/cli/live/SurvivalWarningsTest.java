@@ -12,8 +12,8 @@ class SurvivalWarningsTest extends LiveConnectionTest {
       "rulemaker: after this change, apache, vip would stop if node n1 loses power\n";
 
   /**
-   * Only two of the three nodes are up, so ignore quorum; otherwise no resource would survive a
-   * node failure anyway.
+   * Ignores quorum. Only two of the three nodes are up, so otherwise any node failure would stop
+   * all resources.
    */
   @BeforeEach
   void ignoreQuorum() {
@@ -38,7 +38,10 @@ class SurvivalWarningsTest extends LiveConnectionTest {
     assertEquals("", errors, "a deliberately stopped service needs no survival warning");
   }
 
-  /** The number of networks that connect the members comes from the leader. */
+  /**
+   * The leader reports how many networks connect the members, because the CIB does not contain this
+   * number.
+   */
   @Test
   void surviveUsesLinkCountOfRunningCluster() throws Exception {
     cluster.playLosses();

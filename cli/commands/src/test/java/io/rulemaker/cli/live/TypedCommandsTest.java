@@ -46,7 +46,10 @@ class TypedCommandsTest extends LiveConnectionTest {
 </cib>
 """;
 
-  /** The rows of the table in docs/reference/commands.md, each as its commands and its note. */
+  /**
+   * Returns the rows of the command table in docs/reference/commands.md. Each row has two cells:
+   * the commands and the notes.
+   */
   static Stream<String[]> rows() throws IOException {
     List<String[]> rows = new ArrayList<>();
     boolean within = false;
@@ -100,7 +103,6 @@ class TypedCommandsTest extends LiveConnectionTest {
     assertEquals("n1", words[words.length - 1]);
   }
 
-  /** The output that scripts parse must match that of the original tools. */
   @Test
   void scriptOutputMatchesOriginalTools() {
     assertEquals("n1\n", ok("crm_resource", "-QWr", "vip"));
@@ -124,7 +126,9 @@ class TypedCommandsTest extends LiveConnectionTest {
     assertEquals("resource db is NOT running\n", errors);
   }
 
-  /** Covers lists that scripts search for a word, or from which they extract a line or column. */
+  /**
+   * Scripts parse these lists by word, line or column, so the layout must match the original tools.
+   */
   @Test
   void listsMatchPcsAndCorosyncFormats() {
     assertTrue(ok("pcs", "resource").startsWith("  * Resource Group: web:\n"), output);
@@ -145,7 +149,7 @@ class TypedCommandsTest extends LiveConnectionTest {
 
   /** Covers pcs rules that crmsh syntax cannot express. */
   @Test
-  void acceptsRulesWithAgentsOperationsAndParentheses() {
+  void acceptsPcsRulesWithResourceOperationAndNestedExpressions() {
     String defaults = "resource defaults set create id=p meta priority=1 rule resource ::pgsql";
     ok(("pcs " + defaults).split(" "));
     assertTrue(section("rsc_defaults").contains("<rsc_expression type=\"pgsql\""));
@@ -158,8 +162,8 @@ class TypedCommandsTest extends LiveConnectionTest {
   }
 
   /**
-   * {@code cibadmin --modify} keeps unspecified attributes, and a push with a base keeps other
-   * clients' changes.
+   * {@code cibadmin --modify} keeps unspecified attributes, and {@code cib-push diff-against=FILE}
+   * keeps other clients' changes.
    */
   @Test
   void partialUpdatesKeepUnspecifiedSettings(@TempDir Path directory) throws IOException {
@@ -181,8 +185,8 @@ class TypedCommandsTest extends LiveConnectionTest {
   }
 
   /**
-   * A base that covers a different part of the configuration would remove objects that exist in
-   * only one of the two files.
+   * If the base and the new file covered different sections, the diff would delete every object
+   * that is missing from the new file.
    */
   @Test
   void rejectsBaseWithDifferentScope(@TempDir Path directory) throws IOException {
@@ -219,7 +223,8 @@ class TypedCommandsTest extends LiveConnectionTest {
   }
 
   /**
-   * cibadmin deletes, creates and changes only the specified element, not the objects that own it.
+   * {@code cibadmin} deletes, creates or changes only the specified element, not its parent or the
+   * objects it refers to.
    */
   @Test
   void cibadminChangesOnlySpecifiedElement() {
@@ -280,7 +285,7 @@ class TypedCommandsTest extends LiveConnectionTest {
   }
 
   @Test
-  void pushesFileChangesAsSingleChange(@TempDir Path directory) throws IOException {
+  void cibPushSendsOfflineEditsAsSingleChange(@TempDir Path directory) throws IOException {
     String file = directory.resolve("cib.xml").toString();
     ok("pcs", "cluster", "cib", file);
     ok("pcs", "-f", file, "resource", "create", "a", "ocf:heartbeat:Dummy");
@@ -347,9 +352,9 @@ class TypedCommandsTest extends LiveConnectionTest {
     assertTrue(section("resources").contains("<group id=\"g\">"));
   }
 
-  /** Problems that exist only between the steps of a change are not reported. */
+  /** Temporary problems between the commands of a batch are not reported. */
   @Test
-  void validatesOnlyOnCommit() {
+  void shellValidatesOnlyOnCommit() {
     String begin = "configure\nprimitive a ocf:heartbeat:Dummy\n";
     String outputText = typed(begin + "monitor a 30s\ncommit\n");
     assertFalse(outputText.contains("<primitive id=\"a\">: no monitor"), outputText);
@@ -359,7 +364,7 @@ class TypedCommandsTest extends LiveConnectionTest {
   }
 
   @Test
-  void doesNotSendUncommittedChanges() {
+  void scriptSendsNothingIfCommandFailsBeforeCommit() {
     typed("configure\nprimitive a ocf:heartbeat:Dummy\nnonsense a\ncommit\n");
     assertTrue(cluster.receivedCommands.isEmpty());
   }

@@ -57,7 +57,7 @@ class WaitingTest extends LiveConnectionTest {
   }
 
   @Test
-  void reportsWhatBlocksRequest() {
+  void reportsWhyMoveOrStopDidNotTakeEffect() {
     ok("configure", "location", "never", "web", "-inf:", "n2");
     String output = refused(1, "resource", "move", "web", "n2", "--wait");
     assertTrue(output.contains("web is not on n2: it is banned by 'never'"), output);

@@ -26,8 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Tests that every decision request gets a response, however it fails, and that later decisions
- * still succeed.
+ * Tests that every decision request gets a response even if the decision fails, and that later
+ * decisions still succeed.
  */
 @Timeout(60)
 class DecisionDeadlineTest {
@@ -102,7 +102,7 @@ class DecisionDeadlineTest {
             try {
               never.await(10, TimeUnit.SECONDS);
             } catch (InterruptedException e) {
-              continue; // a policy that cannot be stopped
+              continue; // Simulate a policy that ignores interrupts.
             }
           }
           return PolicySet.builtIn();

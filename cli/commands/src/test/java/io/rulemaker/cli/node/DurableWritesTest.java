@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Observes the system calls of the real program with strace. */
+/** Uses strace to verify that the program syncs the files it writes to disk. */
 class DurableWritesTest {
   private static final String STRACE = "/usr/bin/strace";
 

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 class ExecutorServiceTest {
 
-  /** Allows the resource on executors only. */
+  /** A constraint that allows the resource to run only on executors. */
   private static final String CONSTRAINT =
       """
       <rsc_location id="only" rsc="dummy"><rule id="only-rule" score="-INFINITY">
@@ -128,7 +128,8 @@ class ExecutorServiceTest {
   }
 
   /**
-   * Uses one cluster for all steps, because starting four services takes longer than most steps.
+   * All steps share one cluster, because starting four services takes longer than most of the
+   * steps.
    */
   @Test
   @Tag("long")
@@ -176,11 +177,14 @@ class ExecutorServiceTest {
     return other;
   }
 
-  /** Kills the executor that runs the resource and returns the executor to which it fails over. */
+  /**
+   * Kills the executor that runs the resource and returns the executor to which the resource fails
+   * over.
+   */
   private TestNode killHost(TestNode host) throws Exception {
     TestNode spare = nodes.get(host.name.equals("x1") ? "x2" : "x1");
     host.kill();
-    // A real host failure would have stopped the resource.
+    // Delete the state file, because a real host failure would have stopped the resource.
     Files.deleteIfExists(dummy.stateFile(host.name));
     await(
         "the resource runs on the other executor",
@@ -189,8 +193,8 @@ class ExecutorServiceTest {
   }
 
   /**
-   * Verifies that a leader resumed after a pause dispatches no actions for an executor that failed
-   * in the meantime.
+   * Pauses the leader, kills the executor, and verifies that the resumed leader steps down without
+   * restarting the resource. Returns the executor that now runs the resource.
    */
   private TestNode killHostWhileLeaderIsFrozen(TestNode host) throws Exception {
     TestNode frozen = nodes.get(host.state().leader());
@@ -232,7 +236,10 @@ class ExecutorServiceTest {
     return state != null && leader.name.equals(state.leader()) && state.term() >= term;
   }
 
-  /** Verifies that during a broker outage resources keep running and no node is considered lost. */
+  /**
+   * Stops and restarts the Kafka broker, and verifies that the resource keeps running without a
+   * restart.
+   */
   private void simulateBrokerOutage(TestNode member) throws Exception {
     List<String> before = dummy.activeNodes();
     String started = starts(nodes.get(before.get(0)));

@@ -124,7 +124,7 @@ class FailingPolicyTest {
   }
 
   @Test
-  void rejectsWorldWritablePolicyFileAndKeepsLastValid() throws Exception {
+  void rejectsWorldWritablePolicyFileAndKeepsActivePolicies() throws Exception {
     String good = await("the policies are active", known -> known.good() != null).good();
     Path file = node.config().resolveSibling("policies").resolve("memory.drl");
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-rw-rw-"));

@@ -83,7 +83,7 @@ class FileConfigurationStoreTest {
   }
 
   @Test
-  void persistsVoteWithoutConfiguration() throws StoreException {
+  void persistsVoteWhenThereIsNoConfiguration() throws StoreException {
     store().store(new MemberDocument(65, 0, null));
     MemberDocument loaded = store().load().orElseThrow();
     assertEquals(65, loaded.promised());

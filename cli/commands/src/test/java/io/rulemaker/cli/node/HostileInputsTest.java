@@ -82,7 +82,7 @@ class HostileInputsTest {
   }
 
   @Test
-  void answersEveryHostileCommandWithoutChangingConfiguration() throws Exception {
+  void repliesToMalformedCommandsWithoutChangingConfiguration() throws Exception {
     String before = CibWriter.write(awaitIdle().cib().child("configuration"));
     for (String body : commands()) {
       Reply reply = answer(body);
@@ -103,7 +103,10 @@ class HostileInputsTest {
     }
   }
 
-  /** The service is also killed and restarted while the invalid policy files exist. */
+  /**
+   * Also verifies that the service starts again after a kill while the rejected policy files still
+   * exist.
+   */
   @Test
   void rejectsNonTerminatingPoliciesAtRuntimeAndStartup() throws Exception {
     assertPolicyRejected(

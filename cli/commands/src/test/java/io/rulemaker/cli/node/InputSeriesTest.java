@@ -60,7 +60,7 @@ class InputSeriesTest {
     save("pe-input", 5, 6);
     save("pe-input", 7);
     assertEquals("7", epoch("pe-input-2.bz2"));
-    Files.delete(directory.resolve("pe-input.last")); // simulates a power failure
+    Files.delete(directory.resolve("pe-input.last")); // Simulate a power failure.
     save("pe-input", 8);
     assertEquals("8", epoch("pe-input-3.bz2"));
   }

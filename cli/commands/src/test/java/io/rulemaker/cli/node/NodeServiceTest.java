@@ -140,7 +140,7 @@ class NodeServiceTest {
         "property", "set", "tried=yes", "--undo-after", "5s", "--socket", "" + leader.socket());
     assertTrue(hasUnconfirmedProperty(watcher));
     leader.kill();
-    // A real host failure would have stopped the resource.
+    // Delete the state file, because a real host failure would have stopped the resource.
     Files.deleteIfExists(dummy.stateFile(leader.name));
     List<TestNode> survivors = without(leader);
     await("the survivors agree on a leader", () -> agreed(survivors));

@@ -27,7 +27,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Restarts a real service process in a cluster with storage fencing. */
+/**
+ * Tests that a crashed node is not unfenced when its service restarts, using real processes and
+ * storage fencing.
+ */
 @Timeout(240)
 class RestartGuardTest {
   @TempDir Path directory;
@@ -58,7 +61,7 @@ class RestartGuardTest {
     Path port = startResourceOn(node);
 
     node.kill();
-    Files.delete(port); // as if a peer had fenced the node
+    Files.delete(port); // Simulate a peer fencing the node.
     node.start();
 
     await(() -> !node.runs() || Files.exists(port));
@@ -110,7 +113,10 @@ class RestartGuardTest {
     target.run(words.toArray(String[]::new));
   }
 
-  /** Returns the file in which the fence agent records whether the host can reach its storage. */
+  /**
+   * Starts the resource on a host and enables storage fencing. Returns the file in which the fence
+   * agent records whether the host can access its storage.
+   */
   private Path startResourceOn(TestNode host) throws Exception {
     Path port = directory.resolve(host.name + ".port");
     DummyResource dummy = new DummyResource(directory, List.of("p1", "x1"));

@@ -58,7 +58,7 @@ final class Browser implements AutoCloseable {
                 "--user-data-dir=" + profile,
                 "about:blank"));
     if (System.getProperty("user.name").equals("root")) {
-      command.add(1, "--no-sandbox"); // root cannot use the sandbox
+      command.add(1, "--no-sandbox"); // Chromium's sandbox does not work as root.
     }
     process = new ProcessBuilder(command).redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
     socket =
@@ -96,7 +96,7 @@ final class Browser implements AutoCloseable {
     throw new IOException("Chromium did not start");
   }
 
-  /** Calls a method of the protocol, and returns the result. */
+  /** Calls a DevTools protocol method and returns its result. */
   JsonNode call(String method, Map<String, ?> parameters) throws Exception {
     int number = ++lastRequestId;
     CompletableFuture<JsonNode> answer = new CompletableFuture<>();
@@ -122,7 +122,7 @@ final class Browser implements AutoCloseable {
         .path("value");
   }
 
-  /** Waits until an expression is true. */
+  /** Waits until a JavaScript expression is true. */
   void await(String condition) throws Exception {
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MS);
     while (!value("Boolean(" + condition + ")").asBoolean()) {
@@ -171,7 +171,7 @@ final class Browser implements AutoCloseable {
 
   /** Saves a screenshot of the page. */
   void screenshot(Path file) throws Exception {
-    Thread.sleep(800); // let animations finish
+    Thread.sleep(800); // Let animations finish.
     String png = call("Page.captureScreenshot", Map.of("format", "png")).get("data").asText();
     Files.write(file, Base64.getDecoder().decode(png));
   }

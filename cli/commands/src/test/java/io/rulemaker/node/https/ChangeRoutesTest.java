@@ -25,7 +25,10 @@ class ChangeRoutesTest extends HttpsTest {
       then insertLogical( new NodeBan( $id, "n1", "n1 is full" ) ); end
       """;
 
-  /** Posts JSON, written with single quotes, as an operator and checks the status code. */
+  /**
+   * Posts JSON as an operator and checks the status code. Single quotes in the JSON are replaced
+   * with double quotes.
+   */
   private JsonNode call(int status, String path, String json) throws Exception {
     HttpResponse<String> response =
         post("/api/v1" + path, basic("alice", alicesToken), json.replace('\'', '"'));
@@ -60,7 +63,7 @@ class ChangeRoutesTest extends HttpsTest {
     assertFalse(cluster.text().contains("cli-prefer-web"), cluster.text());
   }
 
-  /** Each route must reach the operation that it is named after, not a similar one. */
+  /** Guards against a route that is wired to the wrong operation. */
   @Test
   void eachRouteHasItsDocumentedEffect() throws Exception {
     String table =
@@ -166,7 +169,7 @@ class ChangeRoutesTest extends HttpsTest {
   }
 
   @Test
-  void misspelledDryRunChangesNothing() throws Exception {
+  void rejectsMisspelledDryRunParameter() throws Exception {
     for (String query : List.of("dryrun=true", "dryRun", "dryRun=1", "dry-run=true")) {
       assertRejected(400, query, "/nodes/fence?" + query, "{'node':'n2'}");
     }

@@ -18,7 +18,10 @@ import org.junit.jupiter.api.Test;
  * when selected explicitly: {@code -Dtest=ConsolePictures -Dpictures=DIRECTORY}.
  */
 class ConsolePictures extends HttpsTest {
-  /** Screenshot names and their pages; a dialog is shown on top of the preceding page. */
+  /**
+   * The name and URL fragment of each screenshot. A dialog is shown on top of the page that
+   * precedes it in this list.
+   */
   private static final List<List<String>> PAGES =
       List.of(
           List.of("cluster", ""),
@@ -31,7 +34,7 @@ class ConsolePictures extends HttpsTest {
           List.of("recipes", "recipes"));
 
   @Test
-  void pictures() throws Exception {
+  void generatesScreenshots() throws Exception {
     Path pictures =
         Files.createDirectories(Path.of(System.getProperty("pictures", "target/pictures")));
     cluster.carriesOut = true;

@@ -56,7 +56,7 @@ class ConsoleTest extends HttpsTest {
   @AfterEach
   void assertNoBrowserErrors() throws Exception {
     assertEquals(List.of(), browser.errors);
-    // Leave the page; otherwise it would report the shutdown of this test's cluster.
+    // Leave the page so that it does not log errors when this test's server shuts down.
     browser.value("location = 'about:blank'");
   }
 
@@ -73,10 +73,6 @@ class ConsoleTest extends HttpsTest {
     return browser.value(card.formatted(name)).asText();
   }
 
-  /**
-   * After a host fails, the operator sees the failover and can look up the reason for the new
-   * placement.
-   */
   @Test
   void showsFailoverAndReasonAfterHostLosesPower() throws Exception {
     open("alice", alicesToken);
@@ -140,7 +136,6 @@ class ConsoleTest extends HttpsTest {
     assertTrue(cluster.text().contains("site.drl"), cluster.text());
   }
 
-  /** The operator can type a CLI command into the console. */
   @Test
   void previewsTypedCommand() throws Exception {
     open("alice", alicesToken);
@@ -151,7 +146,10 @@ class ConsoleTest extends HttpsTest {
         "document.querySelector('dialog').textContent.includes('meta attributes of db: priority=5')");
   }
 
-  /** Runs a dry run through the console's command translation; returns the error, if any. */
+  /**
+   * Dry-runs a command through the web console's command translator. Returns the error message, or
+   * an empty string on success.
+   */
   private String dryRunError(String command) throws Exception {
     String script =
         "import('/console/commands.js').then(module => module.execute('%s'.split(' '), true))"
@@ -159,7 +157,7 @@ class ConsoleTest extends HttpsTest {
     return browser.value(script.formatted(command)).asText("no result");
   }
 
-  /** Includes every command that a button or a suggested remedy can contain. */
+  /** Covers every command that a button or a suggested remedy can issue. */
   @Test
   void translatesCommandsToValidRequests() throws Exception {
     cluster.members(List.of("n1", "n2"));
@@ -302,7 +300,7 @@ class ConsoleTest extends HttpsTest {
   }
 
   @Test
-  void confirmsUnconfirmedChange() throws Exception {
+  void keepButtonConfirmsPendingChange() throws Exception {
     new UnconfirmedChange("0.4", "0.5", 1_795_000_600_000L).writeTo(cluster.cib);
     open("alice", alicesToken);
     browser.click(".problem a", "Keep the change");
@@ -322,7 +320,7 @@ class ConsoleTest extends HttpsTest {
         .asLong();
   }
 
-  /** Requires an idle machine, and measures with a browser that is already running. */
+  /** Requires an otherwise idle machine. Browser startup is not included in the measurement. */
   @Test
   @Tag("long")
   void rendersFirstPageWithinOneSecond(TestReporter reporter) throws Exception {

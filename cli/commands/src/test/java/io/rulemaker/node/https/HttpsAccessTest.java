@@ -152,7 +152,7 @@ class HttpsAccessTest extends HttpsTest {
   }
 
   @Test
-  void senderCannotReadAndViewerCannotSend() throws Exception {
+  void senderCannotReadStatusAndViewerCannotPostToIntegration() throws Exception {
     String token = User.newToken();
     UsersFile.write(users(), List.of(vera, User.make("sam", UserRole.SENDER, token)));
     assertEquals(403, statusOf("sam", token));

@@ -22,7 +22,10 @@ import org.junit.jupiter.api.Timeout;
 class HttpsHarmTest extends HttpsTest {
   private static final int TIMEOUT_MS = 2_000;
 
-  /** Longer than any test, so a request that waits for slow clients to time out fails. */
+  /**
+   * A timeout longer than any test, so that a test fails if its request has to wait for slow
+   * clients to time out.
+   */
   private static final int NO_TIMEOUT_MS = 600_000;
 
   private void restartWithTimeouts(int timeoutMs) {
@@ -67,7 +70,7 @@ class HttpsHarmTest extends HttpsTest {
     } catch (SocketTimeoutException e) {
       throw e;
     } catch (IOException e) {
-      return new byte[0]; // a reset connection also counts as no response
+      return new byte[0]; // A connection reset also counts as no response.
     }
   }
 
@@ -100,7 +103,8 @@ class HttpsHarmTest extends HttpsTest {
 
   @Test
   void rejectsOversizedRequestsWithoutReadingThem() throws Exception {
-    try (Socket raw = plain()) { // closed abruptly: a graceful TLS close would wait for the peer
+    // Only the raw socket is closed: a graceful TLS close would wait for the peer.
+    try (Socket raw = plain()) {
       Socket socket =
           trust.getSocketFactory().createSocket(raw, "localhost", address().getPort(), false);
       write(
@@ -153,10 +157,10 @@ class HttpsHarmTest extends HttpsTest {
     List<Socket> slow = new ArrayList<>();
     try {
       for (int i = 0; i < 60; i++) {
-        slow.add(plain()); // sends nothing
+        slow.add(plain()); // This client sends nothing.
       }
       for (int i = 0; i < 20; i++) {
-        Socket half = plain(); // the first bytes of a handshake
+        Socket half = plain(); // This client sends only the first bytes of a TLS handshake.
         half.getOutputStream().write(new byte[] {0x16, 0x03, 0x01, 0x02, 0x00, 0x01});
         slow.add(half);
         Socket request = encrypted();
@@ -187,7 +191,7 @@ class HttpsHarmTest extends HttpsTest {
     }
   }
 
-  /** A steady trickle of bytes would defeat an idle timeout. */
+  /** An idle timeout alone would never disconnect a client that keeps sending single bytes. */
   @Test
   void disconnectsClientThatTricklesHeadersOrBody() throws Exception {
     restartWithTimeouts(TIMEOUT_MS);
@@ -218,7 +222,7 @@ class HttpsHarmTest extends HttpsTest {
 
   /** Evicted connections must not keep counting toward the connection limit. */
   @Test
-  void acceptsClientsAfterMoreIdleConnectionsThanTheLimit() throws Exception {
+  void acceptsNewClientWhenIdleConnectionsExceedLimit() throws Exception {
     restartWithTimeouts(NO_TIMEOUT_MS);
     List<Socket> idle = new ArrayList<>();
     try {

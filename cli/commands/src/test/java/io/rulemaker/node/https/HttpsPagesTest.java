@@ -35,9 +35,9 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(120)
 class HttpsPagesTest extends HttpsTest {
 
-  /** Follows all references from the start page, recursively. */
+  /** Loads the start page and, recursively, every file that it references. */
   @Test
-  void consoleIsCompleteAndLoadsNothingExternal() throws Exception {
+  void servesAllConsoleAssetsWithoutExternalReferences() throws Exception {
     Deque<String> pending = new ArrayDeque<>(List.of("/"));
     Set<String> seen = new TreeSet<>(pending);
     while (!pending.isEmpty()) {
@@ -73,7 +73,7 @@ class HttpsPagesTest extends HttpsTest {
     assertEquals("fencing-disabled", problems.get(1).get("kind").asText(), problems.toString());
     assertEquals("fencing", problems.get(2).get("kind").asText(), problems.toString());
     cluster.leader = null;
-    Thread.sleep(1_100); // the state is cached for one second
+    Thread.sleep(1_100); // Wait for the one-second state cache to expire.
     assertTrue(
         get("/api/v1/status")
             .body()
@@ -81,7 +81,7 @@ class HttpsPagesTest extends HttpsTest {
   }
 
   @Test
-  void streamsEachStatusChange() throws Exception {
+  void eventStreamSendsEachStatusChange() throws Exception {
     HttpResponse<Stream<String>> answer =
         client()
             .send(
@@ -151,7 +151,6 @@ class HttpsPagesTest extends HttpsTest {
         "a series is reported twice");
   }
 
-  /** The alert rules and the dashboard must refer only to metrics that exist. */
   @Test
   void alertsAndDashboardUseOnlyExistingMetrics() throws Exception {
     Set<String> known = new TreeSet<>();
@@ -176,7 +175,7 @@ class HttpsPagesTest extends HttpsTest {
   void healthRequiresNoLoginAndRevealsNoDetails() throws Exception {
     assertEquals(
         0, run("alice", alicesToken, "property", "set", "--force", "stonith-enabled=true"));
-    Thread.sleep(1_100); // the state is cached for one second
+    Thread.sleep(1_100); // Wait for the one-second state cache to expire.
     HttpResponse<String> answer = send(request("/health"));
     assertEquals(200, answer.statusCode());
     assertEquals("ok\n", answer.body());

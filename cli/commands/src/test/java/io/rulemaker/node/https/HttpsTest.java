@@ -46,7 +46,7 @@ abstract class HttpsTest {
   final User vera = User.make("vera", UserRole.VIEWER, verasToken);
   HttpsService service;
 
-  /** The task that the service scheduled last; it runs only if a test calls it. */
+  /** The task that the service scheduled most recently. It runs only when a test invokes it. */
   Runnable pendingTimer;
 
   String output;

@@ -84,7 +84,7 @@ location connected vip rule -inf: not_defined pingd or pingd lte 0
   @BeforeEach
   void readDocument() throws Exception {
     document = Exchange.JSON.readTree(get("/api/v1/openapi.json").body());
-    // Clients must tolerate new fields, but this test must detect undocumented ones.
+    // The schemas allow extra fields; forbid them here so that undocumented fields are detected.
     for (JsonNode schema : document.findParents("properties")) {
       forbidUndocumentedFields(schema);
     }
@@ -119,7 +119,7 @@ location connected vip rule -inf: not_defined pingd or pingd lte 0
     assertEquals(List.of(), SCHEMAS.getSchema(text).validate(value), what + ": " + value);
   }
 
-  /** Sends a request as an operator, and checks the response against the document. */
+  /** Sends a request as an operator, and checks the response against the OpenAPI document. */
   private HttpResponse<String> call(Operation operation, String query, JsonNode body)
       throws Exception {
     HttpRequest request =
@@ -241,7 +241,7 @@ location connected vip rule -inf: not_defined pingd or pingd lte 0
   }
 
   @Test
-  void errorsOfEveryLayerHaveTheSameShape() throws Exception {
+  void allErrorResponsesMatchErrorSchema() throws Exception {
     Map<Integer, HttpResponse<String>> errors =
         Map.of(
             400, get("/a%2f..%2fb"),

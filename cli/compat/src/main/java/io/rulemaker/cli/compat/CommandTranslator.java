@@ -20,7 +20,10 @@ import java.util.stream.Stream;
 public final class CommandTranslator {
   private static final String TABLE = "known-words.txt";
 
-  /** Options common to all commands that make changes; some take a value. */
+  /**
+   * Matches the options shared by all commands that make changes. Group 1 captures an option that
+   * takes a value.
+   */
   private static final Pattern COMMON =
       Pattern.compile("--(?:dry-run|wait|force|(undo-after|timeout)(?:=.*)?)");
 
@@ -35,7 +38,7 @@ public final class CommandTranslator {
     }
   }
 
-  /** A table line, compiled for matching. */
+  /** One line of the translation table, compiled for matching. */
   private record Entry(List<Pattern> words, boolean rest, List<String> translated) {
 
     public static Entry of(String[] pattern, String[] translated) {
@@ -69,7 +72,7 @@ public final class CommandTranslator {
       List<String> captures = new ArrayList<>(List.of(""));
       int at = 0;
       for (Pattern word : words) {
-        // Options may come in any order, each before its value.
+        // Options may appear in any order; an option's value follows it directly.
         at = isOption(word) ? find(word, left) : at;
         Matcher matcher = at < left.size() ? word.matcher(left.get(at)) : null;
         if (matcher == null || !matcher.matches()) {
@@ -93,7 +96,8 @@ public final class CommandTranslator {
 
     /**
      * Removes and returns the options that must never be dropped, such as {@code --dry-run}, unless
-     * this entry matches them itself. A command that does not support them rejects them.
+     * this entry's pattern matches them. They are passed on to the translated command, which fails
+     * if it does not support them.
      */
     private List<String> extractCommonOptions(List<String> left) {
       boolean program = left.get(0).matches(".*[_-].*");
@@ -155,7 +159,7 @@ public final class CommandTranslator {
    * Translates a command to Rulemaker's syntax.
    *
    * @param typed the command as typed, without {@code crm} or {@code pcs}
-   * @param shell which of the two it was written for; empty if unknown
+   * @param shell {@code crm} or {@code pcs}; empty if unknown
    * @return the translated command, or the input if the table has no entry for it
    * @throws UnsupportedCommandException if Rulemaker has no equivalent command
    */
@@ -196,7 +200,7 @@ public final class CommandTranslator {
         }
       }
     } catch (IOException e) {
-      throw new UncheckedIOException(e); // the table is bundled with the program
+      throw new UncheckedIOException(e); // Unexpected: the table is bundled with the program.
     }
     return typed;
   }
@@ -214,7 +218,10 @@ public final class CommandTranslator {
     return words;
   }
 
-  /** Returns whether a table line can match the first word, which avoids compiling most lines. */
+  /**
+   * Returns whether a table line applies to the command's first word. This quick check avoids
+   * compiling most lines.
+   */
   private static boolean isFor(String line, String first) {
     int end = line.indexOf(' ');
     return end > 0

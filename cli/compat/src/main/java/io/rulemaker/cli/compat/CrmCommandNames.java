@@ -56,7 +56,7 @@ public final class CrmCommandNames {
   /**
    * Expands the abbreviations in a command.
    *
-   * @param level the level at which it was typed; empty for the top level
+   * @param level the shell level at which the command was typed; empty for the top level
    */
   public static List<String> complete(String level, List<String> typed) {
     List<String> words = new ArrayList<>(typed);

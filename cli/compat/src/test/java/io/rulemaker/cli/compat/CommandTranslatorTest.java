@@ -14,8 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Verifies that translation keeps the arguments that restrict a command; without them it would do
- * more than requested.
+ * Verifies that translation keeps the arguments that limit a command's effect. Without them, the
+ * command would do more than requested.
  */
 class CommandTranslatorTest {
   private static final Path TABLE =
@@ -47,7 +47,7 @@ class CommandTranslatorTest {
 
   /** A dry run must never be applied: either the option is preserved or the command is rejected. */
   @Test
-  void noTableEntryDropsDryRunOption() throws IOException {
+  void translationNeverDropsDryRunOption() throws IOException {
     List<String> lost = new ArrayList<>();
     int lines = 0;
     for (String line : Files.readAllLines(TABLE)) {

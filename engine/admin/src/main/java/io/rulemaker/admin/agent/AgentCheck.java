@@ -99,7 +99,7 @@ public final class AgentCheck {
       }
     }
     if (use.template() || use.given().contains("pcmk_host_argument")) {
-      return; // missing parameters may come from the primitives or from the cluster
+      return; // The template's users, or the cluster, may supply the missing parameters.
     }
     for (Parameter parameter : metadata.parameters()) {
       if (isMissing(parameter, use)

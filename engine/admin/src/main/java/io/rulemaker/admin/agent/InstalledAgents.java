@@ -46,7 +46,7 @@ public final class InstalledAgents implements AutoCloseable {
     this.fenceAgents = new FenceAgents(fenceAgentDirectory, processes);
   }
 
-  /** Returns an instance for the default agent directories. */
+  /** Returns an instance that searches the default agent directories. */
   public static InstalledAgents standard() {
     return new InstalledAgents(AgentSettings.standard(), Path.of("/usr/sbin"));
   }
@@ -97,8 +97,8 @@ public final class InstalledAgents implements AutoCloseable {
   }
 
   /**
-   * Returns whether an agent is not installed. Always false for systemd units and similar classes,
-   * which only systemd can check.
+   * Returns true if an agent is known to be missing. Always returns false for systemd units and
+   * similar classes, because only systemd can check them.
    */
   public boolean lacks(AgentId agent) {
     return switch (agent.standard()) {

@@ -10,8 +10,9 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Adds the operations that an agent recommends to a new resource, as pcs does. For example, a file
- * system may need a minute to start, while the default timeout is 20 seconds.
+ * Adds an agent's recommended operations to a new resource, as pcs does. The defaults can be too
+ * short: for example, a file system may need a minute to start, while the default timeout is 20
+ * seconds.
  */
 public final class RecommendedOperations {
   /** The agent actions that the cluster invokes. */
@@ -32,8 +33,8 @@ public final class RecommendedOperations {
   /**
    * Adds the recommended operations that a resource lacks.
    *
-   * @param arguments the arguments of the command that created the resource; a monitor not
-   *     specified there is only a default and is replaced by the agent's monitors
+   * @param arguments the arguments of the command that created the resource; if they specify no
+   *     monitor, the agent's monitors replace the default monitor
    */
   public static void complete(InstalledAgents agents, Element resource, List<String> arguments) {
     AgentId agent =
@@ -44,7 +45,7 @@ public final class RecommendedOperations {
     try {
       complete(resource, arguments, agents.metadata(agent).actions());
     } catch (MetadataException e) {
-      return; // the subsequent agent check reports the error
+      return; // The agent check that follows reports the error.
     }
   }
 

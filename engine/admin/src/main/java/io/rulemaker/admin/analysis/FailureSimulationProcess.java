@@ -25,7 +25,6 @@ import java.nio.file.Path;
 public final class FailureSimulationProcess {
   private FailureSimulationProcess() {}
 
-  /** Runs the simulation. */
   public static void main(String[] args) throws IOException, CibException {
     Element cib = ClusterReader.read(Path.of(args[0]), Status.NONE);
     String version = CibVersion.of(cib).configuration();

@@ -25,7 +25,10 @@ import java.util.stream.Stream;
  */
 public record PolicyComparison(int decisions, List<Difference> differences) {
 
-  /** The actions for one input that only the active policies, or only the other ones, schedule. */
+  /**
+   * The actions for one input that only the active policies schedule ({@code removed}) or only the
+   * other policies schedule ({@code added}).
+   */
   public record Difference(String input, List<String> removed, List<String> added) {
     /** Returns the name of the input, followed by the actions in diff notation. */
     public List<String> lines() {
@@ -74,7 +77,7 @@ public record PolicyComparison(int decisions, List<Difference> differences) {
         .lines();
   }
 
-  /** Returns the differences and their count as text. */
+  /** Returns the differences as lines of text, followed by a line that counts them. */
   public List<String> lines() {
     List<String> lines = new ArrayList<>();
     differences.forEach(difference -> lines.addAll(difference.lines()));
@@ -93,7 +96,10 @@ public record PolicyComparison(int decisions, List<Difference> differences) {
     }
   }
 
-  /** Returns the recorded scheduling time in epoch seconds, or the file's modification time. */
+  /**
+   * Returns the scheduling time recorded in the CIB or, if there is none, the file's modification
+   * time, in epoch seconds.
+   */
   public static long decidedAt(Element cib, Path file) {
     return Cibs.decisionTime(cib, file.toFile().lastModified() / 1000);
   }

@@ -15,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 /** Finds the failures that a cluster no longer survives after a change. */
 public final class SurvivalWarnings {
   /**
-   * The maximum number of failures to simulate while the user waits. The leader simulates the rest
-   * later, and the status shows the result.
+   * The maximum number of failures to simulate while the user waits. The leader simulates the
+   * remaining failures later and reports the result in the cluster status.
    */
   private static final int MAX_SIMULATED_FAILURES = 100;
 
@@ -37,7 +37,9 @@ public final class SurvivalWarnings {
     return between(state, Cibs.upgraded(Cibs.with(state.cib(), configuration)));
   }
 
-  /** Like {@link #after}, for a complete changed CIB in the latest schema. */
+  /**
+   * Like {@link #after}, but takes the complete changed CIB, which must be in the latest schema.
+   */
   public static List<String> between(Reply.State state, Element changed) {
     long begin = System.nanoTime();
     long now = Cibs.nowSeconds();

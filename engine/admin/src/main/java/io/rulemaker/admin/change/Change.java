@@ -4,7 +4,7 @@ import io.rulemaker.cib.edit.ConfigurationEdit;
 import io.rulemaker.cib.edit.EditException;
 import io.rulemaker.membership.Reply;
 
-/** A requested change to the cluster. Creating one has no effect until it is applied. */
+/** A requested change to the cluster. A change has no effect until it is applied. */
 @FunctionalInterface
 public interface Change {
 

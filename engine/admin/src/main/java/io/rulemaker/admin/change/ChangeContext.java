@@ -20,11 +20,14 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The execution of one {@link Change}, and its only access to the cluster. In a dry run, the
- * connection is a {@link Preview}, so no step can reach the member.
+ * Runs one {@link Change} and provides its only access to the cluster. In a dry run, the connection
+ * is a {@link Preview}, so no step can modify the cluster.
  */
 public final class ChangeContext {
-  /** The limit on attempts after version conflicts; high enough for a burst of scripted changes. */
+  /**
+   * The maximum number of attempts at an edit that hits version conflicts. High enough for a burst
+   * of scripted changes.
+   */
   private static final int MAX_ATTEMPTS = 10;
 
   private final LiveConnection connection;
@@ -84,22 +87,31 @@ public final class ChangeContext {
     return options;
   }
 
-  /** Returns the connection, for queries and for commands whose rejection the change handles. */
+  /**
+   * Returns the connection. Use it for queries, and for commands whose rejection the change handles
+   * itself.
+   */
   public LiveConnection connection() {
     return connection;
   }
 
-  /** Returns the current state or, in a dry run, the state after the previous steps. */
+  /**
+   * Returns the current cluster state or, in a dry run, the simulated state after the previous
+   * steps.
+   */
   public Reply.State state() {
     return connection.state();
   }
 
-  /** Edits, validates and commits the configuration, then waits if the options request it. */
+  /**
+   * Edits, validates and commits the configuration, then waits for the cluster to converge if the
+   * options request it.
+   */
   public void edit(Change.Edit edit) throws EditException {
     update(edit, true, options.await());
   }
 
-  /** Like {@link #edit}, but always waits. */
+  /** Like {@link #edit}, but always waits for the cluster to converge. */
   public void editAndAwait(Change.Edit edit) throws EditException {
     update(edit, true, true);
   }
@@ -109,7 +121,10 @@ public final class ChangeContext {
     update(edit, false, options.await());
   }
 
-  /** Retries the edit on the new version after a conflict, so that neither change is lost. */
+  /**
+   * Applies and commits an edit. After a version conflict, retries on the new version so that
+   * neither change is lost.
+   */
   private void update(Change.Edit change, boolean validate, boolean await) throws EditException {
     for (int attempt = 1; ; attempt++) {
       Reply.State state = state();
@@ -157,7 +172,10 @@ public final class ChangeContext {
     accept(connection.ask(command), description);
   }
 
-  /** Records the reply to a command sent over {@link #connection}; fails on a rejection. */
+  /**
+   * Records a command sent over {@link #connection} as a completed step, or fails if the reply is a
+   * rejection.
+   */
   public void accept(Reply reply, String description) {
     if (!(reply instanceof Reply.Done done)) {
       throw AdminException.of(reply);
@@ -172,12 +190,18 @@ public final class ChangeContext {
     note(description);
   }
 
-  /** Records how to revert the change. The first step wins, because it knows the original state. */
+  /**
+   * Records how to revert the change. Only the first call takes effect, because only the first step
+   * sees the original state.
+   */
   public void undoWith(ChangeResult.Undo step) {
     undo = undo == null ? step : undo;
   }
 
-  /** Waits until the cluster has converged on a version, and fails unless it is as expected. */
+  /**
+   * Waits until the cluster has converged on a CIB version, and fails if the resulting state is not
+   * the expected one. Does nothing in a dry run.
+   */
   public void await(CibVersion version, ExpectedState expected) {
     if (!options.dryRun()) {
       expected.require(ConvergenceWaiter.await(connection, version, options.timeoutSeconds()));

@@ -13,7 +13,7 @@ package io.rulemaker.admin.change;
 public record ChangeOptions(
     boolean dryRun, boolean force, boolean await, int timeoutSeconds, long undoAfterMs) {
 
-  /** Commits permanently and does not wait. */
+  /** Commits the change permanently and does not wait for the cluster to converge. */
   public static final ChangeOptions DEFAULT = new ChangeOptions(false, false, false, 600, 0);
 
   public ChangeOptions withDryRun(boolean value) {

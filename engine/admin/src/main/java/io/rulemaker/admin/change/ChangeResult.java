@@ -31,6 +31,9 @@ public record ChangeResult(
       List<ChangeSimulation.Effect> effects,
       List<String> fenced) {}
 
-  /** The configuration version to restore or, if that is null, the action to apply to a ticket. */
+  /**
+   * How to revert a change: restore the configuration {@code version} or, if it is null, apply the
+   * {@code action} to the {@code ticket}.
+   */
   public record Undo(String version, String ticket, TicketAction action) {}
 }

@@ -30,7 +30,7 @@ import java.util.function.Consumer;
  * Validates a new configuration before it is sent. Only new errors block a change, so that an
  * invalid configuration can be repaired step by step.
  *
- * @param force whether errors are reported as warnings
+ * @param force whether to downgrade errors to warnings
  */
 record ChangeValidator(Reply.State state, boolean force, Consumer<String> warnings) {
 
@@ -43,7 +43,7 @@ record ChangeValidator(Reply.State state, boolean force, Consumer<String> warnin
   void validate(Element configuration, boolean thorough, boolean local) {
     Element changed = Cibs.upgraded(Cibs.with(state.cib(), configuration));
     if (enablesWatchdogFencing(changed)) {
-      // The leader sets this property only after the change, when a member has armed its watchdog.
+      // Assume have-watchdog=true: the leader sets it later, once a member has armed its watchdog.
       Element armed = new ConfigurationEdit(changed).property("have-watchdog", "true").result();
       changed = Cibs.with(changed, armed);
       warnings.accept(

@@ -8,14 +8,16 @@ import io.rulemaker.membership.Reply;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-/** Polls the cluster until it reaches a state. */
+/** Polls the cluster until it converges or a condition is met. */
 public final class ConvergenceWaiter {
   private static final long IDLE_POLL_INTERVAL_MS = 100;
   private static final long POLL_INTERVAL_MS = 250;
 
   private ConvergenceWaiter() {}
 
-  /** Waits until the cluster has no pending actions for a version or a later one. */
+  /**
+   * Waits until the cluster has reached at least the given CIB version and has no pending actions.
+   */
   public static Reply.State await(
       LiveConnection connection, CibVersion version, int timeoutSeconds) {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(timeoutSeconds);
@@ -40,7 +42,7 @@ public final class ConvergenceWaiter {
     }
   }
 
-  /** Polls a condition, and returns whether it became true in time. */
+  /** Polls a condition, and returns true if it is met before the timeout. */
   public static boolean poll(int timeoutSeconds, BooleanSupplier condition) {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(timeoutSeconds);
     while (!condition.getAsBoolean()) {

@@ -72,7 +72,9 @@ public record ExpectedState(Set<String> resources, List<Element> locations, Set<
     return parent == null ? List.of() : parent.children();
   }
 
-  /** Fails with the reasons if the state of the converged cluster violates an expectation. */
+  /**
+   * Fails if the converged cluster violates an expectation. The exception describes each violation.
+   */
   void require(Reply.State state) {
     ExplainedDecision explained =
         ExplainedDecision.of(
@@ -132,7 +134,10 @@ public record ExpectedState(Set<String> resources, List<Element> locations, Set<
     return false;
   }
 
-  /** Returns whether all enabled parts of a resource run; for a clone, one instance is enough. */
+  /**
+   * Returns whether all enabled parts of a resource are running. For a clone, one running instance
+   * is enough.
+   */
   private static boolean runs(Resource resource) {
     if (resource instanceof Primitive primitive) {
       return !primitive.hasFailed() && !primitive.seen.activeOn.isEmpty();
@@ -182,7 +187,10 @@ public record ExpectedState(Set<String> resources, List<Element> locations, Set<
         : name + " is in standby but still runs " + node.active;
   }
 
-  /** Returns the reason as a clause: the failed operations, or else the scheduler's explanation. */
+  /**
+   * Returns a clause that explains the state of a resource: its failed operations if there are any,
+   * otherwise the scheduler's explanation.
+   */
   private static String why(ExplainedDecision explained, Resource resource, Node place) {
     List<String> reasons = describe(failures(explained.decision().cluster(), resource));
     if (reasons.isEmpty() && place != null) {

@@ -80,7 +80,7 @@ public final class Preview implements LiveConnection {
     }
     if (command instanceof Command.RemoveMember removal
         && !state.members().contains(removal.node())) {
-      return new Reply.Done(""); // a disconnected member runs no resources
+      return new Reply.Done(""); // A disconnected member runs no resources.
     }
     if (simulation == null) {
       simulation =

@@ -17,7 +17,10 @@ import java.util.Map;
 public final class ActiveNodes {
   private ActiveNodes() {}
 
-  /** Returns the highest role of a resource on each node where it is active, in status order. */
+  /**
+   * Returns the highest role of a resource on each node where it is active, in the order of the CIB
+   * status section.
+   */
   public static Map<String, Role> of(Resource resource) {
     Map<String, Role> places = new LinkedHashMap<>();
     for (Primitive primitive : resource.primitives()) {
@@ -70,7 +73,10 @@ public final class ActiveNodes {
     return resource;
   }
 
-  /** Returns the resource with the given ID, or null. The child of a clone yields the clone. */
+  /**
+   * Returns the resource with the given ID, or null. For the ID of a clone's child, returns the
+   * clone.
+   */
   public static Resource find(Cluster cluster, String id) {
     Resource exact = cluster.resource(id);
     if (exact != null) {

@@ -32,7 +32,7 @@ public final class AdminException extends RuntimeException {
     OUTDATED(103, 409),
     NOT_FOUND(105, 404),
     NO_QUORUM(106, 503),
-    /** The operation is dangerous and must be forced. */
+    /** The operation is dangerous and requires the force option. */
     UNCONFIRMED(107, 409),
     ALREADY_EXISTS(108, 409),
     TIMEOUT(124, 504);
@@ -89,7 +89,7 @@ public final class AdminException extends RuntimeException {
     return kind;
   }
 
-  /** Converts a rejection, or any other unexpected reply. */
+  /** Creates an exception for a rejection or any other unexpected reply. */
   public static AdminException of(Reply reply) {
     if (!(reply instanceof Reply.Refused refused)) {
       return new AdminException(Kind.INTERNAL, "Unexpected reply from the member: %s", reply);
@@ -104,7 +104,7 @@ public final class AdminException extends RuntimeException {
     return new AdminException(kind, refused.text());
   }
 
-  /** Converts a failed edit. */
+  /** Creates an exception for a failed configuration edit. */
   public static AdminException of(EditException failure) {
     Kind kind =
         switch (failure.kind()) {
@@ -115,19 +115,22 @@ public final class AdminException extends RuntimeException {
     return new AdminException(kind, failure.getMessage(), failure);
   }
 
-  /** Converts a failure to read a file. */
+  /** Creates an exception for a file that cannot be read. */
   public static AdminException cannotRead(Object file, IOException cause) {
     return Kind.INVALID_INPUT.exception(cause, "Cannot read '%s': %s", file, reason(cause));
   }
 
-  /** Converts a failure to create or write a file. */
+  /** Creates an exception for a file that cannot be created or written. */
   public static AdminException cannotWrite(Object file, IOException cause) {
     return cause instanceof FileAlreadyExistsException
         ? Kind.ALREADY_EXISTS.exception(cause, "File '%s' already exists.", file)
         : Kind.CANNOT_WRITE.exception(cause, "Cannot write '%s': %s", file, reason(cause));
   }
 
-  /** The JDK reports the two most common failures with only the path as their message. */
+  /**
+   * Describes an I/O failure. For a missing file or denied access, the JDK's own message contains
+   * only the path.
+   */
   private static String reason(IOException cause) {
     if (cause instanceof NoSuchFileException) {
       return "no such file or directory";

@@ -80,7 +80,10 @@ public final class Cibs {
     return System.currentTimeMillis() / 1000;
   }
 
-  /** Returns the scheduling time recorded in a CIB, or the default, in epoch seconds. */
+  /**
+   * Returns the scheduling time recorded in a CIB in epoch seconds, or {@code defaultSeconds} if
+   * there is none.
+   */
   public static long decisionTime(Element cib, long defaultSeconds) {
     String recorded = cib.get("execution-date", "");
     return recorded.matches("\\d{1,12}") ? Long.parseLong(recorded) : defaultSeconds;

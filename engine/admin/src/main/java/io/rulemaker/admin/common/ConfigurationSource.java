@@ -36,8 +36,8 @@ public record ConfigurationSource(String name, String text) {
           "acls");
 
   /**
-   * Reads a file, or standard input if the name is {@code -}. An argument that is itself XML is
-   * used as the text.
+   * Reads a file, or standard input if the name is {@code -}. If the argument itself is XML, it is
+   * used directly.
    */
   public static ConfigurationSource read(String file) {
     if (file.stripLeading().startsWith("<")) {
@@ -62,7 +62,10 @@ public record ConfigurationSource(String name, String text) {
     }
   }
 
-  /** Returns the XML root element, or fails with the option or command that requires XML. */
+  /**
+   * Returns the XML root element. If the text is not XML, fails with a message that names {@code
+   * requiredBy}, the option or command that requires XML.
+   */
   public Element requireXml(String requiredBy, AdminException.Kind kind) {
     Element root = xml();
     if (root == null) {

@@ -44,7 +44,7 @@ public final class EffectivePolicies {
    * Combines the built-in policies with custom policies.
    *
    * @param active the active policies of the running cluster; empty for a recorded cluster
-   * @param files additional policy files or directories to try
+   * @param files additional policy files or directories to include
    */
   public static PolicySet of(List<PolicySource> active, List<Path> files) {
     if (active.isEmpty() && files.isEmpty()) {
@@ -59,7 +59,10 @@ public final class EffectivePolicies {
     }
   }
 
-  /** Returns warnings about the custom policies with which a cluster was observed. */
+  /**
+   * Returns warnings about the custom policies applied to a cluster, such as references to unknown
+   * nodes or resources.
+   */
   public static List<String> warnings(Cluster cluster) {
     UserPolicies custom = cluster.policies.user().orElse(null);
     if (custom == null) {

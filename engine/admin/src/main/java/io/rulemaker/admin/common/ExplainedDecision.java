@@ -14,7 +14,10 @@ import io.rulemaker.scheduler.place.ScoreListener;
 /** A scheduler decision together with the reasons for it. */
 public record ExplainedDecision(Decision decision, Explainer explainer) {
 
-  /** Schedules a CIB in the latest schema at a time in epoch seconds, recording the reasons. */
+  /**
+   * Runs the scheduler on a CIB, which must be in the latest schema, and records the reasons for
+   * the decision.
+   */
   public static ExplainedDecision of(Element cib, PolicySet policies, long nowSeconds) {
     PlacementReasons recording = new PlacementReasons();
     Scheduler scheduler = new Scheduler(policies);
@@ -25,8 +28,8 @@ public record ExplainedDecision(Decision decision, Explainer explainer) {
   }
 
   /**
-   * Returns the resource with the given ID, or else the top-level resource that contains instances
-   * of that name, or null.
+   * Returns the resource with the given ID or, if there is none, the top-level resource that
+   * contains instances of that name. Returns null if neither exists.
    */
   public Resource find(String name) {
     Resource resource = decision.cluster().resource(name);

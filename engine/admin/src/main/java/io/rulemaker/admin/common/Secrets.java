@@ -32,18 +32,21 @@ public final class Secrets {
           "(?i)(%1$s[\"']?\\s*[=:]\\s*|--%1$s\\s+)".formatted(NAMES)
               + "(\"[^\"]*\"|'[^']*'|[^\\s\"',;&<>]+)");
 
-  /** The {@code user:password} of a URL. */
+  /** Matches the {@code user:password} part of a URL. */
   private static final Pattern URL_CREDENTIALS = Pattern.compile("(?<=://)[^\\s/?#\"<>]+(?=@)");
 
   private static final Pattern PRIVATE_KEY =
       Pattern.compile("(?s)-----BEGIN [A-Z ]*PRIVATE KEY-----.*?(?:-----END [A-Z ]*-----|$)");
 
-  /** Digest attributes, which could be used to confirm a guess at the parameters. */
+  /**
+   * The digest attributes to remove, because an attacker could use them to verify a guessed
+   * password.
+   */
   private static final List<String> DIGESTS = List.of("op-digest", "op-restart-digest");
 
   private final Set<String> names = new HashSet<>();
 
-  /** The known secret values, longest first because one may contain another. */
+  /** The known secret values, longest first because one secret may contain another. */
   private final TreeSet<String> values =
       new TreeSet<>(
           Comparator.comparingInt(String::length).reversed().thenComparing(String::compareTo));
@@ -74,7 +77,7 @@ public final class Secrets {
       String bare = value.replaceAll("^[\"']|[\"']$", "");
       learn(bare);
       if (!bare.equals(value)) {
-        collectFromText(bare); // a quoted value may itself contain name-value pairs
+        collectFromText(bare); // A quoted value may itself contain name-value pairs.
       }
     }
   }
@@ -93,7 +96,10 @@ public final class Secrets {
             || isWebhookUrl(element.parent(), name));
   }
 
-  /** A webhook URL is a secret, because anyone who knows it can call the webhook. */
+  /**
+   * Returns whether a parameter is an integration's URL. The URL is a secret, because anyone who
+   * knows it can call the webhook.
+   */
   private static boolean isWebhookUrl(Element parent, String name) {
     return parent != null && parent.is("integration") && name.equals("url");
   }

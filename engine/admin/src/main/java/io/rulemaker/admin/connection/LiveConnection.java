@@ -44,7 +44,10 @@ public interface LiveConnection extends AutoCloseable {
     return false;
   }
 
-  /** Returns whether changes are only accumulated, to be validated when they are committed. */
+  /**
+   * Returns whether this connection collects changes for a later commit, which defers their
+   * validation.
+   */
   default boolean isDraft() {
     return false;
   }

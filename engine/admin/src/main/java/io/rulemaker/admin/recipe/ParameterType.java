@@ -42,7 +42,7 @@ public enum ParameterType {
     return form.matcher(value).matches();
   }
 
-  /** Returns a human-readable description, such as {@code an IP address such as 10.0.0.100}. */
+  /** Describes the valid values for error messages, for example {@code an absolute path}. */
   String description() {
     return description;
   }

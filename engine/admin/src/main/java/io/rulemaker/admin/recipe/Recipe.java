@@ -35,7 +35,7 @@ public record Recipe(
     @JsonSetter(contentNulls = Nulls.FAIL) Map<String, Parameter> parameters,
     String configuration) {
 
-  /** The names of the built-in recipes; the first is a good starting point. */
+  /** The names of the built-in recipes, starting with the one recommended for new users. */
   public static final List<String> NAMES =
       List.of(
           "web",
@@ -52,7 +52,10 @@ public record Recipe(
           "address",
           "ping");
 
-  /** The parameter that every recipe has, from which the resource names are derived. */
+  /**
+   * The name of the parameter from which resource names are derived. Every recipe has this
+   * parameter.
+   */
   public static final String NAME = "name";
 
   /** The placeholder for the names of all cluster nodes. */
@@ -126,7 +129,7 @@ public record Recipe(
   }
 
   /**
-   * Returns the values of all parameters: the given ones, completed with defaults.
+   * Returns the values of all parameters, using the default for each one that is not given.
    *
    * @throws AdminException if a parameter is unknown, missing or invalid
    */

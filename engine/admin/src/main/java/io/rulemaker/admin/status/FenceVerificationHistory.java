@@ -12,13 +12,14 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Determines when a device was last verified to be able to fence each node, by a check or by a
- * fencing operation.
+ * Determines when fencing of each node was last verified, either by a device check or by a
+ * successful fencing operation.
  */
 public final class FenceVerificationHistory {
   /**
-   * The transient attribute that records a node's last check: {@code SECONDS:DIGEST}, with the
-   * {@link FencingDigest} of the devices that passed, or {@code SECONDS:failed}.
+   * The transient attribute that records a node's last device check. The value is {@code
+   * SECONDS:DIGEST} after a successful check, where the digest is the {@link FencingDigest}, and
+   * {@code SECONDS:failed} otherwise.
    */
   public static final String ATTRIBUTE = "fence-proof";
 
@@ -27,16 +28,16 @@ public final class FenceVerificationHistory {
   /** The outcome of a check or a fencing operation. */
   private record Evidence(long atSeconds, boolean proves) {}
 
-  /** Returns the attribute's value for a check. */
+  /** Returns the value of {@link #ATTRIBUTE} that records the result of a check. */
   public static String value(boolean passed, long nowSeconds, Element cib) {
     return nowSeconds + ":" + (passed ? FencingDigest.of(cib) : "failed");
   }
 
   /**
    * Returns the time of the last verification, in seconds since the Unix epoch, for each node that
-   * is fenced by devices; 0 if there is none. A change to the devices, a failed check or a failed
-   * fencing operation invalidates earlier verifications. The map is empty if fencing is disabled or
-   * unavailable.
+   * is fenced by devices; 0 if the node is unverified. A change to the devices, a failed check or a
+   * failed fencing operation invalidates earlier verifications. The map is empty if fencing is
+   * disabled or unavailable.
    */
   public static Map<String, Long> of(Reply.State state, Cluster cluster) {
     Map<String, Long> proofs = new TreeMap<>();
@@ -50,7 +51,7 @@ public final class FenceVerificationHistory {
         }
       }
     }
-    // Earlier successes do not count while the node cannot be fenced.
+    // Earlier verifications do not count while an SBD problem prevents fencing the node.
     SbdProblems.byNode(state.cib(), cluster).keySet().forEach(node -> proofs.replace(node, 0L));
     return proofs;
   }

@@ -5,8 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Reads the states of integrations, which the leader stores in private node attributes: the {@link
- * Progress}, followed by a space and the problem if there is one.
+ * Reads the states of integrations, which the leader stores in private node attributes. Each state
+ * is a {@link Progress}, followed by a space and the problem if there is one.
  */
 public final class IntegrationStates {
   /** The prefix of the attribute names; the rest is the ID of the integration. */
@@ -14,7 +14,10 @@ public final class IntegrationStates {
 
   private IntegrationStates() {}
 
-  /** Returns each state by ID. If several leaders have recorded a state, the newest is used. */
+  /**
+   * Returns the state of each integration by ID. If several leaders have recorded a state, the
+   * newest one is used.
+   */
   public static Map<String, String> of(Element cib) {
     Map<String, String> states = new LinkedHashMap<>();
     cib.getOrCreateChild("status")

@@ -17,7 +17,7 @@ public record LinkStatus(String node, List<String> members, List<PeerLink> links
     return new LinkStatus(state.node(), state.members(), state.links());
   }
 
-  /** Returns a table with each link number followed by its peers. */
+  /** Returns the links as lines of text, grouped by link number. */
   public List<String> lines() {
     List<String> lines = new ArrayList<>();
     if (links.stream().allMatch(PeerLink::awaited)) {

@@ -18,7 +18,7 @@ import java.util.TreeSet;
  *
  * @param leader the leader; null if there is none
  * @param quorum the number of votes that quorum requires
- * @param twoNode whether one of two members is enough
+ * @param twoNode whether one member of a two-node cluster is enough for quorum
  * @param members the IDs of the connected members, by name
  */
 public record QuorumStatus(

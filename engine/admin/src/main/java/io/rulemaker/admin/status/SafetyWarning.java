@@ -74,7 +74,7 @@ public record SafetyWarning(Kind kind, String node, String message) {
             .formatted(node, reason));
   }
 
-  /** Returns the line that commands print. */
+  /** Returns the warning as a line of command output. */
   public String line() {
     return "WARNING: " + message;
   }

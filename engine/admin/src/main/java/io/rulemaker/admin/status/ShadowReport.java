@@ -10,10 +10,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the policies in shadow mode would have done.
+ * A report of how the shadow policies would have changed the cluster's decisions.
  *
  * @param policies the names of the shadow policies
- * @param statistics the results for exactly these policies; null before their first decision
+ * @param statistics the results for the current set of shadow policies; null before their first
+ *     decision
  */
 public record ShadowReport(List<String> policies, Reply.Shadow statistics) {
 
@@ -25,7 +26,10 @@ public record ShadowReport(List<String> policies, Reply.Shadow statistics) {
         shadows.stream().map(PolicySource::file).toList(), current ? known : null);
   }
 
-  /** Returns how often the decisions differed, as one line; empty without shadow policies. */
+  /**
+   * Returns a one-line summary of how many decisions would have differed, or empty if there are no
+   * shadow policies.
+   */
   public Optional<String> summary() {
     if (policies.isEmpty()) {
       return Optional.empty();

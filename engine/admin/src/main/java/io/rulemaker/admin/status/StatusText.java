@@ -98,7 +98,10 @@ public record StatusText(
         .formatted(change.after(), Instant.ofEpochSecond(change.untilMs() / 1000));
   }
 
-  /** If there is no quorum, names the missing members and explains how to restore it. */
+  /**
+   * Returns a hint that names the missing members and explains how to restore quorum, or empty if
+   * no hint applies.
+   */
   private Optional<String> quorumHint() {
     List<String> members =
         cluster.nodes.stream()
@@ -265,7 +268,7 @@ public record StatusText(
             HEALTHY_PREFIX, cluster.nodes.size(), InstanceCounts.of(cluster).total(), fencing);
   }
 
-  /** Returns the overrides of data-protecting built-in rules in the active policies. */
+  /** Describes each override of a data-protecting built-in rule in the active policies. */
   private static List<String> unsafeRuleOverrides(Reply.State state) {
     List<PolicySource> policies = new ArrayList<>(ConfiguredPolicies.of(state.cib()));
     state.policies().stream().filter(each -> !policies.contains(each)).forEach(policies::add);

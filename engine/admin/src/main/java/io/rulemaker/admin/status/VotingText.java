@@ -5,7 +5,7 @@ import io.rulemaker.membership.Voting.WitnessVerdict;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Describes recovering members and the vote of the witness for {@code status}. */
+/** Describes the recovering members and the witness's vote for the {@code status} command. */
 record VotingText(Reply.State state) {
   /** Describes the vote of a connected witness, as a clause that follows its address. */
   String witness() {
