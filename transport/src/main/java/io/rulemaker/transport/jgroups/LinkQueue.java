@@ -66,7 +66,7 @@ final class LinkQueue {
       writer.send(packet);
       backingOff = false;
     } catch (Exception e) { // JGroups declares the generic Exception.
-      LOG.debug("Failed to send a packet on a link: {}", e.getMessage());
+      LOG.debug("Cannot send a packet; discarding the queue of this link: {}", e.toString());
       backoffUntilNs = System.nanoTime() + BACKOFF_NS;
       backingOff = true;
       sender.getQueue().clear();

@@ -316,7 +316,7 @@ public final class KafkaChannel implements MemberChannel {
     } else if (!settings.executor()
         && !presencePublisher.isJoining()
         && view.members().size() > 1) {
-      outranked("it was silent for so long that the other members consider it lost");
+      outranked("its heartbeats timed out, so the other members consider it lost");
     }
   }
 

@@ -106,7 +106,10 @@ public final class ConfigureCommand extends ClusterChangeCommand {
       })
   static void patch(
       @Mixin ChangeSession session,
-      @Option(names = "--any-version", description = "Skip the check of the CIB version.")
+      @Option(
+              names = "--any-version",
+              description =
+                  "Apply the patch even if it was made for another configuration version.")
           boolean anyVersion,
       @Parameters(paramLabel = "FILE", description = "Input file, or - for standard input.")
           String file) {

@@ -43,7 +43,7 @@ public final class MemberCommands extends ClusterChangeCommand {
       exitCodeList = {
         "0:the cluster has quorum again",
         LiveExitCodes.USAGE,
-        "65:the cluster already has quorum, or another member has to run the command",
+        "65:the cluster already has quorum, or the command must be run on another member",
         LiveExitCodes.TEMPORARY,
         LiveExitCodes.DENIED,
         LiveExitCodes.NOT_CONNECTED,

@@ -112,7 +112,7 @@ public final class CibRuleEvaluator {
   private static boolean operation(Cluster cluster, Element condition, RuleInput input) {
     String name = condition.get("name");
     if (name == null) {
-      return malformed(cluster, condition, "the attribute name is missing");
+      return malformed(cluster, condition, "the attribute 'name' is missing");
     }
     String text = condition.get("interval");
     OptionalLong interval = Durations.interval(text);

@@ -159,7 +159,7 @@ final class CloneReader {
       }
       if (config.promotable() && !agentClass.equalsIgnoreCase("ocf")) {
         problem(
-            "promotable is ignored because '%s' uses an agent of class '%s'"
+            "'%s' is ignored because agents of class '%s' cannot be promoted"
                 .formatted(primitive.id(), agentClass),
             "only ocf agents can be promoted");
         unpromotable.add(primitive.id());
