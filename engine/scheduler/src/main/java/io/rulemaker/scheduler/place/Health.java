@@ -12,8 +12,8 @@ import io.rulemaker.scheduler.model.LocationPreference;
 import io.rulemaker.scheduler.model.Node;
 import io.rulemaker.scheduler.model.Resource;
 import io.rulemaker.scheduler.model.Role;
-import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -51,8 +51,8 @@ final class Health {
   static void apply(Cluster cluster, Conclusions conclusions, ConclusionApplier applier) {
     Set<String> tolerated = new HashSet<>();
     conclusions.of(HealthTolerated.class).forEach(node -> tolerated.add(node.node()));
-    Map<Node, Integer> all = new HashMap<>();
-    Map<Node, Integer> untolerated = new HashMap<>();
+    Map<Node, Integer> all = new LinkedHashMap<>();
+    Map<Node, Integer> untolerated = new LinkedHashMap<>();
     String source = "";
     for (HealthScore health : conclusions.of(HealthScore.class)) {
       String ruleSource = applier.source(health, health.source());
