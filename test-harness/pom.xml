@@ -10,8 +10,7 @@
   <name>Rulemaker test-harness</name>
 
   <properties>
-    <test.processes>4</test.processes>
-    <test.order>alphabetical</test.order>
+    <test.processes>3</test.processes>
   </properties>
 
   <dependencies>
