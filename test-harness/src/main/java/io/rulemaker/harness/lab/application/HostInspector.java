@@ -25,6 +25,8 @@ done
   static Set<String> listArtifacts(Lab lab, String host) throws LabException {
     return lab.script(host, LIST_ARTIFACTS_SCRIPT)
         .lines()
+        // The service's own analysis process runs at idle priority and can linger on a busy CPU.
+        .filter(line -> !line.contains("io.rulemaker.admin.analysis.FailureSimulationProcess"))
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
