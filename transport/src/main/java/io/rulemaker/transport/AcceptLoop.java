@@ -21,7 +21,6 @@ public final class AcceptLoop {
 
   private AcceptLoop() {}
 
-  /** Waits for a connection. */
   public interface Acceptor {
     Socket accept() throws IOException;
   }

@@ -33,7 +33,7 @@ public final class CamelClusterLink implements ClusterLink {
     context.setUseMDCLogging(false);
     context.getShutdownStrategy().setTimeUnit(TimeUnit.SECONDS);
     context.getShutdownStrategy().setTimeout(STOP_TIMEOUT_S);
-    // Messages still in the queue are dropped when the listener closes.
+    // Do not log a shutdown timeout: dropping the messages that are still queued is expected.
     context.getShutdownStrategy().setSuppressLoggingOnTimeout(true);
 
     producer = context.createProducerTemplate();
@@ -49,7 +49,10 @@ public final class CamelClusterLink implements ClusterLink {
     }
   }
 
-  /** Unwraps the {@code LinkException} that Camel has wrapped, or creates one. */
+  /**
+   * Returns the {@code LinkException} among the causes of a Camel exception, or a new one if there
+   * is none.
+   */
   private static LinkException reason(Exception thrown) {
     for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
       if (cause instanceof LinkException reason) {

@@ -57,7 +57,10 @@ public final class ClusterKey {
   private final PrivateKey privateKey;
   private final Certificate[] chain;
 
-  /** The secrets in an executor's file; null on members, which derive them. */
+  /**
+   * The secrets from an executor's key file. Null on members, which derive them from the cluster
+   * key.
+   */
   private final Key executorSecret;
 
   private final Key commonSecret;
@@ -169,7 +172,6 @@ public final class ClusterKey {
     }
   }
 
-  /** Returns the certificate that {@link #tls} presents. */
   public X509Certificate certificate() {
     return (X509Certificate) chain[0];
   }
@@ -192,8 +194,8 @@ public final class ClusterKey {
   }
 
   /**
-   * Derives a secret shared by the members and one executor. An executor's key ignores the {@code
-   * executor} argument and derives its own secret.
+   * Derives a secret shared by the members and one executor. When called on an executor's key,
+   * ignores the {@code executor} argument and returns that executor's own secret.
    */
   public byte[] executorSecret(String executor, String purpose) {
     return derive(secretOf(executor), purpose);

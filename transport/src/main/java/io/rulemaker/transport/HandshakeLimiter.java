@@ -16,8 +16,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Limits the number and duration of in-progress connection handshakes. A connection is closed when
  * its handshake times out, even if it is sending data. When all slots are taken, a new connection
- * evicts the oldest one, so an attacker can lock members out only by reconnecting many times within
- * a single handshake. Expected hosts have reserved slots, which unknown hosts cannot take.
+ * evicts the oldest one. To lock a member out, an attacker would therefore have to refill all slots
+ * before the member's handshake completes. Expected hosts have reserved slots, which unknown hosts
+ * cannot take.
  */
 public final class HandshakeLimiter {
   private static final Logger LOG = LoggerFactory.getLogger(HandshakeLimiter.class);
@@ -36,7 +37,6 @@ public final class HandshakeLimiter {
     this.timeoutMs = timeoutMs;
   }
 
-  /** Replaces the set of hosts that have reserved slots. */
   public void setExpectedHosts(Set<InetAddress> hosts) {
     expected = Set.copyOf(hosts);
   }

@@ -7,7 +7,6 @@ import javax.crypto.spec.SecretKeySpec;
 
 /** Computes message authentication codes. */
 public final class Hmac {
-  /** The length of an HMAC-SHA256 value in bytes. */
   public static final int BYTES = 32;
 
   private Hmac() {}

@@ -16,10 +16,8 @@ public interface MemberChannel extends AutoCloseable {
 
   /** An event that the channel reports to its owner. */
   sealed interface Arrival {
-    /** A received message. */
     record Bytes(String sender, byte[] body) implements Arrival {}
 
-    /** The set of connected members changed. */
     record View(ClusterView view) implements Arrival {}
 
     /** The bus rejected this leader's message, so this member is no longer the leader. */
@@ -36,8 +34,8 @@ public interface MemberChannel extends AutoCloseable {
   /**
    * Joins the cluster.
    *
-   * @param arrivalListener receives the channel's events, on any thread but in order for each
-   *     sender; must not block
+   * @param arrivalListener receives the channel's events on any thread, in order for each sender;
+   *     must not block
    * @throws LinkException if the settings are unusable
    */
   void open(Consumer<Arrival> arrivalListener) throws LinkException;

@@ -192,7 +192,6 @@ public final class WireFormat {
    */
   private static final String PART = "part";
 
-  /** Writes XML documents and elements as text. */
   private static final class ElementWriter extends JsonSerializer<Element> {
     @Override
     public void serialize(Element element, JsonGenerator out, SerializerProvider provider)

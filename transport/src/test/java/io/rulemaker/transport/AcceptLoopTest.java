@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class AcceptLoopTest {
   @Test
-  void pausesAfterFailureAndThenAcceptsAgain() throws IOException {
+  void retriesFailedAcceptAfterDelay() throws IOException {
     List<Long> attemptsMs = new ArrayList<>();
     ServerSocket failsThreeTimes =
         new ServerSocket() {

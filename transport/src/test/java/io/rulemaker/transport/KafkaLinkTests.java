@@ -193,7 +193,7 @@ abstract class KafkaLinkTests {
   void detectsMemberCrashLeaveAndRestart() throws Exception {
     Map<String, Integer> marks = marks();
     peer("c").close();
-    peers.put("c", peer("c", key)); // Restarted immediately; the others must still see the failure.
+    peers.put("c", peer("c", key)); // Restart at once; the others must still see the crash.
     marks.put("c", 0);
     peer("a").awaitView(marks.get("a"), "a", "b");
     awaitFullView(marks);

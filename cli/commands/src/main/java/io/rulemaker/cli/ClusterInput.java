@@ -132,7 +132,7 @@ final class ClusterInput {
     return live ? "status" : "simulate -x " + (file == null ? "FILE" : file);
   }
 
-  /** Returns the runtime facts of the live cluster that are not part of its CIB. */
+  /** Returns the live cluster's link count and failure timings, which are not in its CIB. */
   RuntimeFacts runtimeFacts() {
     return runtimeFacts;
   }

@@ -70,8 +70,8 @@ final class CrmShell {
   }
 
   /**
-   * Returns whether a command line starts the shell: it names a script, consists of just a level
-   * name, or is a bare {@code crm}.
+   * Returns whether a command line starts the shell. It does if it names a script, is only a level
+   * name such as {@code configure}, or is {@code crm} without arguments.
    */
   static boolean isFor(TranslatedCommandLine typed) {
     List<String> words = typed.words();
@@ -80,12 +80,11 @@ final class CrmShell {
         || typed.crm() && (words.isEmpty() || isLevel(words));
   }
 
-  /** Returns whether the words consist of just a level name. */
+  /** Returns whether the command is only a level name, such as {@code configure}. */
   static boolean isLevel(List<String> words) {
     return words.size() == 1 && LEVELS.contains(words.get(0));
   }
 
-  /** Reads commands from a file or standard input and executes them. */
   static int run(TranslatedCommandLine typed, Console console, LiveConnector live) {
     boolean interactive = typed.script() == null && System.console() != null;
     String level = typed.words().isEmpty() ? "" : typed.words().get(0);

@@ -32,7 +32,7 @@ record OutputFiles(SimulateOptions.Files wanted, boolean verbose) implements Sim
     }
   }
 
-  /** Writes the resulting CIB to the requested files. Called when the simulation has finished. */
+  /** Writes the CIB that results from the simulation to the requested files. */
   void finished(Element cib, Path inPlace) {
     write(wanted.savedOutput, cib);
     write(inPlace, cib);

@@ -28,8 +28,8 @@ record TranslatedCommandLine(List<String> words, Path file, Path script, boolean
       Set.of("-d", "--debug", "-R", "--regression-tests", "-F", "--display=plain");
 
   /**
-   * The crm_mon options in {@link ToolOptions} syntax. Options that filter the output, change its
-   * layout or enable a section that is always shown are accepted but ignored.
+   * The crm_mon options in {@link ToolOptions} syntax. Filter and layout options are accepted but
+   * ignored, as are options for sections that Rulemaker always shows.
    */
   private static final String MONITOR_OPTIONS =
       "1/one-shot A/show-node-attributes f/failcounts X/as-xml !/output-as: i/interval: x/xml-file:"

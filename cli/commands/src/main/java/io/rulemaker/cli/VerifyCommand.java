@@ -49,7 +49,7 @@ final class VerifyCommand implements Callable<Integer> {
       description = "Show this help message and exit.")
   private boolean help;
 
-  // Accepted for compatibility with crm_verify. The extra details of -V are always printed.
+  // Accepted for compatibility with crm_verify and ignored: details are always printed.
   @Option(names = "-V", hidden = true, arity = "0")
   private boolean[] verbose;
 

@@ -48,7 +48,7 @@ final class WarmUpCommand implements Callable<Integer> {
     return ExitCodes.OK;
   }
 
-  /** Exercises the wire format, the status output and the queries for a running cluster. */
+  /** Runs typical commands against a stub cluster to load the classes that they use. */
   private static void runLive(Element cib, Console nowhere)
       throws IOException, WireFormat.WireException {
     List<String> members = List.of("one");

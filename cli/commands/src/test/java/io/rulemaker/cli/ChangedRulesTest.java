@@ -331,8 +331,8 @@ class ChangedRulesTest {
   }
 
   /**
-   * Returns each edit of a placement policy twice: in the built-in package and in a custom package.
-   * Excludes edits that work only if the built-in rule is replaced.
+   * Returns each edit of a placement policy twice: once with the built-in package name and once
+   * with a custom one. Excludes edits that work only if the built-in rule is replaced.
    */
   static Stream<Arguments> renamedCopies() {
     return changes()
@@ -345,8 +345,8 @@ class ChangedRulesTest {
   }
 
   /**
-   * An edited copy whose rules are renamed does not replace the built-in rules, so both take
-   * effect.
+   * Only a rule with the same name overrides a built-in rule, so a renamed copy runs in addition to
+   * the original.
    */
   @ParameterizedTest
   @MethodSource("renamedCopies")
@@ -386,7 +386,7 @@ class ChangedRulesTest {
     return Main.run(words, new Console(both, both));
   }
 
-  /** A policy test runs an overriding rule with the same facts that the built-in rule matches. */
+  /** {@code policy test} must give an overriding rule the same facts as the built-in rule. */
   @Test
   void overriddenRuleCanBeTestedAndTimed() throws IOException {
     String text = BuiltInTexts.all().get("place/stickiness.drl");

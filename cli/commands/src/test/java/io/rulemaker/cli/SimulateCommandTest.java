@@ -136,7 +136,7 @@ Revised Cluster Status:
   }
 
   @Test
-  void ignoresQuorumOptionWithoutOtherChange() {
+  void ignoresQuorumOptionUnlessAnotherChangeIsInjected() {
     simulate("-x", cib, "-q", "false");
     assertFalse(output.contains("Modifications"), output);
   }
@@ -235,7 +235,7 @@ Revised Cluster Status:
   }
 
   @Test
-  void profileListsEveryFile() {
+  void profileOptionPrintsTimingForEachFile() {
     assertEquals(0, simulate("-P", directory.toString(), "-N", "2"));
     assertTrue(
         output.matches("(?s)Timings:\n  \\* Testing \\S+cib.xml \\.\\.\\. \\d+\\.\\d\\d secs\n"),

@@ -36,7 +36,10 @@ final class NodeNetwork implements ClusterLink.Listener {
   private volatile Set<String> members;
   private volatile List<PeerLink> hostLinks = List.of();
 
-  /** Prepares the connections. The listener receives each view before the member does. */
+  /**
+   * Creates the connections without opening them. The listener receives each membership view before
+   * the member does.
+   */
   NodeNetwork(
       NodeConfig config,
       MemberLoop loop,
@@ -59,7 +62,9 @@ final class NodeNetwork implements ClusterLink.Listener {
         new HostReports(config, sender -> members.contains(sender), report, timers, link);
   }
 
-  /** Executes an output that sends a message; returns false for any other output. */
+  /**
+   * Sends the message that a member output requests. Returns false if the output is not a message.
+   */
   boolean handle(MemberOutput output) {
     if (output instanceof MemberOutput.Send send) {
       link.send(send.to(), send.message());
@@ -89,8 +94,8 @@ final class NodeNetwork implements ClusterLink.Listener {
   }
 
   /**
-   * Returns the links to other nodes and to the witness. A witness that is connected but has no
-   * vote yet is reported as awaited.
+   * Returns the state of the links to the other nodes and the witness. The witness link is reported
+   * as down until the witness has a vote.
    */
   List<PeerLink> links() {
     List<PeerLink> all = new ArrayList<>(hostLinks);

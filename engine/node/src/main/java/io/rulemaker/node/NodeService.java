@@ -71,7 +71,7 @@ import org.slf4j.LoggerFactory;
 public final class NodeService {
   private static final Logger LOG = LoggerFactory.getLogger(NodeService.class);
 
-  /** The number of heartbeats per lease period that a leader sends during a slow step. */
+  /** How many heartbeats a leader sends per lease period while it processes a slow input. */
   private static final int STEP_HEARTBEATS_PER_LEASE = 4;
 
   private static final long WITNESS_CHECK_INTERVAL_MS = 2_000;
@@ -102,7 +102,8 @@ public final class NodeService {
   private final ServiceShutdown shutdown;
 
   /**
-   * The HTTPS server, or null if node.yaml does not enable it. Its classes are then never loaded.
+   * The HTTPS server, or null if node.yaml does not enable HTTPS, in which case the server's
+   * classes are never loaded.
    */
   private final HttpsService https;
 
@@ -168,8 +169,8 @@ public final class NodeService {
     AccessGate gate = new AccessGate(requests, clocks.wall());
     boolean executor = config.role().isExecutor();
     try {
-      // Open the socket first. This fails if another service is running, before any of that
-      // service's files are modified.
+      // Open the socket first: if another service is already running, this step fails before any of
+      // that service's files are modified.
       this.server =
           new LocalServer(config.socket(), config.socketGroup(), config.node(), gate::local);
       this.tools = agentTools();
@@ -289,8 +290,8 @@ public final class NodeService {
   }
 
   private void sendStepHeartbeat() {
-    // Cap the interval, so that the next heartbeat is on time even if the failure timeout is
-    // reduced.
+    // Cap the interval so that the next heartbeat is on time even after the failure timeout is
+    // lowered.
     long leaseMs = Math.min(failureTimeout.ms(), FailureTimeout.DEFAULT.ms());
     timers.after(leaseMs / STEP_HEARTBEATS_PER_LEASE, this::sendStepHeartbeat);
     loop.heartbeatDuringStep();

@@ -25,7 +25,9 @@ final class ServiceShutdown {
 
   private static final long REQUEST_RETRY_INTERVAL_MS = 1_000;
 
-  /** Rejected shutdown requests are logged once per this number of attempts. */
+  /**
+   * If the shutdown request keeps being rejected, a warning is logged once per this many attempts.
+   */
   private static final int REJECTIONS_PER_LOG_LINE = 30;
 
   private final ServiceManager manager;

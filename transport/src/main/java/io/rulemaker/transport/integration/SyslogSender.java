@@ -19,7 +19,10 @@ record SyslogSender(String host, int port) implements Processor {
   /** The syslog priority: facility "daemon", severity "notice". */
   private static final int PRIORITY = 3 * 8 + 5;
 
-  /** The length in bytes that receivers should accept; longer messages are truncated. */
+  /**
+   * The maximum message length in bytes, which RFC 5426 recommends that receivers support. Longer
+   * messages are truncated.
+   */
   private static final int MAX_LENGTH = 2_048;
 
   @Override

@@ -24,7 +24,10 @@ import org.jgroups.protocols.MERGE3;
 final class AdaptiveMerge extends MERGE3 {
   private static final int WAITS_PER_CHECK_INTERVAL = 10;
 
-  /** How long announcements stay frequent after a view change or after seeing another view. */
+  /**
+   * How long this member keeps announcing itself frequently after its view changes or it sees a
+   * different view.
+   */
   private static final long FAST_ANNOUNCE_PERIOD_NS = TimeUnit.SECONDS.toNanos(5);
 
   /** The interval between announcements while all expected members are in the view. */

@@ -32,7 +32,6 @@ final class Addresses {
     }
   }
 
-  /** Parses the addresses of one node. */
   static List<InetSocketAddress> parse(String label, List<String> texts) throws LinkException {
     List<InetSocketAddress> addresses = new ArrayList<>();
     for (String text : texts) {

@@ -15,8 +15,8 @@ final class AdjustableFailureDetector extends FD_ALL3 {
 
   /** Sets how long a member may be silent before it is suspected, in ms. */
   synchronized void setSilence(long silenceMs) {
-    // The detector counts missed intervals per member, so the number of intervals per timeout must
-    // stay constant.
+    // JGroups counts missed intervals, so the number of intervals per timeout must stay constant
+    // when the timeout changes.
     interval = silenceMs / HEARTBEATS_PER_TIMEOUT;
     timeout = interval * HEARTBEATS_PER_TIMEOUT;
     if (isHeartbeatSenderRunning()) {

@@ -62,8 +62,8 @@ final class GuardedServerSocket extends ServerSocket {
   }
 
   /**
-   * Logs a rate-limited warning about a failed handshake. Dropped connections, which frozen members
-   * also cause, are logged only at debug level.
+   * Logs a rate-limited warning about a failed handshake. A dropped connection is logged only at
+   * debug level, because a frozen member also causes one.
    */
   private void logFailure(Socket raw, IOException cause) {
     if (!(cause instanceof SSLException) || cause.getCause() instanceof IOException) {

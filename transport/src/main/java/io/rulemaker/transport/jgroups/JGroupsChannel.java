@@ -181,7 +181,7 @@ public final class JGroupsChannel implements MemberChannel, Receiver {
     reportLinks();
   }
 
-  /** Reports the state of the links to connected and missing members, if it has changed. */
+  /** Reports the state of the links to all members, connected or not, if any link has changed. */
   private synchronized void reportLinks() {
     Set<String> seen = members.addresses().keySet();
     awaitedSinceMs.keySet().removeAll(seen);

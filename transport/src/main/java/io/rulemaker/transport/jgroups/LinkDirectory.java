@@ -18,7 +18,6 @@ final class LinkDirectory {
   /** A node and its addresses in the order of the links. */
   record Entry(String node, List<InetSocketAddress> addresses) {}
 
-  /** Returns the address that identifies a node. */
   static IpAddress identity(List<InetSocketAddress> addresses) {
     return new IpAddress(addresses.get(0));
   }
@@ -28,7 +27,6 @@ final class LinkDirectory {
     entries.putIfAbsent(identity(addresses), new Entry(node, List.copyOf(addresses)));
   }
 
-  /** Adds a node, or replaces its addresses. */
   void putAddresses(String node, List<InetSocketAddress> addresses) {
     entries.values().removeIf(entry -> entry.node().equals(node));
     learn(node, addresses);

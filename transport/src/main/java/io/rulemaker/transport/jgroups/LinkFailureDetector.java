@@ -17,7 +17,7 @@ final class LinkFailureDetector {
   private final Map<Address, State[]> members = new ConcurrentHashMap<>();
   private long lastCheckMs = Long.MIN_VALUE;
 
-  /** A link to a member, and when it last went down or came up. */
+  /** The state of a link to a member, and the time at which that state last changed. */
   record Link(Address member, int number, boolean up, long changedMs) {}
 
   private static final class State {
@@ -56,8 +56,8 @@ final class LinkFailureDetector {
   /** Updates all links and returns those that are down. Call several times per timeout. */
   List<Link> checkLinks(long nowMs) {
     if (lastCheckMs != Long.MIN_VALUE && nowMs - lastCheckMs > silenceMs / 2) {
-      // This process was paused. Packets that arrived meanwhile may be read from one link before
-      // another, so silence does not indicate a link failure yet.
+      // This process was paused. Its backlog of packets may be read from one link before the
+      // others, so restart the silence timers to avoid reporting a false link failure.
       members.values().stream().flatMap(Stream::of).forEach(state -> state.lastReceivedMs = nowMs);
     }
     lastCheckMs = nowMs;
@@ -82,7 +82,6 @@ final class LinkFailureDetector {
     return links != null && link < links.length && links[link].up;
   }
 
-  /** Returns all links to the watched members. */
   List<Link> links() {
     List<Link> all = new ArrayList<>();
     members.forEach(

@@ -21,7 +21,6 @@ final class LinkFailures {
     void run() throws Exception; // JGroups declares the generic Exception.
   }
 
-  /** Runs an attempt and records its outcome. */
   void record(Address member, int link, Attempt attempt) throws Exception {
     try {
       attempt.run();
@@ -34,7 +33,6 @@ final class LinkFailures {
     }
   }
 
-  /** Returns why a member cannot be reached on a link. */
   String text(Address member, int link) {
     return latest.getOrDefault(new LinkId(member, link), "connected, but no traffic received");
   }

@@ -73,7 +73,6 @@ final class LinkQueue {
     }
   }
 
-  /** Drops the packets that were not sent yet. */
   void close() {
     sender.shutdownNow();
   }

@@ -48,7 +48,10 @@ final class LinkServer extends TcpServer {
     clientBindAddress(address.getAddress());
   }
 
-  /** Returns whether this link can send to a peer; if not, the peer must connect first. */
+  /**
+   * Returns whether a connection to a peer exists on this link or the peer's address is known.
+   * Otherwise, the peer must connect first.
+   */
   boolean canReach(Address identity) {
     return connectionEstablishedTo(identity) || directory.address(identity, link).isPresent();
   }

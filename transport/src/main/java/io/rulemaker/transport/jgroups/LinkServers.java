@@ -28,7 +28,6 @@ final class LinkServers {
   private final ServerFactory factory;
   private boolean running;
 
-  /** Creates the server for a link, bound but not yet accepting connections. */
   interface ServerFactory {
     LinkServer create(int link) throws Exception; // JGroups declares the generic Exception.
   }
@@ -94,7 +93,6 @@ final class LinkServers {
     }
   }
 
-  /** Starts accepting connections. */
   synchronized void start() throws Exception { // JGroups declares the generic Exception.
     running = true;
     for (LinkServer server : bound()) {
@@ -102,7 +100,6 @@ final class LinkServers {
     }
   }
 
-  /** Retries binding the addresses that failed earlier. */
   synchronized void retryFailedBinds() {
     for (int link = 0; running && link < own.size(); link++) {
       if (servers.get(link) == null) {
@@ -139,7 +136,6 @@ final class LinkServers {
     return server != null && server.connectionEstablishedTo(peer);
   }
 
-  /** Sends a packet on one link; blocks until it is written. */
   void send(int link, Address peer, byte[] packet) throws Exception {
     LinkServer server = servers.get(link);
     if (server != null && server.canReach(peer)) {

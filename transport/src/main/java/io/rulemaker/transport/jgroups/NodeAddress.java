@@ -21,7 +21,6 @@ final class NodeAddress {
 
   private NodeAddress() {}
 
-  /** Creates the address for a new instance of this node. */
   static Address of(String node, List<InetSocketAddress> addresses) {
     ExtendedUUID address = ExtendedUUID.randomUUID(node).put(NAME, bytes(node));
     if (addresses.size() > 1) {

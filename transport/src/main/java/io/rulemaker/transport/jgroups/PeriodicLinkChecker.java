@@ -15,9 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks the links several times per suspicion timeout. Closes silent connections, which the kernel
- * would otherwise keep retrying with growing backoff for many minutes, and reports links that go
- * down or come up.
+ * Checks the links periodically and reports those that go down or come up. Closes silent
+ * connections, which the kernel would otherwise keep retrying with growing backoff for many
+ * minutes.
  */
 final class PeriodicLinkChecker {
   private static final Logger LOG = LoggerFactory.getLogger(PeriodicLinkChecker.class);
@@ -52,7 +52,6 @@ final class PeriodicLinkChecker {
     this.statusListener = statusListener;
   }
 
-  /** Returns the time of a monotonic clock, in ms. */
   static long nowMs() {
     return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
   }
@@ -110,7 +109,6 @@ final class PeriodicLinkChecker {
     }
   }
 
-  /** Reports the state of all links if it changed. */
   synchronized void reportIfChanged() {
     List<LinkFailureDetector.Link> now = detector.links();
     if (!now.equals(latest)) {

@@ -162,7 +162,7 @@ class RedundantTransport extends BasicTCP {
         queued |= links[link].offer(packet) && isUp;
       }
     }
-    // Apply backpressure to a sender that outpaces the network, as a single link would.
+    // If no working link accepted the packet, wait for queue space to slow the sender down.
     if (!queued && best >= 0 && latest.contains(to)) {
       links[best].offer(packet, detector.silenceMs());
     }
@@ -180,7 +180,6 @@ class RedundantTransport extends BasicTCP {
     return links;
   }
 
-  /** Sends a packet on one link; blocks until it is written. */
   void transmit(int link, Address to, byte[] packet) throws Exception {
     failures.record(to, link, () -> servers.send(link, to, packet));
   }

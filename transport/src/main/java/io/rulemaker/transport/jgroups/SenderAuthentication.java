@@ -21,8 +21,7 @@ final class SenderAuthentication {
   private static final int MAC_BYTES = 16;
 
   /**
-   * Identifies the secret that all members share; every other secret is identified by an executor's
-   * name.
+   * The name of the secret that all members share. Every other secret is named after its executor.
    */
   private static final String MEMBERS = "";
 
@@ -30,7 +29,7 @@ final class SenderAuthentication {
   private final String self;
   private final Map<String, byte[]> secrets = new ConcurrentHashMap<>();
 
-  /** The names that only holders of the members' key may use as sender. */
+  /** The member names. A message from one of these senders must be signed with a member's key. */
   private volatile Set<String> members;
 
   SenderAuthentication(ClusterKey key, String self, Set<String> members) {
@@ -58,9 +57,9 @@ final class SenderAuthentication {
     }
     byte[] body = Arrays.copyOf(signed, length);
     byte[] received = Arrays.copyOfRange(signed, length, signed.length);
-    // During a membership change, some nodes already know a new member and others do not. A MAC
-    // made with the members' secret is therefore valid for any sender name, and messages from
-    // members to an executor use that executor's secret.
+    // During a membership change, nodes may disagree on who is a member. Therefore accept the
+    // members' secret for any sender, and also accept the secret named after this node, which a
+    // sender uses if it takes this node for an executor.
     List<String> candidates =
         !key.isMemberKey()
             ? List.of(self)

@@ -13,15 +13,16 @@ import org.jgroups.Address;
  * without that member, so that the restart is reported as a leave and a join.
  */
 final class ViewTracker {
-  /** The initial view, used until JGroups reports one. */
   static final Members EMPTY = new Members(new ClusterView(0, List.of()), Map.of());
 
-  /** A view and the addresses of its members. */
   record Members(ClusterView view, Map<String, Address> addresses) {}
 
   private Members latest = EMPTY;
 
-  /** Returns the views to report for a new list of addresses, in order. */
+  /**
+   * Converts a new list of JGroups addresses into the views to report, oldest first. There are two
+   * views if a member has restarted, otherwise one.
+   */
   synchronized List<Members> next(List<Address> list) {
     Map<String, Address> now = byName(list);
     List<Members> views = new ArrayList<>();

@@ -23,9 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Encodes and decodes the records of the topics, which are encrypted and carry their label in
- * headers. Ignores records that were not encrypted by a node of the cluster, are addressed to
- * another node or an earlier instance of this one, or were already read.
+ * Encodes and decodes encrypted Kafka records, whose headers name the sender and receiver in clear
+ * text. Ignores records that were not encrypted by a node of the cluster, are addressed to another
+ * node or to an earlier instance of this node, or were already read.
  */
 final class EncryptedRecordCodec {
   private static final Logger LOG = LoggerFactory.getLogger(EncryptedRecordCodec.class);
@@ -68,9 +68,9 @@ final class EncryptedRecordCodec {
   }
 
   /**
-   * Records the offset at which reading of a topic starts. Records replayed from before this offset
-   * are rejected; later replays are detected by sequence number. The lowest offset is kept, because
-   * offsets decrease only if the topic was recreated.
+   * Sets the offset at which this node starts reading a topic. Replays of records from before this
+   * offset are rejected; replays of later records are detected by sequence number. If called again,
+   * keeps the lower offset, which handles a recreated topic.
    */
   void setStartOffset(String topic, long offset) {
     startOffsets.merge(topic, offset, Math::min);
@@ -148,8 +148,8 @@ final class EncryptedRecordCodec {
   }
 
   /**
-   * Appends a MAC that proves a member wrote the record. Encryption alone does not, because
-   * executors also have the presence secret.
+   * Appends a MAC that proves a member wrote the record. Encryption alone does not prove this,
+   * because executors also know the secret that encrypts heartbeats.
    */
   private byte[] withMemberMac(Label label, byte[] body) {
     byte[] mac = cipher.memberMac(label, body);

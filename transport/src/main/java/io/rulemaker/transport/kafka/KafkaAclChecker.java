@@ -35,8 +35,8 @@ record KafkaAclChecker(KafkaSettings settings) {
     for (TopicDescription topic : topics) {
       Set<AclOperation> allowed = topic.authorizedOperations();
       if (allowed == null) {
-        // These brokers do not report permissions, so a missing ACL is detected only when it is
-        // needed.
+        // The brokers do not report permissions, so a missing ACL shows up only when an operation
+        // fails.
         continue;
       }
       for (AclOperation needed : needed(topic.name())) {
@@ -72,7 +72,7 @@ record KafkaAclChecker(KafkaSettings settings) {
 
   /** Describes the permissions missing on topics, and the command that grants them. */
   String describeMissingTopicAcls(Set<AclOperation> missing, Set<String> topics) {
-    // Without Describe no other permission can be checked, so all are listed.
+    // Without Describe, the other permissions cannot be checked, so suggest granting all of them.
     Set<AclOperation> add = missing.contains(AclOperation.DESCRIBE) ? ALL : missing;
     String kind = topics.size() == 1 ? "topic " : "topics ";
     return text(missing, kind + new TreeSet<>(topics), add, "--topic");

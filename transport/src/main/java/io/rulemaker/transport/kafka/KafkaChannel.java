@@ -61,15 +61,14 @@ public final class KafkaChannel implements MemberChannel {
   private long backoffMs;
 
   /**
-   * Whether the brokers rejected this node after it had connected. They may have rejected all other
-   * nodes too.
+   * Whether this node was connected before the brokers rejected it. If so, the brokers may have
+   * rejected the other nodes too.
    */
   private boolean previouslyConnected;
 
   /** Whether the topics are used without validating their settings; see {@link #partitions}. */
   private boolean skipValidation;
 
-  /** Creates a channel that is not open yet. */
   public KafkaChannel(KafkaSettings settings) {
     this.settings = settings;
     this.presenceTracker = new PresenceTracker(settings.lossDetectionMs());
@@ -111,12 +110,13 @@ public final class KafkaChannel implements MemberChannel {
       }
       consumer.assign(read);
       consumer.seekToEnd(read);
-      // Resolve the positions now rather than at the first poll, so that no later record is missed.
+      // Fetch the start offsets now, so that records written before the first poll are not missed.
       read.forEach(part -> records.setStartOffset(part.topic(), consumer.position(part)));
       presencePublisher =
           new PresencePublisher(settings, instance, records, presenceTracker, executors, warnings);
       presencePublisher.setReadOffset(consumer.position(presence));
-      // Executors are numerous and their messages are small, so each has only one producer.
+      // To limit the load on the brokers, an executor uses one producer for heartbeats and
+      // messages.
       plainProducer =
           settings.executor()
               ? presencePublisher.producer()
@@ -138,8 +138,8 @@ public final class KafkaChannel implements MemberChannel {
 
   /**
    * Checks the topics and returns the partition count of the message topic. Executors, of which
-   * there may be hundreds, leave the full validation to members unless the brokers have rejected
-   * one of their requests.
+   * there may be hundreds, skip the full validation unless the brokers have rejected a request from
+   * this node.
    */
   private int partitions() throws LinkException, RetriableBrokerException {
     int found = 0;
@@ -222,9 +222,9 @@ public final class KafkaChannel implements MemberChannel {
   }
 
   /**
-   * Disconnects, so that the clients are recreated, if this node is isolated because the brokers
-   * reject it. A rejected client may never recover, and reconnecting reports the missing
-   * permissions. Returns true if this node disconnected.
+   * Handles a rejection by the brokers: if this node is isolated, disconnects and returns true.
+   * Reconnecting replaces the Kafka clients, which may never recover from a rejection, and reports
+   * any missing permissions.
    */
   private boolean disconnectIfRejected() {
     if (view.cutOff()) {
@@ -299,11 +299,10 @@ public final class KafkaChannel implements MemberChannel {
     arrivalListener.accept(new Arrival.Outranked(reason));
   }
 
-  /** Reports the view if it changed. */
   private void checkView(long now) {
-    // After connecting, give the other members time to appear; otherwise each would see only
-    // itself. If the brokers had rejected all nodes, also allow one failure timeout for the others
-    // to retry.
+    // After connecting, wait for the other members' heartbeats; otherwise each member would see
+    // only itself. Wait longer after a rejection by the brokers, because the other members may
+    // still be backing off.
     int graceMs = previouslyConnected ? 2 * settings.lossDetectionMs() : 3 * settings.heartbeatMs();
     if (now - openedNs < nanos(graceMs)) {
       return;
@@ -321,8 +320,8 @@ public final class KafkaChannel implements MemberChannel {
   }
 
   /**
-   * Returns the members in join order, then the executors by name. An executor's list includes no
-   * other executors.
+   * Returns the names of the present nodes: members in join order, then executors sorted by name.
+   * On an executor, the list omits all other executors.
    */
   private List<String> present() {
     List<String> all = new ArrayList<>(presenceTracker.members());

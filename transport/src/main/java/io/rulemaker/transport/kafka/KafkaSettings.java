@@ -80,20 +80,18 @@ public record KafkaSettings(
     Set<String> known = new HashSet<>(AdminClientConfig.configNames());
     known.addAll(ProducerConfig.configNames());
     known.addAll(ConsumerConfig.configNames());
-    // Kafka does not list all authentication options: each listener may have its own prefix.
+    // Accept any sasl.* or ssl.* property, because Kafka's lists of names omit some of them.
     if (known.contains(property) || property.startsWith("sasl.") || property.startsWith("ssl.")) {
       return Optional.empty();
     }
     return Optional.of("is not a Kafka client property; see the Kafka documentation");
   }
 
-  /** Returns whether the value of a property is secret. */
   public static boolean isSecret(String property) {
     return property.endsWith("password")
         || Set.of("sasl.jaas.config", "ssl.keystore.key").contains(property);
   }
 
-  /** Returns the properties that all clients share. */
   Map<String, Object> common() {
     Map<String, Object> properties = new HashMap<>(client);
     properties.put("bootstrap.servers", brokers);
@@ -107,8 +105,8 @@ public record KafkaSettings(
 
   /**
    * Returns the heartbeat interval in ms, which is longer for executors because they are numerous.
-   * It never exceeds its default, because other nodes may not have learned yet that the timeout was
-   * raised.
+   * Raising the failure timeout above its default does not lengthen the interval, because other
+   * nodes may still use the old timeout.
    */
   int heartbeatMs() {
     return Math.min(lossDetectionMs, DEFAULT_FAILURE_TIMEOUT_MS) / (executor ? 4 : 8);
@@ -119,7 +117,6 @@ public record KafkaSettings(
     return new KafkaSettings(node, cluster, brokers, client, replication, key, ms, executor);
   }
 
-  /** Returns the prefix of all topics. */
   String prefix() {
     return "rulemaker." + cluster + ".";
   }

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 final class KafkaTopics {
   private static final Logger LOG = LoggerFactory.getLogger(KafkaTopics.class);
 
-  /** The maximum record size, which exceeds any message but is still accepted by brokers. */
+  /** The maximum record size in bytes, set on both the topics and the producers. */
   static final int MAX_RECORD_BYTES = 64 << 20;
 
   private static final int MESSAGE_PARTITIONS = 16;
@@ -96,8 +96,8 @@ final class KafkaTopics {
 
   /**
    * Checks that this node could use transactions as leader, and makes the brokers create their
-   * transaction state before a failover needs it. Taking the leader's transactional ID would depose
-   * the leader, so the check uses another ID that the same ACL covers.
+   * transaction state before a failover needs it. The check uses this node's own transactional ID,
+   * which the same ACL covers, because taking the leader's ID would depose the leader.
    */
   private void checkTransactions(Admin admin)
       throws RetriableBrokerException, ExecutionException, InterruptedException {
@@ -153,7 +153,6 @@ final class KafkaTopics {
     return complete ? partitions : 0;
   }
 
-  /** Returns the settings that each topic must have. */
   private static Map<String, String> required() {
     Map<String, String> required = new TreeMap<>();
     required.put("cleanup.policy", "delete");

@@ -130,8 +130,8 @@ final class MessageSender implements AutoCloseable {
   }
 
   /**
-   * Executes a batch, with one transaction for the tasks between two leadership changes. Returns
-   * false after a stop task.
+   * Executes a batch of tasks. Consecutive writes and actions share one transaction if this member
+   * is the leader. Returns false if the batch contains a stop task.
    */
   private boolean perform(List<Task> batch) {
     List<Task.Write> writes = new ArrayList<>();
@@ -160,8 +160,8 @@ final class MessageSender implements AutoCloseable {
   }
 
   /**
-   * Returns whether a task has expired while waiting for unavailable brokers. A leader whose
-   * messages expire must step down on its own, since no other member would notify it.
+   * Returns whether a task expired while the brokers were unavailable. If so, and this member is
+   * the leader, makes it step down, because no other member can notify it.
    */
   private boolean isObsolete(long atNs) {
     boolean late = isStale(atNs);

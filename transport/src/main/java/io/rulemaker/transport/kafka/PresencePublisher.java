@@ -13,10 +13,10 @@ import org.apache.kafka.common.errors.OutOfOrderSequenceException;
 import org.apache.kafka.common.errors.RetriableException;
 
 /**
- * Writes this node's heartbeats, and rejoins when it detects that the others consider it failed. A
- * member detects this by reading the presence topic, like all others. Executors are numerous and do
- * not read each other's heartbeats: an executor compares the broker timestamps of its own records,
- * and so detects a missed deadline no later than the members do.
+ * Writes this node's heartbeats, and rejoins if the other nodes consider this node failed. A member
+ * detects this by reading its own heartbeats from the presence topic. An executor does not read
+ * executor heartbeats; it checks the gaps between the broker timestamps of its own writes, and so
+ * detects a missed deadline no later than the members do.
  */
 final class PresencePublisher implements AutoCloseable {
   private volatile KafkaSettings settings;
@@ -78,12 +78,12 @@ final class PresencePublisher implements AutoCloseable {
     write(-1, false);
   }
 
-  /** Returns whether the others may not have read this node's join record yet. */
+  /** Returns whether the other nodes may not have read this node's join record yet. */
   boolean isJoining() {
     return joining;
   }
 
-  /** Returns whether the others consider this node present, as far as it can determine. */
+  /** Returns whether the other nodes consider this node present, judging by its own heartbeats. */
   boolean isPresent() {
     if (settings.executor()) {
       return rank >= 0;
@@ -97,7 +97,9 @@ final class PresencePublisher implements AutoCloseable {
     return lastAckNs;
   }
 
-  /** Writes a heartbeat when one is due, and rejoins if the others consider this node failed. */
+  /**
+   * Writes a heartbeat when one is due, and rejoins if the other nodes consider this node failed.
+   */
   void heartbeatIfDue(long now) {
     if (now - lastHeartbeatNs < TimeUnit.MILLISECONDS.toNanos(settings.heartbeatMs())) {
       return;
@@ -162,7 +164,7 @@ final class PresencePublisher implements AutoCloseable {
 
   /** Logs a rejected record. Unresponsive brokers are reported by {@link KafkaChannel} instead. */
   private void logWriteFailure(Exception failure) {
-    // The producer recovers by itself from records that a broker failure put out of sequence.
+    // A broker failure can cause out-of-sequence errors, from which the producer recovers itself.
     boolean temporary =
         failure instanceof RetriableException || failure instanceof OutOfOrderSequenceException;
     if (!temporary && !closed) {

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Determines which nodes are present from their heartbeats and the broker timestamps, so that a
- * paused member that reads them later reaches the same result as the others. Broker outages, during
- * which no node could write, do not count as silence; nor does the extra time that one member may
- * need to reconnect afterwards.
+ * Determines which nodes are present from their heartbeats. Time is measured by broker timestamps,
+ * so a member that was paused and reads the heartbeats late reaches the same result as the other
+ * members. A broker outage does not count toward a node's failure timeout, and neither does a grace
+ * period for reconnecting afterwards.
  */
 final class PresenceTracker {
 
@@ -17,11 +17,11 @@ final class PresenceTracker {
    * A heartbeat.
    *
    * @param instance distinguishes this instance of the node from others
-   * @param rank its position in the join order, lowest first: the offset of its join record, so
-   *     that all nodes agree; negative in the join record itself
-   * @param after the latest offset that the node had seen when it wrote this heartbeat, which lets
-   *     readers detect replays of records written before they started reading. It refers to the
-   *     presence topic, or to the executors' topic for an executor that has joined.
+   * @param rank the node's position in the join order, lowest first. It is the offset of the node's
+   *     join record, and is negative in the join record itself.
+   * @param after the latest offset that the node had seen when it wrote this heartbeat. Readers use
+   *     it to detect replays of records written before they started reading. The offset refers to
+   *     the presence topic, or to the executors' topic for an executor that has joined.
    */
   record Presence(
       String node, String instance, long rank, boolean leaving, boolean executor, long after) {}
@@ -51,7 +51,6 @@ final class PresenceTracker {
     lossDetectionMs = ms;
   }
 
-  /** Processes a heartbeat with its broker timestamp. */
   void recordPresence(Presence presence, long offset, long brokerMs) {
     long atMs = advanceClock(brokerMs);
     Seen before = seen.get(presence.node());
@@ -83,8 +82,9 @@ final class PresenceTracker {
   }
 
   /**
-   * Converts a broker timestamp to this tracker's clock and returns the result. The clock is paused
-   * during a gap in which no node writes, and for {@code lossDetectionMs} after the gap.
+   * Converts a broker timestamp to this tracker's clock and returns the result. The clock excludes
+   * long gaps in which no node writes, and a grace period of {@code lossDetectionMs} after each
+   * gap.
    */
   private long advanceClock(long brokerMs) {
     long atMs = brokerMs - excludedTimeMs;

@@ -63,11 +63,13 @@ final class RecordCipher {
   /** The secrets from which keys are derived. */
   @FunctionalInterface
   interface Secrets {
-    /** Returns the secret of {@link #MEMBERS}, {@link #ALL} or an executor, if this node has it. */
+    /**
+     * Returns the secret with the given name: {@link #MEMBERS}, {@link #ALL} or an executor's name.
+     * Throws if this node does not have that secret.
+     */
     byte[] of(String secretName) throws GeneralSecurityException;
   }
 
-  /** Returns the secrets that a key gives access to. */
   static Secrets secretsOf(ClusterKey key) {
     return secretName -> {
       if (secretName.equals(MEMBERS) && !key.isMemberKey()) {
@@ -86,7 +88,7 @@ final class RecordCipher {
     this.cluster = cluster;
   }
 
-  /** Returns the number for the next record of this node. */
+  /** Returns the sequence number for the next record that this node writes. */
   long nextNumber() {
     return lastNumber.incrementAndGet();
   }

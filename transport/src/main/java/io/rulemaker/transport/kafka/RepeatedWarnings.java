@@ -18,7 +18,6 @@ final class RepeatedWarnings {
     this.log = log;
   }
 
-  /** Logs a warning with SLF4J placeholders. */
   synchronized void warn(String format, Object... arguments) {
     String text = MessageFormatter.basicArrayFormat(format, arguments);
     long now = System.nanoTime();

@@ -20,7 +20,6 @@ public final class BallotFiles {
   private final ObjectMapper json = new ObjectMapper();
   private final Path directory;
 
-  /** Opens the ballot directory, creating it if necessary. */
   public BallotFiles(Path directory) throws IOException {
     this.directory = DurableFile.createDirectories(directory);
   }

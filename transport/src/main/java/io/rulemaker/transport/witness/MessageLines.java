@@ -21,7 +21,6 @@ final class MessageLines {
   private final OutputStream out;
   private final KeepaliveListener keepaliveListener;
 
-  /** Called for each keepalive received from the peer. */
   interface KeepaliveListener {
     void onKeepalive(MessageLines connection) throws IOException;
   }

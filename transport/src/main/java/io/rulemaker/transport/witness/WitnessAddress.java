@@ -27,7 +27,6 @@ import javax.net.ssl.SSLSocket;
  *     is not known yet
  */
 public record WitnessAddress(String host, int port, String fingerprint) {
-  /** Default port of a witness. */
   public static final int PORT = 7820;
 
   private static final int FINGERPRINT_BYTES = 16;
@@ -48,7 +47,6 @@ public record WitnessAddress(String host, int port, String fingerprint) {
     return new WitnessAddress(parts.group(1).replaceAll("[\\[\\]]", ""), port, parts.group(3));
   }
 
-  /** Returns the fingerprint of a certificate. */
   public static String fingerprint(X509Certificate certificate) {
     try {
       byte[] digest = MessageDigest.getInstance("SHA-256").digest(certificate.getEncoded());
@@ -83,7 +81,6 @@ public record WitnessAddress(String host, int port, String fingerprint) {
     }
   }
 
-  /** Returns the certificate that the other side presented. */
   static X509Certificate peerCertificate(SSLSocket socket) throws SSLPeerUnverifiedException {
     return (X509Certificate) socket.getSession().getPeerCertificates()[0];
   }

@@ -176,8 +176,8 @@ public final class WitnessLink implements AutoCloseable {
   }
 
   /**
-   * Connects if necessary, unless the last attempt has just failed. Returns true if a connection is
-   * open.
+   * Connects if there is no connection and the retry delay has passed. Returns true if a connection
+   * is open.
    */
   private boolean connect(String address) throws IOException {
     if (connection != null && connection.isResponseOverdue()) {

@@ -77,7 +77,6 @@ public final class WitnessServer implements AutoCloseable {
     }
   }
 
-  /** Returns the port at which the witness listens. */
   public int port() {
     return serverSocket.getLocalPort();
   }
@@ -155,8 +154,9 @@ public final class WitnessServer implements AutoCloseable {
   }
 
   /**
-   * Rejects executors' certificate chains. Any chain of one certificate is accepted: the
-   * certificate identifies a cluster, and a cluster can access only its own vote.
+   * Rejects executors, whose chains have more than one certificate. Accepting any single
+   * certificate is safe, because the certificate identifies a cluster and gives access only to that
+   * cluster's vote.
    */
   private static void requireMember(X509Certificate[] chain) throws CertificateException {
     if (chain.length != 1) {

@@ -174,7 +174,7 @@ class IntegrationLinkTest {
     try (IntegrationLink in = link(kind, true, parameters)) {
       in.open(received::add);
       String reported = null;
-      while (reported == null) { // a consumer receives only what is sent after it joined
+      while (reported == null) { // Resend until the consumer has subscribed.
         send(kind, parameters);
         reported = received.poll(1, TimeUnit.SECONDS);
       }

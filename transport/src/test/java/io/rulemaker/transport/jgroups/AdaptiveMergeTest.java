@@ -83,7 +83,7 @@ class AdaptiveMergeTest {
     int before = probes.get();
     Thread.sleep(WATCH_MS);
     int made = probes.get() - before;
-    // Each member may announce itself once; an incomplete view would cause six announcements.
+    // Allow for one announcement per member; with a member missing there would be six.
     assertTrue(made <= 30, () -> made + "  discovery messages although no member is missing");
 
     executor.isolated = true;

@@ -47,7 +47,7 @@ class ExecutorKeyTest {
   }
 
   @Test
-  void acceptsMessagesUnderSendersOwnName() throws LinkException {
+  void acceptsMessageWhenSenderNameMatchesKey() throws LinkException {
     assertTrue(isDelivered(member, "a", "a", "b"));
     assertTrue(isDelivered(member, "a", "a", "x"));
     assertTrue(isDelivered(executor, "x", "x", "a"));

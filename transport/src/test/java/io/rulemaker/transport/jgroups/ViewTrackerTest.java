@@ -28,7 +28,7 @@ class ViewTrackerTest {
   }
 
   @Test
-  void insertsViewWithoutRestartedMember() {
+  void reportsMemberRestartAsLeaveAndJoin() {
     Address a = started("a");
     next(a, started("b"));
     assertEquals(

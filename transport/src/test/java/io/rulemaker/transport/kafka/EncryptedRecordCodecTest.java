@@ -143,7 +143,7 @@ class EncryptedRecordCodecTest {
   }
 
   @Test
-  void rejectsPresenceForOtherNodeOrOfWrongRecordType() {
+  void rejectsHeartbeatWithWrongSenderOrRecordType() {
     ProducerRecord<byte[], byte[]> presence =
         a.presence(new Presence("a", "a1", 3, false, false, 20));
     assertEquals(3, b.presence(read(presence)).orElseThrow().rank());
@@ -157,7 +157,7 @@ class EncryptedRecordCodecTest {
    * record was written.
    */
   @Test
-  void rejectsReplayedPresenceFromBeforeReadingBegan() {
+  void rejectsReplayOfHeartbeatWrittenBeforeReaderStarted() {
     ProducerRecord<byte[], byte[]> joined =
         a.presence(new Presence("a", "a1", -1, false, false, 7));
     ProducerRecord<byte[], byte[]> beat = a.presence(new Presence("a", "a1", 8, false, false, 9));

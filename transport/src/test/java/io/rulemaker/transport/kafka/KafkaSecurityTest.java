@@ -117,7 +117,7 @@ class KafkaSecurityTest {
       AtomicInteger refusals = new AtomicInteger();
       member.await(
           0, one -> one.startsWith("REFUSED") && refusals.incrementAndGet() == 2, "a retry");
-      Thread.sleep(3_000); // Leave time to count further retries and log lines.
+      Thread.sleep(3_000); // Let further retries and log lines accumulate.
       long attempts = member.since(0).stream().filter(one -> one.startsWith("REFUSED")).count();
       long logCount = member.since(0).stream().filter(("LOG " + line)::equals).count();
       // Retries follow after 0.25 s, 0.5 s, 1 s, 2 s and 4 s; there are fewer on a busy machine.
@@ -151,7 +151,7 @@ class KafkaSecurityTest {
       try (WatchedMember member = member("closed", address, Map.of())) {
         String line = member.awaitLinkError(0);
         assertTrue(line.startsWith("brokers '" + address + "' are not responding; check "), line);
-        Thread.sleep(2_000); // Leave time to count the connection attempts.
+        Thread.sleep(2_000); // Let further connection attempts accumulate.
       }
       double seconds = (System.nanoTime() - startNs) / 1e9;
       // The client waits 50 ms, 100 ms … 500 ms between two attempts.

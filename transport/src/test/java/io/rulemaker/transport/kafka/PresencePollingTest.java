@@ -56,7 +56,7 @@ class PresencePollingTest {
   }
 
   @Test
-  void doesNotPauseAfterLeaderMessage() {
+  void keepsReadingPresenceTopicAfterMessageFromLeader() {
     write(ACTIONS_PARTITION);
     read(0);
     assertEquals(Set.of(), consumer.paused());

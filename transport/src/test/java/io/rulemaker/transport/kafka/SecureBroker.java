@@ -206,7 +206,8 @@ final class SecureBroker {
   }
 
   /**
-   * Waits until the broker has applied a change, which the Kafka controller acknowledges earlier.
+   * Waits until the broker has applied a change. The Kafka controller acknowledges changes before
+   * brokers apply them.
    */
   private static void awaitPropagation(Callable<Boolean> applied) throws Exception {
     for (int i = 0; !applied.call(); i++) {

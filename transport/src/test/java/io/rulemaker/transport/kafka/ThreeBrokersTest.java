@@ -52,7 +52,10 @@ class ThreeBrokersTest {
             false));
   }
 
-  /** Starts a member after {@code senior} has joined, so that it ranks second. */
+  /**
+   * Starts a member after {@code senior} has joined, so that the new member is second in the join
+   * order.
+   */
   private WatchedMember joinAfter(WatchedMember senior, String name, Path key) throws Exception {
     senior.await(0, line -> line.startsWith("VIEW"), "its first view");
     return member(name, key);
@@ -67,7 +70,10 @@ class ThreeBrokersTest {
     return brokers.stream().map(LocalBroker::address).collect(Collectors.joining(","));
   }
 
-  /** Returns the broker that leads a topic's only partition. Its failure is the worst case. */
+  /**
+   * Returns the broker that leads a topic's only partition. Stopping that broker disrupts the
+   * members most.
+   */
   private LocalBroker leaderOf(String topic) throws Exception {
     try (Admin admin = Admin.create(Map.of("bootstrap.servers", addresses()))) {
       int id =
@@ -113,7 +119,7 @@ class ThreeBrokersTest {
       a.await(markA, "ISOLATED [a]"::equals, "its isolation");
       b.await(markB, "ISOLATED [b]"::equals, "its isolation");
       a.await(markA, line -> line.endsWith(" ms. Reconnecting"), "the reconnection message");
-      // This action will have expired when the brokers return.
+      // This action expires during the outage, so it must never run.
       a.channel().confirm(() -> a.addLine("DID late"));
 
       markA = a.mark();
@@ -123,7 +129,7 @@ class ThreeBrokersTest {
       a.await(markA, "VIEW [a, b]"::equals, "a view in the original order");
       b.await(markB, "VIEW [a, b]"::equals, "a view in the original order");
       assertNoMemberReportedLost(a.since(markA));
-      // The member lost its leadership because its writes were not confirmed.
+      // Step down, as a real member does when the brokers do not confirm its writes.
       a.channel().lead(false);
       message(a, b, markB, "two of three again");
       confirmAction(a, "third");

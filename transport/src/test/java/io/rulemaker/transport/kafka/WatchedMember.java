@@ -83,7 +83,6 @@ final class WatchedMember implements AutoCloseable {
             : arrival.toString();
   }
 
-  /** Records an event. */
   void addLine(String line) {
     synchronized (output) {
       output.add(line);

@@ -130,7 +130,7 @@ public final class AdoptionPlan {
     return watchdog;
   }
 
-  /** Returns the findings, together with the actions that would follow the adoption. */
+  /** Creates the adoption report, given the actions that Rulemaker would take after adoption. */
   public AdoptionReport report(List<String> actions) {
     Map<String, String> settings = new LinkedHashMap<>();
     settings.put(FailureTimeout.PROPERTY, failureTimeout.toString());

@@ -64,7 +64,10 @@ final class CorosyncReader {
     return new Node(name, id, entry.number("quorum_votes", defaultVotes), addresses);
   }
 
-  /** Returns the effective token timeout, which grows with each node after the second. */
+  /**
+   * Returns the effective token timeout: {@code token}, plus {@code token_coefficient} for each
+   * node beyond two.
+   */
   private static long tokenMs(Section totem, int nodes) {
     return totem.number("token", DEFAULT_TOKEN_MS)
         + Math.max(0, nodes - 2) * totem.number("token_coefficient", DEFAULT_TOKEN_COEFFICIENT_MS);

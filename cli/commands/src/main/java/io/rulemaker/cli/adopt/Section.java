@@ -64,7 +64,6 @@ final class Section {
     return open.element();
   }
 
-  /** Returns all subsections with the given name. */
   List<Section> all(String child) {
     return children.stream().filter(section -> section.name.equals(child)).toList();
   }

@@ -52,7 +52,7 @@ final class AddressArgumentParser {
         return found.getHostAddress();
       }
     } catch (UnknownHostException e) {
-      // Fall through to the error below, as for a name that resolves to a loopback address.
+      // The error below covers both unknown names and names of loopback addresses.
     }
     throw INVALID_ARGUMENT.exception(
         "Cannot resolve '%1$s': specify its address as %1$s=IP.", name);

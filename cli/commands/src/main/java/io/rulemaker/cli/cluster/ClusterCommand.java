@@ -157,7 +157,6 @@ public final class ClusterCommand {
     }
   }
 
-  /** Returns the configuration of this node. */
   NodeConfig config() throws CommandFailure {
     return nodeConfig.read();
   }
@@ -168,7 +167,6 @@ public final class ClusterCommand {
     return http == null ? beside(HttpsSettings.USERS) : http.users();
   }
 
-  /** Returns the path of node.yaml. */
   Path file() {
     return nodeConfig.file;
   }
@@ -199,8 +197,8 @@ public final class ClusterCommand {
   }
 
   /**
-   * Returns the given node name or, if it is null, the host name. Fails if the name is not in
-   * {@code members}.
+   * Returns the given node name, or the host name if {@code named} is null. Fails if the result is
+   * not in {@code members}.
    */
   static String member(String named, Set<String> members) {
     String self = named == null ? hostName() : named;
@@ -212,7 +210,6 @@ public final class ClusterCommand {
     return self;
   }
 
-  /** Returns the short name of this host. */
   static String hostName() {
     try {
       return InetAddress.getLocalHost().getHostName().split("\\.")[0];

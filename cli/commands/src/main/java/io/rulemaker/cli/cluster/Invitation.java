@@ -112,7 +112,6 @@ final class Invitation implements AutoCloseable {
     DaemonThread.begin(() -> AcceptLoop.run(server, this::admit), "invitation");
   }
 
-  /** Returns the port on which join requests are accepted. */
   int port() {
     return server.getLocalPort();
   }

@@ -74,9 +74,9 @@ abstract class InvitationCommand implements Callable<Integer> {
   abstract void execute() throws CommandFailure;
 
   /**
-   * Prints a join command for each host, and waits until all have joined. Adds the join commands to
-   * the result as {@code invitations} and prints the result before waiting, because the hosts
-   * cannot join without them.
+   * Prints a join command for each host, and waits until all hosts have joined. In JSON format, the
+   * commands are added to {@code result} as {@code invitations}, and the result is printed before
+   * the wait begins.
    */
   void invite(Output output, List<Invitation.Guest> guests, Object result) throws CommandFailure {
     if (now) {
@@ -110,7 +110,6 @@ abstract class InvitationCommand implements Callable<Integer> {
     }
   }
 
-  /** Returns a guest entry for every other member in this host's configuration. */
   static List<Invitation.Guest> others(NodeConfig config) {
     return config.members().keySet().stream()
         .filter(name -> !name.equals(config.node()))
@@ -170,7 +169,7 @@ abstract class InvitationCommand implements Callable<Integer> {
     String own = Files.readString(cluster.file());
     if (!guest.addresses().isEmpty() || !config.members().containsKey(guest.node())) {
       Map<String, List<String>> others = new HashMap<>(config.members());
-      others.remove(guest.node()); // The guest is not a member until the configuration lists it.
+      others.remove(guest.node()); // The joining host is not a member yet.
       own =
           guest.role().equals(NodeRole.MEMBER_NAME) ? MembersFile.updated(own, others, false) : own;
     }

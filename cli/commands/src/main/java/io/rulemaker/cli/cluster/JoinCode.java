@@ -20,7 +20,6 @@ import java.util.Locale;
 record JoinCode(byte[] certificate, byte[] secret) {
   private static final int HALF_BYTES = 10;
 
-  /** The length in bytes of the secret that the joining host sends. */
   static final int SECRET_BYTES = HALF_BYTES;
 
   private static final int RADIX = 32;
@@ -55,7 +54,6 @@ record JoinCode(byte[] certificate, byte[] secret) {
     return Arrays.copyOf(all, HALF_BYTES);
   }
 
-  /** Returns whether a certificate belongs to the host that issued this code. */
   boolean isFrom(X509Certificate shown) throws GeneralSecurityException {
     return MessageDigest.isEqual(certificate, digest(shown));
   }

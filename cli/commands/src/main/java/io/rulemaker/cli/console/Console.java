@@ -18,7 +18,6 @@ public final class Console {
   private final PrintWriter out;
   private final PrintWriter err;
 
-  /** Returns a console for the process's standard output and standard error. */
   public static Console standard() {
     return new Console(writer(FileDescriptor.out), writer(FileDescriptor.err));
   }
@@ -74,12 +73,10 @@ public final class Console {
     err.flush();
   }
 
-  /** Returns the standard output writer, for use by picocli. */
   public PrintWriter out() {
     return out;
   }
 
-  /** Returns the standard error writer, for use by picocli. */
   public PrintWriter err() {
     return err;
   }

@@ -12,7 +12,6 @@ public final class Program {
 
   private Program() {}
 
-  /** Returns the program name that prefixes error messages. */
   public static String name() {
     String name = System.getenv(NAME_VARIABLE);
     return name == null || name.isEmpty() ? "rulemaker" : name;
@@ -26,12 +25,10 @@ public final class Program {
     return program.equals(System.getenv(NAME_VARIABLE));
   }
 
-  /** Enables stack traces for errors. */
   public static void enableStackTraces() {
     verbose = true;
   }
 
-  /** Returns whether errors are printed with stack traces. */
   public static boolean debugging() {
     String debug = System.getenv("RULEMAKER_DEBUG");
     return verbose || (debug != null && !debug.isEmpty() && !debug.equals("0"));

@@ -49,12 +49,14 @@ public final class Arguments {
     return values;
   }
 
-  /** Returns whether the arguments contain an assignment. */
   static boolean assigns(List<String> arguments) {
     return orEmpty(arguments).stream().anyMatch(argument -> argument.indexOf('=') > 0);
   }
 
-  /** Sets values of a node or resource, or shows them if the arguments contain no assignment. */
+  /**
+   * Sets values of a node or resource if any argument is {@code NAME=VALUE}; otherwise shows the
+   * values.
+   */
   static void showOrSet(ChangeSession session, ValueSet set, String owner, List<String> arguments) {
     if (assigns(arguments)) {
       session.apply(set.set(owner, parse(arguments)));

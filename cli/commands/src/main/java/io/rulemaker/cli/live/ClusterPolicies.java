@@ -177,7 +177,6 @@ public final class ClusterPolicies extends ClusterChangeCommand {
     session.apply(PolicyChanges.rollback(version));
   }
 
-  /** The policy files that a command reads. */
   static final class PolicyFiles {
     @Parameters(
         arity = "1..*",

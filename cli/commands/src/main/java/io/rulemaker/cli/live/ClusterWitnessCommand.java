@@ -41,7 +41,10 @@ public final class ClusterWitnessCommand extends ClusterChangeCommand {
     session.apply(MemberChanges.removeWitness());
   }
 
-  /** Connects to a witness to get its certificate; fails for an odd number of members. */
+  /**
+   * Fetches the witness's certificate and returns its address with the fingerprint. Fails if the
+   * number of members is odd, because such a cluster needs no witness.
+   */
   public static WitnessAddress lookUp(String host, int members) {
     if (members % 2 == 1) {
       throw INVALID_INPUT.exception(

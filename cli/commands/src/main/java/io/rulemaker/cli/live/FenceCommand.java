@@ -72,7 +72,6 @@ public final class FenceCommand extends ClusterChangeCommand {
     session.apply(FencingChanges.confirmDown(node), session.options().withForce(force));
   }
 
-  /** The node to fence and the fencing action. */
   static final class Target {
     @Parameters(paramLabel = "NODE", description = "Node to fence.")
     private String node;

@@ -65,9 +65,7 @@ public final class IncidentCommand extends ClusterQueryCommand {
         () -> xml(incident));
   }
 
-  /**
-   * Warns if this member may have missed the latest incident because the member itself was down.
-   */
+  /** Warns if this member was down recently and may therefore have missed the latest incident. */
   private static void warnIfIncomplete(LiveSession session, Reply.Incidents reply) {
     boolean upToDate = reply.incidents().stream().anyMatch(each -> each.toMs() >= reply.sinceMs());
     if (!upToDate) {

@@ -14,7 +14,9 @@ import io.rulemaker.cli.console.Output;
 import java.util.List;
 import picocli.CommandLine.Mixin;
 
-/** The options of every command for a running cluster: the member and the output format. */
+/**
+ * The options that all live-cluster commands share: the member to connect to and the output format.
+ */
 public class LiveSession {
 
   private final LiveConnection connection;

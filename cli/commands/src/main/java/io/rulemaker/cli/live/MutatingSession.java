@@ -21,7 +21,6 @@ public class MutatingSession extends LiveSession {
     apply(change, options());
   }
 
-  /** Returns the change options given on the command line. */
   public ChangeOptions options() {
     return ChangeOptions.DEFAULT.withDryRun(dryRun);
   }

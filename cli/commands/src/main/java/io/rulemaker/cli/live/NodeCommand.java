@@ -128,7 +128,6 @@ public final class NodeCommand extends ClusterChangeCommand {
     FenceCommand.node(session, target);
   }
 
-  /** A node and the values to show or set. */
   static final class Values {
     @Parameters(index = "0", paramLabel = "NODE", description = "Node name.")
     private String node;

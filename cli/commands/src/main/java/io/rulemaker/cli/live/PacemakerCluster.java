@@ -64,7 +64,6 @@ public final class PacemakerCluster extends CibBackedCluster {
     }
   }
 
-  /** Returns the complete CIB. */
   public Element document() {
     return cib;
   }

@@ -71,7 +71,6 @@ public final class PcsCommand extends ClusterChangeCommand implements Runnable {
     return make(name, SUBJECTS.get(name), factory);
   }
 
-  /** Adds the pcs-style subcommands to {@code resource}. */
   public static void addTo(CommandLine resource, IFactory factory) {
     RESOURCE.forEach((verb, form) -> resource.addSubcommand(verb, make(verb, form, factory)));
   }

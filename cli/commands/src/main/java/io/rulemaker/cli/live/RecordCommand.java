@@ -119,7 +119,10 @@ public final class RecordCommand implements Callable<Integer> {
         Version.text());
   }
 
-  /** Exits with 0 instead of a signal status, because Ctrl-C is the normal way to stop. */
+  /**
+   * Handles Ctrl-C, the normal way to stop recording: waits for the recording to be closed, then
+   * exits with 0.
+   */
   private void onShutdown() {
     interrupted = true;
     try {

@@ -162,7 +162,6 @@ public final class ResourceCommand extends ClusterChangeCommand {
     Arguments.showOrSet(session, ValueSet.UTILIZATION, values.id, values.pairs);
   }
 
-  /** A resource and the values to show or set. */
   static final class Values {
     @Parameters(index = "0", paramLabel = "RESOURCE", description = "Resource ID.")
     private String id;

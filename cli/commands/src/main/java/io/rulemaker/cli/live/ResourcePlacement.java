@@ -49,7 +49,6 @@ public final class ResourcePlacement extends ClusterChangeCommand {
     session.apply(ResourceChanges.clear(id, node, expired));
   }
 
-  /** The arguments of a move or ban. */
   static final class Target {
     @Parameters(index = "0", paramLabel = "RESOURCE", description = "Resource ID.")
     private String id;

@@ -100,7 +100,6 @@ public final class ResourceRequests extends ClusterChangeCommand {
     session.apply(ResourceChanges.refresh(scope.id, scope.node()));
   }
 
-  /** The resources that a command applies to. */
   static final class Resources {
     @Parameters(arity = "1..*", paramLabel = "RESOURCE", description = "Resource IDs.")
     private List<String> ids;

@@ -49,7 +49,6 @@ public final class TicketCommand extends ClusterQueryCommand {
     ticket.apply(session, TicketAction.ACTIVATE);
   }
 
-  /** The ticket to change. */
   static final class Target {
     @Parameters(paramLabel = "TICKET", description = "Ticket ID.")
     private String ticket;

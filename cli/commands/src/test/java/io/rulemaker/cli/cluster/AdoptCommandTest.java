@@ -276,7 +276,7 @@ class AdoptCommandTest {
   }
 
   @Test
-  void rejectsWatchdogFencingWithTwoNode() throws Exception {
+  void rejectsWatchdogFencingWithTwoNodeOption() throws Exception {
     corosync(2, "", "two_node: 1");
     property("stonith-watchdog-timeout", "10s");
     assertRefused("watchdogs cannot fence with two_node");

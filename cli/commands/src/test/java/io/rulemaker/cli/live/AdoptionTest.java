@@ -69,7 +69,7 @@ class AdoptionTest extends LiveConnectionTest {
   }
 
   @Test
-  void waitsForNewManagerToFinishProbing() throws CommandFailure {
+  void waitsForProbesBeforeCheckingWhetherResourcesMoved() throws CommandFailure {
     Element blind = cluster.cib.copy();
     blind.child("status").removeChildren(child -> true);
     Iterator<Element> known = List.of(blind, cluster.cib).iterator();

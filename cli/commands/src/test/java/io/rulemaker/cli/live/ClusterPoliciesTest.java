@@ -53,11 +53,11 @@ class ClusterPoliciesTest extends LiveConnectionTest {
   }
 
   /**
-   * Simulates a leader that still reports the removed policy as active, as it does briefly after a
-   * change.
+   * Right after a policy is removed, the leader still reports it as active. Loading the policy
+   * again must succeed anyway.
    */
   @Test
-  void reloadsPolicyThatWasJustRemoved() {
+  void loadsPolicyAgainRightAfterItsRemoval() {
     cluster.policies = List.of(new PolicySource("full.drl", NEVER_ON_N1));
     assertEquals("Loaded full.drl\n", ok("policy", "load", file.toString()));
   }

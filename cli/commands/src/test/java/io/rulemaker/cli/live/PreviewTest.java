@@ -51,8 +51,8 @@ class PreviewTest extends LiveConnectionTest {
   }
 
   /**
-   * The leader would clear the failure, because the parameters have changed since the operation
-   * failed.
+   * The dry run must ignore the failed start, as the leader would, because the resource's
+   * parameters have changed since the failure.
    */
   @Test
   void dryRunPredictsStartOfFailedResourceAfterParameterChange() {
@@ -65,8 +65,8 @@ class PreviewTest extends LiveConnectionTest {
   }
 
   /**
-   * The leader would clear the old monitor failure but keep the record that the resource is
-   * running.
+   * After the parameter change, the dry run must clear the old monitor failure but still treat the
+   * resource as running, as the leader would.
    */
   @Test
   void dryRunPredictsRestartOfRunningResourceWithOldFailure() {

@@ -33,7 +33,7 @@ class ResourceCommandsTest extends LiveConnectionTest {
   }
 
   @Test
-  void whereUsesOutputFormatOfCrmResource() {
+  void whereCommandUsesOutputFormatOfCrmResource() {
     assertEquals("resource web is running on: n1\n", ok("resource", "where", "web"));
     assertEquals(
         "resource ms is running on: n1 Promoted\nresource ms is running on: n2\n",
@@ -48,7 +48,7 @@ class ResourceCommandsTest extends LiveConnectionTest {
   }
 
   @Test
-  void whereExitCodeIndicatesWhetherResourceRunsOnNode() {
+  void whereCommandExitCodeIndicatesWhetherResourceRunsOnNode() {
     assertEquals("", ok("resource", "where", "web", "--here"));
     assertEquals(1, run("resource", "where", "web", "--on", "n2"));
     assertEquals(0, run("resource", "where", "st", "--on", "n2"));
@@ -75,7 +75,7 @@ class ResourceCommandsTest extends LiveConnectionTest {
   }
 
   @Test
-  void moveWithoutNodeBansCurrentNode() {
+  void moveWithoutTargetNodeBansCurrentNode() {
     ok("resource", "move", "web");
     assertTrue(section("constraints").contains("cli-ban-web-on-n1"));
     ok("resource", "clear", "web");
@@ -128,7 +128,7 @@ class ResourceCommandsTest extends LiveConnectionTest {
   }
 
   @Test
-  void startOverridesStoppedDefault() {
+  void startOverridesDefaultTargetRoleOfStopped() {
     cluster.cib.child("configuration").add(FakeClusterParts.stoppedByDefault());
     ok("resource", "start", "db");
     assertTrue(section("resources").contains("name=\"target-role\" value=\"Started\""));

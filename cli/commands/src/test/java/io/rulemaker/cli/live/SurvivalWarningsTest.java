@@ -12,8 +12,8 @@ class SurvivalWarningsTest extends LiveConnectionTest {
       "rulemaker: after this change, apache, vip would stop if node n1 loses power\n";
 
   /**
-   * Ignores quorum. Only two of the three nodes are up, so otherwise any node failure would stop
-   * all resources.
+   * Sets {@code no-quorum-policy=ignore}. Only two of the three nodes are up, so any further node
+   * failure would otherwise stop all resources.
    */
   @BeforeEach
   void ignoreQuorum() {

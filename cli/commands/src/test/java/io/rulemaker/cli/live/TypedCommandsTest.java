@@ -98,7 +98,7 @@ class TypedCommandsTest extends LiveConnectionTest {
   }
 
   @Test
-  void resourceStatusEndsWithNodeName() {
+  void resourceStatusOutputEndsWithNodeName() {
     String[] words = ok("crm", "resource", "status", "web").strip().split(" ");
     assertEquals("n1", words[words.length - 1]);
   }
@@ -127,10 +127,11 @@ class TypedCommandsTest extends LiveConnectionTest {
   }
 
   /**
-   * Scripts parse these lists by word, line or column, so the layout must match the original tools.
+   * Scripts parse the output of list commands by position, so the layout must match that of pcs and
+   * the Corosync tools.
    */
   @Test
-  void listsMatchPcsAndCorosyncFormats() {
+  void listOutputMatchesPcsAndCorosyncFormats() {
     assertTrue(ok("pcs", "resource").startsWith("  * Resource Group: web:\n"), output);
     assertEquals("", ok("pcs", "stonith").replace("  * No resources\n", ""));
     assertEquals("Node Attributes:\n n2: rack=b\n", ok("pcs", "node", "attribute"));
@@ -185,11 +186,11 @@ class TypedCommandsTest extends LiveConnectionTest {
   }
 
   /**
-   * If the base and the new file covered different sections, the diff would delete every object
-   * that is missing from the new file.
+   * If the {@code --base} file covered more sections than the new file, applying their difference
+   * would delete every object in the extra sections.
    */
   @Test
-  void rejectsBaseWithDifferentScope(@TempDir Path directory) throws IOException {
+  void rejectsBaseFileThatCoversDifferentSections(@TempDir Path directory) throws IOException {
     Path all = Files.writeString(directory.resolve("all"), FakeCluster.DOCUMENT);
     Path part = Files.writeString(directory.resolve("part"), "<constraints/>");
     Path text = Files.writeString(directory.resolve("text"), "primitive a Dummy");
@@ -352,7 +353,7 @@ class TypedCommandsTest extends LiveConnectionTest {
     assertTrue(section("resources").contains("<group id=\"g\">"));
   }
 
-  /** Temporary problems between the commands of a batch are not reported. */
+  /** The shell must not report a problem that a later command in the same batch fixes. */
   @Test
   void shellValidatesOnlyOnCommit() {
     String begin = "configure\nprimitive a ocf:heartbeat:Dummy\n";

@@ -128,8 +128,8 @@ class ExecutorServiceTest {
   }
 
   /**
-   * All steps share one cluster, because starting four services takes longer than most of the
-   * steps.
+   * Runs all failure scenarios on one cluster, because starting its four services takes longer than
+   * most scenarios.
    */
   @Test
   @Tag("long")

@@ -104,7 +104,7 @@ class FailingPolicyTest {
   }
 
   @Test
-  void configuredAndFilePoliciesStayActiveAcrossRestart() throws Exception {
+  void policiesFromCibAndLocalFilesStayActiveAcrossRestart() throws Exception {
     String files = await("the policies are active", known -> known.good() != null).good();
     Path loaded = directory.resolve("disk.drl");
     Files.writeString(loaded, POLICY.replace("memory", "disk"));

@@ -104,7 +104,7 @@ class HostileInputsTest {
   }
 
   /**
-   * Also verifies that the service starts again after a kill while the rejected policy files still
+   * Also kills the service and verifies that it restarts while the rejected policy files still
    * exist.
    */
   @Test

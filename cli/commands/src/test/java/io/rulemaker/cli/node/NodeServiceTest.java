@@ -208,10 +208,7 @@ class NodeServiceTest {
     return CibWriter.write(node.state().cib()).contains("name=\"tried\"");
   }
 
-  /**
-   * Returns whether the start of a recording, including the configuration, has been written to a
-   * file.
-   */
+  /** Returns whether the recording file is large enough to contain the initial configuration. */
   private static boolean isWritten(Path recording) {
     try {
       return Files.exists(recording) && Files.size(recording) > 500;

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
  */
 class ConsolePictures extends HttpsTest {
   /**
-   * The name and URL fragment of each screenshot. A dialog is shown on top of the page that
-   * precedes it in this list.
+   * The name and URL fragment of each screenshot. Order matters: a dialog opens on top of the
+   * previous entry's page.
    */
   private static final List<List<String>> PAGES =
       List.of(

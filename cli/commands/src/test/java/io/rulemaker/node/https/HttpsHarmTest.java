@@ -23,8 +23,8 @@ class HttpsHarmTest extends HttpsTest {
   private static final int TIMEOUT_MS = 2_000;
 
   /**
-   * A timeout longer than any test, so that a test fails if its request has to wait for slow
-   * clients to time out.
+   * A connection timeout that no test reaches. A test therefore fails if its request is served only
+   * after the slow clients time out.
    */
   private static final int NO_TIMEOUT_MS = 600_000;
 
@@ -220,7 +220,9 @@ class HttpsHarmTest extends HttpsTest {
         + "\r\n\r\n";
   }
 
-  /** Evicted connections must not keep counting toward the connection limit. */
+  /**
+   * Connections that the server evicts to make room must stop counting toward its connection limit.
+   */
   @Test
   void acceptsNewClientWhenIdleConnectionsExceedLimit() throws Exception {
     restartWithTimeouts(NO_TIMEOUT_MS);

@@ -150,7 +150,7 @@ location connected vip rule -inf: not_defined pingd or pingd lte 0
   }
 
   @Test
-  void documentListsExactlyTheRoutesWithTheirRolesAndFlags() {
+  void openApiDocumentMatchesRoutesRolesAndFlags() {
     Router router = new Router(null);
     new HttpsApi("n1", null, null, null).addRoutes(router);
     Set<String> served = new TreeSet<>();
@@ -221,7 +221,7 @@ location connected vip rule -inf: not_defined pingd or pingd lte 0
   }
 
   @Test
-  void changesAcceptAndRequireExactlyTheDocumentedFields() throws Exception {
+  void requestBodyFieldsMatchOpenApiDocument() throws Exception {
     for (Operation change : operations.stream().filter(Operation::isChange).toList()) {
       JsonNode schema = requestSchema(change);
       ObjectNode example = change.example().deepCopy();
@@ -256,7 +256,7 @@ location connected vip rule -inf: not_defined pingd or pingd lte 0
     }
   }
 
-  /** Requests every documented path with every method. */
+  /** Sends every HTTP method to every documented path as a viewer. */
   @Test
   void viewerCannotMakeChangesOrSeeParameters() throws Exception {
     Path file = directory.resolve("hidden.crm");

@@ -56,7 +56,7 @@ public final class CommandTranslator {
         regex.append(regex.isEmpty() ? "" : "|");
         String[] texts = alternative.split("\\?", -1);
         for (int i = 0; i < texts.length; i++) {
-          // A wildcard at the start of a word does not match an option.
+          // A wildcard at the start of a word must not match an option such as --force.
           regex.append(i == 0 ? "" : texts[0].isEmpty() ? "(?!-.)(.+)" : "(.+)");
           regex.append(texts[i].isEmpty() ? "" : Pattern.quote(texts[i]));
         }
@@ -95,9 +95,10 @@ public final class CommandTranslator {
     }
 
     /**
-     * Removes and returns the options that must never be dropped, such as {@code --dry-run}, unless
-     * this entry's pattern matches them. They are passed on to the translated command, which fails
-     * if it does not support them.
+     * Removes the options that must never be dropped, such as {@code --dry-run}, from the arguments
+     * and returns them. Options that this entry's pattern matches are left in place. The caller
+     * passes the removed options to the translated command, which rejects any that it does not
+     * support.
      */
     private List<String> extractCommonOptions(List<String> left) {
       boolean program = left.get(0).matches(".*[_-].*");

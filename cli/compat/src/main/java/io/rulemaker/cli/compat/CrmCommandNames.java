@@ -72,8 +72,8 @@ public final class CrmCommandNames {
   }
 
   /**
-   * Returns whether a command belongs to the top level rather than the current one, such as {@code
-   * resource} typed within {@code node}.
+   * Returns whether a command exists at the top level but not at the given level, such as {@code
+   * resource} typed at the {@code node} level.
    */
   public static boolean leaves(String level, String word) {
     return LEVELS.get("").contains(word) && !LEVELS.getOrDefault(level, List.of()).contains(word);

@@ -40,7 +40,7 @@ class CommandTranslatorTest {
     "crm_resource -U -r web -N n1 -e, resource clear web n1 --expired",
     "crm_resource -R -N n1, resource refresh --node n1",
   })
-  void preservesRestrictingArguments(String typed, String here) throws Exception {
+  void keepsArgumentsThatLimitScopeOfCommand(String typed, String here) throws Exception {
     assertEquals(
         List.of(here.split(" ")), CommandTranslator.translate(List.of(typed.split(" ")), "pcs"));
   }

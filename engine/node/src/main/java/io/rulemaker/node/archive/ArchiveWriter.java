@@ -75,7 +75,6 @@ public final class ArchiveWriter implements AutoCloseable {
             add(directory + "/" + name, size, modifiedMs, content));
   }
 
-  /** Finishes the archive and gives it its final name. */
   public void complete() throws IOException {
     tar.close();
     durable.commitNew();

@@ -42,8 +42,9 @@ final class ClientConnection {
   private long pendingSinceNanos;
 
   /**
-   * Creates a connection for the system user that the client runs as.
+   * Creates a connection.
    *
+   * @param user the system user that the client runs as
    * @param requestHandler receives each frame, and must call {@link #send} or {@link #reject}
    * @param hasBufferCapacity whether the data buffered for all clients is within the limit
    */
@@ -63,7 +64,6 @@ final class ClientConnection {
     return user;
   }
 
-  /** Performs any reads and writes that are possible without blocking. */
   void onReady() {
     try {
       if (key.isValid() && key.isReadable()) {
@@ -106,7 +106,6 @@ final class ClientConnection {
     }
   }
 
-  /** Sends the reply to the current request. */
   void send(byte[] frame) {
     if (!key.isValid()) {
       return; // the client disconnected before the reply was ready
@@ -137,7 +136,7 @@ final class ClientConnection {
       return;
     }
     reply = null;
-    pendingSinceNanos = System.nanoTime(); // Restart the timeout for a partially received request.
+    pendingSinceNanos = System.nanoTime(); // Restart the transfer timeout for the next request.
     if (closeAfterReply) {
       close("it sent an invalid request");
     } else {

@@ -23,7 +23,6 @@ import java.util.concurrent.TimeUnit;
  * thread-safe.
  */
 public final class LiveClient implements AutoCloseable {
-  /** The default socket path of the node service. */
   public static final Path SOCKET = Path.of("/run/rulemaker/node.sock");
 
   /** The default reply timeout, long enough for a quorum of members to write a change to disk. */

@@ -37,7 +37,8 @@ public final class LocalServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LocalServer.class);
 
   /**
-   * The maximum number of connections. Applies once to root and once to all other users combined.
+   * The maximum number of connections for root. All other users share a second limit of the same
+   * size.
    */
   static final int MAX_CLIENTS = 64;
 
@@ -49,8 +50,8 @@ public final class LocalServer implements AutoCloseable {
   private static final long CHECK_INTERVAL_MS = 1_000;
 
   /**
-   * The maximum size of buffered requests. Applies once to root and once to all other users
-   * combined.
+   * The maximum number of buffered request bytes for root. All other users share a second limit of
+   * the same size.
    */
   private static final long MAX_BUFFERED_BYTES = LiveClient.FRAME_LIMIT_BYTES;
 

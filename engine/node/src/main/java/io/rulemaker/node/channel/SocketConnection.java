@@ -41,7 +41,7 @@ public final class SocketConnection implements LiveConnection {
     try {
       client.close();
     } catch (IOException e) {
-      return; // Safe to ignore: no further replies are needed.
+      return; // A failed close is harmless, because no further replies are needed.
     }
   }
 }

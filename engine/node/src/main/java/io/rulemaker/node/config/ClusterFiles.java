@@ -24,7 +24,6 @@ import java.util.stream.Collectors;
 public final class ClusterFiles {
   private ClusterFiles() {}
 
-  /** Returns the failure to report when this host already belongs to a cluster. */
   public static CommandFailure exists(Path file) {
     return new CommandFailure(
         ExitCodes.EXISTS,
@@ -115,7 +114,7 @@ log-level: info
     }
     configuration.add(new Element("resources"));
     configuration.add(new Element("constraints"));
-    // By default, running resources are not rebalanced, and move after three failures.
+    // By default, a running resource stays on its node until it has failed there three times.
     Element defaults =
         configuration.add(new Element("rsc_defaults")).add(new Element("meta_attributes"));
     defaults.set("id", "rsc-options");
@@ -129,7 +128,6 @@ log-level: info
     pair.set("id", block.id() + "-" + name).set("name", name).set("value", value);
   }
 
-  /** Stores the initial configuration on this host. */
   public static void storeInitialDocument(Path data, MemberDocument document)
       throws CommandFailure {
     try {

@@ -18,7 +18,7 @@ final class MemberAddresses {
 
   private static final int MAX_PORT = 65_535;
 
-  /** The {@code members} section: names with their addresses, or only a list of names. */
+  /** The {@code members} section as written: a map of names to addresses, or a list of names. */
   record Written(Map<String, List<String>> addresses) {
     @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
     Written {

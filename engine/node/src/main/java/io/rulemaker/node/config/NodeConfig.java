@@ -51,10 +51,9 @@ public record NodeConfig(
     long watchdogTimeoutMs,
     String logLevel) {
 
-  /** Default path of the configuration. */
+  /** The default path of node.yaml. */
   public static final Path FILE = Path.of("/etc/rulemaker/node.yaml");
 
-  /** Default data directory. */
   public static final Path DATA = Path.of("/var/lib/rulemaker");
 
   public NodeConfig {
@@ -89,7 +88,6 @@ public record NodeConfig(
     return socket.resolveSibling(socket.getFileName() + "." + name);
   }
 
-  /** Returns the directory for agent output. */
   public Path agentLogs() {
     return data.resolve("agents");
   }

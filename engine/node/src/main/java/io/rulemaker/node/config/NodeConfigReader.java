@@ -313,7 +313,10 @@ public final class NodeConfigReader {
     return votes;
   }
 
-  /** Parses a duration in ms and checks its range. Returns {@code absent} if the text is null. */
+  /**
+   * Parses a duration, checks its range and returns it in ms. Returns {@code absent} if the text is
+   * null.
+   */
   private long time(String pointer, String text, long absent, String min, String max)
       throws YamlException {
     if (text == null) {

@@ -21,16 +21,16 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Computes decisions on a dedicated thread, so that the member keeps running if a decision fails or
- * hangs. The thread caches what it has parsed for the next decision. Shortly before the deadline,
- * user rules are signaled to stop and to report which rule was running. A thread that misses the
- * deadline is abandoned, together with its cache, and replaced.
+ * hangs. The thread caches parsed input between decisions. Shortly before the deadline, user rules
+ * are signaled to stop and to report which rule was running. A thread that misses the deadline is
+ * abandoned, together with its cache, and replaced.
  */
 public final class DecisionRunner implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DecisionRunner.class);
 
   /**
-   * The number of timer ticks into which the deadline is divided. A process pause of any length
-   * uses up only one tick.
+   * The number of timer ticks after which a decision times out. Counting ticks keeps a long process
+   * pause from causing a timeout, because the pause counts as one tick.
    */
   private static final int CHECKS_PER_DEADLINE = 10;
 
@@ -120,7 +120,6 @@ public final class DecisionRunner implements AutoCloseable {
     }
   }
 
-  /** A decision thread and the state that it caches between decisions. */
   private final class Worker {
     final BlockingQueue<MemberOutput.Decide> pendingRequests = new LinkedBlockingQueue<>();
     final Thread thread = new DaemonThread(this::run, "decisions");
@@ -128,7 +127,6 @@ public final class DecisionRunner implements AutoCloseable {
     /** The request in progress; null if idle. Guarded by the enclosing instance. */
     MemberOutput.Decide inProgress;
 
-    /** Whether user rules must stop. */
     volatile boolean cancelled;
 
     /** The kernel thread ID, or null if unknown. */

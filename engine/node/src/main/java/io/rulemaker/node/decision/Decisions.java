@@ -31,7 +31,10 @@ public final class Decisions implements AutoCloseable {
   private final LowPriorityProcesses processes = new LowPriorityProcesses();
   private final Reasons reasons = new Reasons(this::activePolicies);
 
-  /** Loads the policies. The supplier provides the timings that the failure analysis assumes. */
+  /**
+   * Loads the policies. {@code timings} supplies the failure detection and fencing times for the
+   * fault tolerance analysis.
+   */
   public Decisions(
       NodeConfig config,
       MemberLoop loop,
@@ -60,7 +63,7 @@ public final class Decisions implements AutoCloseable {
     policies.start(timers, loop::offer);
   }
 
-  /** Executes an output that concerns decisions; returns false for any other output. */
+  /** Executes a member output that concerns decisions. Returns false for any other output. */
   public boolean handle(MemberOutput output) {
     if (output instanceof MemberOutput.Decide request) {
       runner.begin(request);
@@ -92,7 +95,6 @@ public final class Decisions implements AutoCloseable {
     return policies.lastGood(current.policies());
   }
 
-  /** Returns the sources of the active user policies. */
   public List<PolicySource> userPolicies() {
     return activePolicies().user().map(UserPolicies::sources).orElse(List.of());
   }

@@ -62,7 +62,10 @@ public final class PolicyWatcher {
     reloadIfChanged();
   }
 
-  /** Returns the member input that lists the stored policy sets and any rejection reason. */
+  /**
+   * Creates the input that informs the member of the stored policy sets and, if the newest policies
+   * were rejected, of the reason.
+   */
   MemberInput.PoliciesLoaded policiesLoaded() {
     List<String> sets = store.names();
     int rules = 0;
@@ -105,7 +108,10 @@ public final class PolicyWatcher {
     }
   }
 
-  /** Updates the policies from the configuration and schedules a reload if they changed. */
+  /**
+   * Sets the policies that come from the cluster configuration, and schedules a reload if they
+   * changed.
+   */
   public void setConfigured(List<PolicySource> policies) {
     if (!policies.equals(configured)) {
       configured = policies;
@@ -150,8 +156,8 @@ public final class PolicyWatcher {
   }
 
   /**
-   * Checks a policies section together with this node's policy files. Returns the problem, or null
-   * if they are valid.
+   * Validates the policies section of a configuration together with this node's policy files.
+   * Returns the error message, or null if the policies are valid.
    */
   public String problem(Element section) {
     List<PolicySource> local;

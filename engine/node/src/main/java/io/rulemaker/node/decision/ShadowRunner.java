@@ -30,7 +30,10 @@ public final class ShadowRunner {
   private final Queue<ShadowRequest> queue = new ArrayDeque<>();
   private boolean busy;
 
-  /** A decision to re-evaluate, the name of the shadow-mode policies, and the saved input. */
+  /**
+   * A decision to re-evaluate: its number, the name of the shadow-mode policy set, and its saved
+   * input file.
+   */
   private record ShadowRequest(long decision, String policies, Path input) {}
 
   /** Creates a runner that reports how each shadow-mode decision differs from the active one. */

@@ -32,7 +32,10 @@ public final class SurvivalRunner {
   private static final Logger LOG = LoggerFactory.getLogger(SurvivalRunner.class);
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** The analysis starts only after the relevant state has been unchanged for this long. */
+  /**
+   * How long the configuration, membership and attributes must be unchanged before the analysis
+   * starts.
+   */
   private static final long DEBOUNCE_MS = 3_000;
 
   private final LowPriorityProcesses processes;
@@ -68,7 +71,10 @@ public final class SurvivalRunner {
     this.results = results;
   }
 
-  /** Schedules an analysis of a saved scheduler input if the relevant state has changed. */
+  /**
+   * Schedules an analysis of a saved scheduler input if the configuration, membership or transient
+   * attributes have changed.
+   */
   public synchronized void onSaved(MemberOutput.SaveInput input, Path file) {
     String now = inputFingerprint(input.cib());
     if (!now.equals(lastFingerprint)) {

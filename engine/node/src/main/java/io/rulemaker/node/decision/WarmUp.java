@@ -22,8 +22,8 @@ import java.util.Queue;
 
 /**
  * Warms up the scheduler before this node joins the cluster, by simulating a small cluster that
- * starts, loses a node and recovers. The first decision loads rules and classes, which takes longer
- * than the failure timeout allows a leader to be unresponsive.
+ * starts, loses a node and recovers. Without a warm-up, the first decision would have to load the
+ * rules and classes, which can take longer than the failure timeout.
  */
 public final class WarmUp {
   private static final int MAX_EVENTS = 500;

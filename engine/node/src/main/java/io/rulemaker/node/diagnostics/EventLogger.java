@@ -22,7 +22,6 @@ public final class EventLogger {
 
   private EventLogger() {}
 
-  /** Logs link state changes. */
   public static void linksChanged(List<PeerLink> before, List<PeerLink> now) {
     for (PeerLink link : now) {
       Optional<PeerLink> last =

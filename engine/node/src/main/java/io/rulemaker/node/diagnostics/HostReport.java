@@ -42,7 +42,10 @@ public final class HostReport {
   private final Secrets secrets = new Secrets();
   private final ArchiveWriter out;
 
-  /** Holds the redacted content of one entry, whose size must be known before it is archived. */
+  /**
+   * A temporary file for the redacted content of one archive entry, because the entry's size must
+   * be known before it is added.
+   */
   private final Path part;
 
   private HostReport(ArchiveWriter out, Path part) {
@@ -86,8 +89,8 @@ public final class HostReport {
         addInput(input);
       }
     }
-    // Add the remaining files last, so that secrets found in scheduler inputs are also redacted
-    // from them.
+    // Add these files after the scheduler inputs, so that secrets found in the inputs are also
+    // redacted here.
     if (state.cib() != null) {
       out.add("cib.xml", secrets.without(state.cib()));
     }

@@ -30,7 +30,10 @@ import java.util.function.Predicate;
 public final class HostReports {
   private static final int CHUNK_BYTES = 256 << 10;
 
-  /** The base for request IDs; higher than any ID that a member assigns to its own requests. */
+  /**
+   * The first ID for report requests. It is above the IDs of the member's own requests, so the two
+   * never collide.
+   */
   private static final long FIRST_REQUEST_ID = ForwardIds.LIMIT;
 
   private static final long TIMEOUT_MS = 45_000;
@@ -44,7 +47,10 @@ public final class HostReports {
   private final AtomicLong lastRequestId = new AtomicLong(FIRST_REQUEST_ID);
   private final Map<Long, Consumer<Reply>> callbacks = new ConcurrentHashMap<>();
 
-  /** Creates the service. Only senders that are members may request this host's report. */
+  /**
+   * Creates the report service. {@code isMember} restricts remote requests for this host's report
+   * to members.
+   */
   public HostReports(
       NodeConfig config,
       Predicate<String> isMember,

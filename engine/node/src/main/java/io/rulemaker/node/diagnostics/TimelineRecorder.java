@@ -70,7 +70,8 @@ public final class TimelineRecorder implements AutoCloseable {
   private Element lastIdleCib;
 
   /**
-   * Whether all incidents have been reported. If so, polling an idle cluster skips the analysis.
+   * Whether incidents were reported after the last recorded step. If so, polling an idle cluster
+   * skips the incident analysis.
    */
   private boolean idleReported;
 
@@ -80,8 +81,8 @@ public final class TimelineRecorder implements AutoCloseable {
     void onStep(long term, long step, Recording line, List<TimelineEvent> newEvents);
 
     /**
-     * Receives an incident when it ends, and also earlier if it is still ongoing when the cluster
-     * becomes idle.
+     * Receives an incident when it ends. An incident that is still ongoing when the cluster becomes
+     * idle is also passed at that time.
      */
     void onIncident(Incident incident);
   }
@@ -186,7 +187,7 @@ public final class TimelineRecorder implements AutoCloseable {
     return Math.max(nowMs - MAX_RETENTION_MS, Math.min(nowMs - RETENTION_MS, neededMs));
   }
 
-  /** Writes incident reports once the cluster has been idle for the quiet period. */
+  /** Writes the report of each incident that has had no activity for {@link Incident#QUIET_MS}. */
   private void reportIncidents() throws IOException, CibException {
     Timeline past;
     synchronized (timeline) {

@@ -105,7 +105,6 @@ public final class AgentLog implements Executor {
     }
   }
 
-  /** Returns the resources that have a log file. */
   public static List<String> resources(Path directory) {
     String[] files = directory.toFile().list((in, name) -> name.endsWith(SUFFIX));
     return files == null
@@ -116,12 +115,10 @@ public final class AgentLog implements Executor {
             .toList();
   }
 
-  /** Returns the log file of a resource. */
   public static Path file(Path directory, String resource) {
     return directory.resolve(resource.replaceAll("[^A-Za-z0-9._:-]", "_") + SUFFIX);
   }
 
-  /** Returns the rotated log file. */
   public static Path old(Path file) {
     return file.resolveSibling(file.getFileName() + ".1");
   }

@@ -42,7 +42,6 @@ public final class AlertRunner implements AutoCloseable {
   private long sequence;
   private boolean closed;
 
-  /** The queued events and running agents of one recipient. */
   private static final class RecipientQueue {
     final Queue<ProcessSpec> waiting = new ArrayDeque<>();
     int running;
@@ -55,7 +54,6 @@ public final class AlertRunner implements AutoCloseable {
     this.version = version;
   }
 
-  /** Runs the alert agents that are configured for an event. */
   public synchronized void dispatch(AlertEvent event) {
     List<Alert> interested = alerts.get().stream().filter(alert -> alert.wants(event)).toList();
     if (closed || interested.isEmpty()) {

@@ -126,7 +126,8 @@ public final class LocalWorker implements AutoCloseable {
   }
 
   /**
-   * Executes an output that concerns agents or fence devices; returns false for any other output.
+   * Executes a member output that concerns agents or fence devices. Returns false for any other
+   * output.
    */
   public boolean handle(MemberOutput output) {
     if (output instanceof MemberOutput.Perform perform) {

@@ -32,7 +32,6 @@ public final class StartedFiles implements StartedResourceStore {
   private final String node;
   private final WireFormat format = new WireFormat();
 
-  /** Opens the directory, creating it if necessary. */
   public StartedFiles(Path directory, String node) throws IOException {
     this.directory = directory;
     this.node = node;

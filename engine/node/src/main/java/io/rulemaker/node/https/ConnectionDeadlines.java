@@ -28,10 +28,11 @@ final class ConnectionDeadlines extends Handler.Wrapper implements SelectorManag
   /**
    * The time limits of a connection.
    *
-   * @param handshakeMs for the TLS handshake and the headers of the first request
-   * @param responseMs from the headers of a request to the end of its response; must exceed the
-   *     time for which a request waits for the member
-   * @param nextRequestMs from the end of a response to the end of the next request's headers
+   * @param handshakeMs the limit for the TLS handshake and the headers of the first request
+   * @param responseMs the limit from the headers of a request to the end of its response; must
+   *     exceed the timeout for the member's reply
+   * @param nextRequestMs the limit from the end of a response to the end of the next request's
+   *     headers
    */
   record Timeouts(long handshakeMs, long responseMs, long nextRequestMs) {
     static final Timeouts DEFAULT = new Timeouts(10_000, 90_000, 30_000);

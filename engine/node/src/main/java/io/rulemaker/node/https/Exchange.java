@@ -43,7 +43,7 @@ import org.eclipse.jetty.util.URIUtil;
  *
  * @param user the authenticated user; null if the route requires no login
  * @param pathParameters the values of the route's template variables, still percent-encoded
- * @param bodyMemory one permit for each byte of request bodies that the server may hold at once
+ * @param bodyMemory limits the total size of the request bodies in memory; one permit is one byte
  */
 record Exchange(
     Request request,
@@ -64,7 +64,6 @@ record Exchange(
   private static final long MEMORY_TIMEOUT_SECONDS = 5;
   private static final long BODY_TIMEOUT_SECONDS = 20;
 
-  /** Parses a request body. */
   interface Parser<T> {
     T parse(byte[] body) throws IOException;
   }
@@ -75,7 +74,6 @@ record Exchange(
     return value == null ? null : URIUtil.decodePath(value);
   }
 
-  /** Returns whether a boolean query parameter is true. */
   boolean flag(String name) {
     return queryParameters().contains(name + "=true");
   }
@@ -102,7 +100,7 @@ record Exchange(
     return query == null || query.isEmpty() ? List.of() : List.of(query.split("&"));
   }
 
-  /** Binds the body to a record. Unknown fields are errors. */
+  /** Deserializes the JSON body into a record, rejecting unknown fields. */
   <T> T readJson(Class<T> type) throws IOException {
     try {
       T value = readBody(body -> JSON.readValue(body, type));

@@ -98,7 +98,7 @@ record HttpsApi(
    * incident.
    */
   private Reply.Incidents timeline(Exchange http) {
-    // Like the status, timelines contain no parameters, so ACLs do not apply.
+    // ACLs do not apply, because timelines contain no resource parameters.
     Admin admin = new Admin(member.forUser(null).connection(), http.user().caller());
     return admin.history().incidents(http.pathParameter("incident"));
   }

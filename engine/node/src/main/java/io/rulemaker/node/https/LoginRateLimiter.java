@@ -19,19 +19,18 @@ final class LoginRateLimiter {
   private final LongSupplier nanos;
   private final LRUMap<String, Failures> failures = new LRUMap<>(16, MAX_CLIENTS);
 
-  /** The number of unexpired failures as of a point in time. */
+  /** A client's number of failed logins, and the time from which they start to expire. */
   private record Failures(long count, long sinceNanos) {}
 
   LoginRateLimiter(LongSupplier nanos) {
     this.nanos = nanos;
   }
 
-  /** Returns whether another attempt is allowed. */
   synchronized boolean allowed(String client) {
     return current(client).count() < MAX_BURST;
   }
 
-  /** Records a failed attempt. Returns true if the client has no other unexpired failures. */
+  /** Records a failed login. Returns true if it is the client's only recent failure. */
   synchronized boolean failed(String client) {
     Failures before = current(client);
     failures.put(client, new Failures(before.count() + 1, before.sinceNanos()));

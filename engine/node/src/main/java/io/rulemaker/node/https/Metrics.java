@@ -81,12 +81,10 @@ final class Metrics {
         .value(certificateExpiresAtMs / 1000.0);
   }
 
-  /** Returns all metrics, including those that currently have no samples. */
   MetricSnapshots snapshots() {
     return MetricSnapshots.of(gauges.stream().map(Gauge::snapshot).toArray(GaugeSnapshot[]::new));
   }
 
-  /** Returns the metrics in the Prometheus text format. */
   byte[] text() throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     PrometheusTextFormatWriter.create().write(out, snapshots());

@@ -27,7 +27,6 @@ final class Pem {
 
   private Pem() {}
 
-  /** Returns certificates and keys in PEM format. */
   static String write(List<?> objects) throws IOException {
     StringWriter text = new StringWriter();
     try (JcaPEMWriter writer = new JcaPEMWriter(text)) {

@@ -172,7 +172,6 @@ final class ProblemList {
     addFor(stopped, WARNING, "stopped", "Stopped unexpectedly");
   }
 
-  /** Adds a problem unless it has no subjects. */
   private void addFor(
       List<String> subjects, Severity severity, String kind, String message, String... remedy) {
     if (!subjects.isEmpty()) {

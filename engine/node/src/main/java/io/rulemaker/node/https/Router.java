@@ -56,8 +56,9 @@ final class Router extends Handler.Abstract {
    * An operation of the API. Each path supports one method.
    *
    * @param path a URI template, such as {@code /console/{file}}
-   * @param role the role that is allowed in addition to operators; null if no login is required
-   * @param flags the boolean query parameters that a request may have; all others are rejected
+   * @param role the role that may use the route in addition to operators; null if no login is
+   *     required
+   * @param flags the allowed boolean query parameters; all others are rejected
    */
   record Route(String method, String path, UserRole role, Endpoint endpoint, List<String> flags) {}
 

@@ -32,7 +32,10 @@ final class StateCache {
   private final Supplier<PolicySet> policies;
   private final ReentrantLock lock = new ReentrantLock(true);
 
-  /** Weakly referenced because the state may be large and is needed only briefly. */
+  /**
+   * The cached state. The reference is weak because the state may be large and is needed only
+   * briefly.
+   */
   private WeakReference<Entry> latest = new WeakReference<>(null);
 
   StateCache(MemberClient member, Supplier<PolicySet> policies) {

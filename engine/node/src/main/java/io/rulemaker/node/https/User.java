@@ -17,7 +17,6 @@ import javax.crypto.spec.PBEKeySpec;
  * @param hash the PBKDF2 hash of the token, in Base64
  */
 public record User(String name, UserRole role, int iterations, String salt, String hash) {
-  /** Pattern of valid user names. */
   public static final String NAME = "[A-Za-z0-9][A-Za-z0-9._-]{0,62}";
 
   /**
@@ -55,7 +54,6 @@ public record User(String name, UserRole role, int iterations, String salt, Stri
     return MessageDigest.isEqual(expected, given);
   }
 
-  /** Formats the user as a line of the users file. */
   String line() {
     return name + " " + role.text() + " " + SCHEME + ":" + iterations + ":" + salt + ":" + hash;
   }

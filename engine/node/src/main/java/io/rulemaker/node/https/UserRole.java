@@ -13,12 +13,10 @@ public enum UserRole {
   /** May do everything that root may do over the local socket. */
   OPERATOR;
 
-  /** Returns the name of the role in files and commands. */
   public String text() {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  /** Returns the role with the given name, if there is one. */
   public static Optional<UserRole> of(String text) {
     return Stream.of(values()).filter(role -> role.text().equals(text)).findFirst();
   }

@@ -26,7 +26,10 @@ final class Users {
   private final byte[] key = User.random(32);
   private volatile Snapshot snapshot = new Snapshot(Map.of());
 
-  /** The users from the file, and digests of the tokens verified since it was loaded. */
+  /**
+   * The contents of the users file, and digests of the tokens that were verified since the file was
+   * loaded.
+   */
   private record Snapshot(Map<String, User> users, Map<String, byte[]> verified) {
     Snapshot(Map<String, User> users) {
       this(users, new ConcurrentHashMap<>());

@@ -39,7 +39,10 @@ final class EventDeliveryWorker implements AutoCloseable {
   private boolean isLeader;
   private boolean closed;
 
-  /** Starts the thread. For an inbound integration, the listener handles incoming messages. */
+  /**
+   * Starts the delivery thread. If the integration receives messages, they are passed to the
+   * listener.
+   */
   EventDeliveryWorker(
       Integration integration, Reasons reasons, Runnable resetPriority, Consumer<String> listener) {
     this.integration = integration;

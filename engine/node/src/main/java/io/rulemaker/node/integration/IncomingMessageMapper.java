@@ -50,7 +50,6 @@ public record IncomingMessageMapper(Integration integration, Collection<String> 
     return changes;
   }
 
-  /** Returns the names of the nodes in a CIB's status section. */
   public static List<String> nodes(Element cib) {
     List<Element> states = cib.getOrCreateChild("status").children("node_state");
     return states.stream().map(state -> state.get("uname", "")).toList();
@@ -78,8 +77,9 @@ public record IncomingMessageMapper(Integration integration, Collection<String> 
   }
 
   /**
-   * Returns a field of the message. A parameter that starts with a slash is a JSON pointer to the
-   * field; any other parameter is the literal value.
+   * Returns the value of a message field, or null if it is missing. An integration parameter with
+   * the field's name overrides the lookup: it is a JSON pointer if it starts with a slash, and a
+   * literal value otherwise.
    */
   private String field(JsonNode json, String name) {
     String mapped = integration.get(name, "/" + name);

@@ -73,7 +73,7 @@ public final class Integrations implements AutoCloseable {
     for (int i = 0; i < events.size(); i++) {
       TimelineEvent each = events.get(i);
       Decided decided = each.kind() == Kind.DECISION ? decisions.next() : null;
-      // Every recording segment begins with a leader event; send it only once per term.
+      // Each recording segment repeats the "became leader" event, so send it only once per term.
       if (newTerm || !each.text().endsWith(TimelineBuilder.BECAME_LEADER)) {
         add(Notification.of(cluster, Progress.at(stepEpoch, step, i), each, decided));
       }
@@ -81,8 +81,7 @@ public final class Integrations implements AutoCloseable {
   }
 
   /**
-   * Returns the step's decisions that have actions, without their graphs. Decisions without actions
-   * are not sent.
+   * Returns the decisions of a step that have at least one action, without their transition graphs.
    */
   private static List<Decided> decisions(Recording line) {
     return line instanceof Recording.StepTaken taken
@@ -150,7 +149,10 @@ public final class Integrations implements AutoCloseable {
     return !integration.receives() || integration.kind() != Integration.Kind.WEBHOOK;
   }
 
-  /** Reads the recorded delivery progress. A new leader sends nothing until it has done so. */
+  /**
+   * Resumes delivery from the progress recorded in the CIB. A new leader sends no events until it
+   * has read that progress.
+   */
   private synchronized void resumeFrom(Reply reply) {
     queryPending = false;
     if (!(reply instanceof Reply.State state) || state.cib() == null) {

@@ -43,8 +43,8 @@ public final class Reasons {
   /**
    * Returns one explanatory sentence for each effect of a decision.
    *
-   * @return an empty list if the input is unknown, as for a previous leader's decision, or if it
-   *     now yields a different decision
+   * @return an empty list if the decision's input is unavailable (for example, a previous leader
+   *     made the decision), or if rerunning the scheduler gives a different result
    */
   List<String> of(Decided decided) {
     Element cib;

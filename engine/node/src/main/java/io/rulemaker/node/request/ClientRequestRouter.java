@@ -67,8 +67,9 @@ public record ClientRequestRouter(
   }
 
   /**
-   * Forwards a change, and adds warnings about failures that the cluster no longer survives. The
-   * analysis runs in the service because a CLI process would take too long to load its classes.
+   * Forwards a configuration change, and adds a warning to the reply for each failure that the
+   * cluster would no longer survive. The analysis runs in the service because a CLI process would
+   * take too long to load the required classes.
    */
   private void change(Command.ChangeConfiguration change, Reply before, Consumer<Reply> callback) {
     member.ask(

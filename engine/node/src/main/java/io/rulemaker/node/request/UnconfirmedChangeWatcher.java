@@ -62,7 +62,7 @@ public final class UnconfirmedChangeWatcher {
     if (change == null) {
       return;
     }
-    // Read both versions early, before newer ones evict them from the history on disk.
+    // Read the versions before and after the change now, while the history on disk still has them.
     if (before == null || after == null) {
       before = version(change.before());
       after = version(change.after());
@@ -120,7 +120,7 @@ public final class UnconfirmedChangeWatcher {
       LOG.warn("Reverted the change to version {}: it was not confirmed in time", expired.after());
     } else if (result instanceof Reply.Refused refused) {
       LOG.warn("Cannot revert the change to version {} yet: {}", expired.after(), refused.text());
-      // Later changes may depend on this one; if so, the next attempt reverts them too.
+      // If reverting only this change is invalid, the next attempt also reverts later changes.
       revertLaterChanges |= refused.kind() == Reply.Kind.INVALID;
     }
     requestPending = false;

@@ -17,8 +17,8 @@ public final class AttributePublisher {
   private String value;
 
   /**
-   * Whether the attribute is known to be absent from the status, including any stale value from a
-   * previous run.
+   * Whether the cluster status is known to hold no value for the attribute, not even one from a
+   * previous run of the service.
    */
   private boolean knownAbsent;
 
@@ -29,8 +29,9 @@ public final class AttributePublisher {
   }
 
   /**
-   * Publishes a value, or removes the attribute if the value is null. The update is queued before
-   * any later operation result. Returns true if the value changed.
+   * Publishes a value, or removes the attribute if the value is null. The member receives the
+   * update before the result of any operation that finishes later. Returns true if the value
+   * changed.
    */
   public synchronized boolean set(String newValue) {
     if (Objects.equals(value, newValue)) {

@@ -58,7 +58,6 @@ public final class CurrentConfiguration {
     }
   }
 
-  /** Returns the address of the witness, if there is one. */
   public synchronized Optional<String> witness() {
     if (witness == null && cib != null) {
       witness = ClusterProperties.of(cib, clock.nowSeconds()).text("witness");
@@ -66,17 +65,16 @@ public final class CurrentConfiguration {
     return cib == null ? Optional.empty() : witness;
   }
 
-  /** Returns the user policies in the configuration. */
   public synchronized List<PolicySource> policySources() {
     return ConfiguredPolicies.of(cib);
   }
 
-  /** Returns whether a witness has a vote. */
+  /** Returns whether the configuration counts a witness as a voter. */
   public synchronized boolean hasWitnessVote() {
     return Voters.of(cib, Set.of()).includesWitness();
   }
 
-  /** Returns the recorded status of the user policies. */
+  /** Returns the CIB's record of which policy sets have worked and which have failed. */
   public synchronized PolicyRecord policies() {
     return cib == null ? PolicyRecord.NONE : PolicyRecord.of(cib);
   }
@@ -86,7 +84,6 @@ public final class CurrentConfiguration {
     return UnconfirmedChange.of(cib);
   }
 
-  /** Returns the fence devices that this node may use. */
   public synchronized FencingConfiguration fencing() {
     if (fencing == null) {
       fencing = FencingConfiguration.of(cib, clock.nowSeconds(), node, LOG::warn);

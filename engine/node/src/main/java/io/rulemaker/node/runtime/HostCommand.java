@@ -18,7 +18,8 @@ public final class HostCommand {
   }
 
   /**
-   * Runs a command and returns the terminated process. The output must fit into the pipe buffer.
+   * Runs a command and returns its process after it has exited. The output is not read while the
+   * command runs, so it must fit into the pipe buffer.
    */
   public static Process await(String... command) throws IOException {
     Process process = new ProcessBuilder(command).start();

@@ -84,7 +84,6 @@ public final class MemberLoop implements MemberClient, AutoCloseable {
     thread.start();
   }
 
-  /** Queues an input. May be called on any thread. */
   public void offer(MemberInput input) {
     inbox.add(() -> step(input));
   }
@@ -171,8 +170,8 @@ public final class MemberLoop implements MemberClient, AutoCloseable {
     stepHeartbeats.recordStepStart(nowMs);
     List<MemberOutput> results = advance(input, nowMs);
     leads = member.leads();
-    // Report a gain of leadership before dispatching the outputs, and a loss after, so that the
-    // outputs are sent as leader. If the bus revoked the leadership, report the loss first.
+    // Report gained leadership before dispatching the outputs and lost leadership afterwards, so
+    // that the outputs are sent as leader. If the bus revoked leadership, report that first.
     if (member.supersedesOtherLeaders() && !leadershipReported) {
       leadershipReported = true;
       notifyLeadershipChange(true);
@@ -210,8 +209,8 @@ public final class MemberLoop implements MemberClient, AutoCloseable {
 
   private void handleOutput(MemberOutput output) {
     if (output instanceof MemberOutput.Send || output instanceof MemberOutput.Broadcast) {
-      // The lock stops a heartbeat with an outdated follower list from overtaking the response to a
-      // new follower. That follower would conclude it was dropped and discard its actions.
+      // The lock keeps a heartbeat with an outdated follower list from arriving after the response
+      // to a new follower. The follower would assume that it was dropped and discard its actions.
       synchronized (stepHeartbeats) {
         stepHeartbeats.saw(output);
         attempt(output, () -> outputs.accept(output));

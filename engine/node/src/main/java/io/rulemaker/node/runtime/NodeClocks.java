@@ -53,7 +53,7 @@ public final class NodeClocks {
 
   /** Returns a {@code ClockStepped} input if the wall clock was stepped since the last call. */
   public synchronized Optional<MemberInput> detectStep() {
-    // The process may pause between readings, so they only give a range for the clock offset.
+    // The process may pause between clock readings, so the offset is only known within a range.
     long beforeMs = monotonic.nowMs();
     long wallMs = wall.nowMs();
     long afterMs = monotonic.nowMs();

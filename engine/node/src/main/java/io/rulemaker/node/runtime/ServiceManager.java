@@ -27,7 +27,6 @@ public final class ServiceManager {
   private final long watchdogMs;
   private boolean failureLogged;
 
-  /** The C library functions used to send a datagram. */
   interface LibC extends Library {
     int socket(int domain, int type, int protocol) throws LastErrorException;
 

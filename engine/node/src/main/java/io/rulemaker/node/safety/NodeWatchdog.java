@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the {@link WatchdogFeeder} on the member thread, behind all queued inputs, so that feeding
- * stops if that thread hangs. Does nothing on a node without a watchdog.
+ * Runs the {@link WatchdogFeeder} on the member thread after all queued inputs, so that the
+ * watchdog is no longer fed if that thread hangs. Does nothing on a node without a watchdog.
  */
 public final class NodeWatchdog {
   private static final Logger LOG = LoggerFactory.getLogger(NodeWatchdog.class);
@@ -58,7 +58,10 @@ public final class NodeWatchdog {
     }
   }
 
-  /** Starts the feed timer. Until {@link #join}, it only feeds an already armed watchdog. */
+  /**
+   * Starts feeding the watchdog periodically. Before {@link #join} is called, the watchdog is fed
+   * only if it is already armed.
+   */
   public void start(NodeTimers timers) {
     if (feeder != null) {
       loop.later(this::tick);
@@ -93,7 +96,7 @@ public final class NodeWatchdog {
     }
   }
 
-  /** Stops feeding; see {@link WatchdogFeeder#stop}. */
+  /** Stops feeding the watchdog because the service is exiting; see {@link WatchdogFeeder#stop}. */
   public void stop(boolean clean) {
     if (feeder != null) {
       feeder.stop(clean);

@@ -25,9 +25,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ensures that this node runs resources only while a poison pill would reset it. Publishes the
- * state of the sbd daemon, rejects starts while the daemon is unverified, and resets the machine if
- * a verified daemon exits, because the other nodes may be unable to learn of the exit.
+ * Ensures that this node runs resources only while SBD can fence it. Publishes the state of the sbd
+ * daemon and rejects starts until the daemon is verified. If a verified daemon exits, resets the
+ * machine, because the other nodes may still assume that SBD can fence this node.
  */
 public final class SbdGuard implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SbdGuard.class);
@@ -123,7 +123,7 @@ public final class SbdGuard implements AutoCloseable {
         release();
       }
     } else if (!(report instanceof SbdReport.Watching) || !devices.equals(checkedDevices)) {
-      // Skip the disk check once verified: the daemon resets the machine if it loses its disks.
+      // Verify the disks only until this succeeds: the daemon resets the machine if it loses them.
       report = SbdDaemon.find().map(sbd -> verify(sbd, devices)).orElse(SbdVerifier.NOT_RUNNING);
     }
     checkedDevices = devices;

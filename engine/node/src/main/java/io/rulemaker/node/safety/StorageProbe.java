@@ -25,7 +25,7 @@ public final class StorageProbe implements AutoCloseable {
   private static final long INTERVAL_MS = 5_000;
   private static final long TIMEOUT_MS = 15_000;
 
-  /** The free space that is required beyond two copies of the configuration, in bytes. */
+  /** The free space, in bytes, that is required in addition to two copies of the configuration. */
   private static final long RESERVE_BYTES = 1 << 20;
 
   private static final String FILE = "write-probe";
@@ -82,8 +82,8 @@ public final class StorageProbe implements AutoCloseable {
   }
 
   /**
-   * Returns whether there is enough free space to store the configuration. The probe file is too
-   * small to show this.
+   * Returns whether there is enough free space to store the configuration. Writing the small probe
+   * file does not prove that.
    */
   private static boolean hasRoom(Path directory) {
     File location = directory.toFile();

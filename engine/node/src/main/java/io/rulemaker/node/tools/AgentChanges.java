@@ -68,7 +68,6 @@ final class AgentChanges {
     }
   }
 
-  /** A change of the configuration. */
   interface Edit {
     void apply(ConfigurationEdit edit) throws EditException;
   }
@@ -133,7 +132,7 @@ final class AgentChanges {
         new Event.AttributeChanged(
             update.node(), update.name(), value, update.kind() == Kind.PRIVATE);
     if (update.delayMs() > 0) {
-      // Sent even if the value is unchanged, because it must replace any pending value.
+      // Send the update even if the value is unchanged, because it must replace any pending update.
       context.submit(new Command.Dampen(event, update.delayMs()), describe(update, value));
     } else if (!Objects.equals(before, value)) {
       context.submit(new Command.Happen(event), describe(update, value));

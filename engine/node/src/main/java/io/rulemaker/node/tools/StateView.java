@@ -45,12 +45,14 @@ record StateView(Reply.State state) {
     return Score.text(count);
   }
 
-  /** Returns the names of all configured nodes. */
   List<String> nodes() {
     return Cibs.nodeNames(state.cib());
   }
 
-  /** Returns one line of text for each configured node. */
+  /**
+   * Formats each configured node's name with the given function and returns the results, one per
+   * line.
+   */
   String nodeLines(UnaryOperator<String> line) {
     return nodes().stream().map(line).collect(Collectors.joining("\n"));
   }

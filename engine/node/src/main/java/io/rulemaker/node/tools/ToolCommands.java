@@ -61,7 +61,6 @@ public final class ToolCommands {
     this.changes = new AgentChanges(admin, background);
   }
 
-  /** Runs a tool and waits for its result. */
   public Result run(ToolCall call) {
     try {
       return switch (call.tool()) {

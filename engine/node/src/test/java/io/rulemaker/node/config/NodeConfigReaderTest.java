@@ -96,7 +96,7 @@ class NodeConfigReaderTest {
   }
 
   @Test
-  void acceptsLastManStandingOnlyWithoutTwoNode() throws Exception {
+  void acceptsLastManStandingOnlyWithoutTwoNodeOption() throws Exception {
     String both = GOOD.replace("two_node: true", "two_node: true\n  last_man_standing: true");
     ConfigException refused = assertThrows(ConfigException.class, () -> read(both));
     assertTrue(refused.getMessage().contains("cannot be used with 'two_node'"));

@@ -72,7 +72,8 @@ id="1" uname="n1" in_ccm="true" crmd="online" join="member" expected="member"><l
             new InputSeries(
                 directory, new ShadowRunner(idle, () -> active, answers::add)::onSaved)) {
       Element cib = CibReader.parse(CIB, "test");
-      inputs.save(new MemberOutput.SaveInput(6, "pe-input", -1, cib)); // no policies in shadow mode
+      // Decision 6 has no shadow-mode policies, so it must not be re-evaluated.
+      inputs.save(new MemberOutput.SaveInput(6, "pe-input", -1, cib));
       cib = cib.copy();
       ConfiguredPolicies.putShadow(cib.child("configuration"), shadow);
       inputs.save(new MemberOutput.SaveInput(7, "pe-input", -1, cib));

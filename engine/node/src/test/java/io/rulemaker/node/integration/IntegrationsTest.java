@@ -101,7 +101,7 @@ class IntegrationsTest {
     return member;
   }
 
-  /** Handles a member's commands; integration state is replicated like any other attribute. */
+  /** Handles a command in place of a member, storing the delivery progress attribute in the CIB. */
   private synchronized void ask(Command command, Consumer<Reply> callback) {
     if (command instanceof Command.Happen happen
         && happen.event() instanceof AttributeChanged change) {
@@ -238,7 +238,7 @@ class IntegrationsTest {
     assertEquals("n1 was lost", json.path("text").asText());
     assertEquals("vip: chose n2: n1 is offline", json.at("/reasons/0").asText());
 
-    // The previous leader made a different decision with this number.
+    // A different decision with the same number, as from a previous leader, must get no reasons.
     decided = new Recording.Decided(12, List.of("n2 was lost"), List.of("Stop x"), graph);
     line = new Recording.StepTaken(AT_MS, List.of(), List.of(decided));
     member.onStep(3, 8, line, new TimelineBuilder(1_000).take(line));

@@ -148,7 +148,10 @@ class AccessGateTest {
         "the group grants full access");
   }
 
-  /** The leader authorizes the command, because only it is certain to have the current ACLs. */
+  /**
+   * The gate only forwards the command: the leader authorizes it, because only the leader is
+   * certain to have the current ACLs.
+   */
   @Test
   void forwardsCommandWithUserNameAndGroups() throws Exception {
     Command request = new Command.Happen(new Event.AttributeChanged("n2", "ping", "1"));

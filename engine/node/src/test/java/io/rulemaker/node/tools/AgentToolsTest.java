@@ -176,7 +176,7 @@ class AgentToolsTest {
   }
 
   @Test
-  void incrementsScore() throws Exception {
+  void incrementsNumericAttributeValue() throws Exception {
     assertEquals(new ToolOutput(0, ""), run("attrd_updater", "-n", "master-db", "-U", "value++"));
     assertEquals(
         new ToolOutput(0, ""), run("attrd_updater", "-n", "master-db", "-U", "value+=INFINITY"));
@@ -253,7 +253,10 @@ class AgentToolsTest {
     assertTrue(run("cibadmin", "-Q").output().contains("<nodes>"));
   }
 
-  /** Agents of replicated databases parse these attributes from the status. */
+  /**
+   * The agents of replicated databases parse the node and resource attributes that this test
+   * checks.
+   */
   @Test
   void printsStatusXmlInTheFormatThatAgentsParse() throws Exception {
     for (String[] call :
