@@ -72,7 +72,7 @@ public record AgentSettings(
 
   /** Returns whether a file exists and is executable. */
   public static boolean isProgram(Path file) {
-    return Files.isExecutable(file) && !Files.isDirectory(file); // Directories are executable, too.
+    return Files.isExecutable(file) && !Files.isDirectory(file);
   }
 
   /** Returns whether a name is unsafe as a path component because it could escape its directory. */

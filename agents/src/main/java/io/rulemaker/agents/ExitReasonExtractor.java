@@ -54,10 +54,7 @@ final class ExitReasonExtractor {
     return reason.contains(error) ? reason : reason + ": " + error;
   }
 
-  /**
-   * Appends an exit reason unless it is already included. Both are kept, because the first is often
-   * the cause of the second.
-   */
+  /** Appends {@code next} unless {@code reason} contains it. The first often causes the second. */
   private static String joined(String reason, String next) {
     return reason.contains(next) ? reason : reason + "; " + next;
   }

@@ -31,10 +31,7 @@ import org.slf4j.LoggerFactory;
 public final class LocalExecutor {
   private static final Logger LOG = LoggerFactory.getLogger(LocalExecutor.class);
 
-  /**
-   * The leader term assigned to operations that this executor initiates itself. It is higher than
-   * any real term.
-   */
+  /** The term of operations that this executor initiates itself; higher than any leader's term. */
   private static final long LOCAL_TERM = Long.MAX_VALUE;
 
   private final Executor agents;
@@ -102,13 +99,13 @@ public final class LocalExecutor {
 
   /**
    * Advances to a higher leader term. Queued actions from earlier leaders will be rejected, so that
-   * the list of in-flight operations sent to the new leader stays accurate.
+   * no operation starts without the new leader's knowledge.
    */
   public void advanceTerm(long term) {
     locked(() -> newestTerm = Math.max(newestTerm, term));
   }
 
-  /** Returns whether this node has no active resource that another node could start. */
+  /** Returns true if no resource that another node could start is active on this node. */
   public boolean isIdle() {
     AtomicBoolean idle = new AtomicBoolean();
     locked(() -> idle.set(started.isIdle()));
@@ -156,7 +153,7 @@ public final class LocalExecutor {
     return queues.computeIfAbsent(resource, id -> new ResourceQueue(this));
   }
 
-  /** Rejects an action if its leader has been superseded, and returns whether it was rejected. */
+  /** Rejects an action that a superseded leader sent. Returns true if the action was rejected. */
   boolean rejectIfStale(PerformOperation action) {
     boolean stale = action.term() < newestTerm;
     if (stale) {
@@ -184,9 +181,9 @@ public final class LocalExecutor {
   }
 
   /**
-   * Calls an agent after the lock is released. If the resource was started with a different agent
-   * or different parameters and has not been stopped since, a probe first checks for that old
-   * instance, and a start first stops it. If the agent cannot be called, the operation fails.
+   * Calls an agent after the lock is released. If an instance started with another agent or other
+   * parameters may still be active, a probe checks that instance first, and a start stops that
+   * instance first. If the agent cannot be called, the operation fails.
    *
    * @param whenDone receives the action, with the request as actually executed, and the result
    */

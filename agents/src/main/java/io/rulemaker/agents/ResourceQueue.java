@@ -58,14 +58,13 @@ final class ResourceQueue {
         series.timer.cancel();
       }
       if (series.last == null) {
-        // The operation has not been reported yet, so the leader is still waiting for a result.
+        // No result has been reported yet, so the leader is still waiting for one.
         owner.report(
             series.action, OperationResult.failed(ExitCode.UNKNOWN, ExecutionStatus.CANCELLED, ""));
       }
     }
   }
 
-  /** Cancels all recurring operations. */
   void cancelRecurring() {
     List.copyOf(recurring.keySet()).forEach(this::cancel);
   }
@@ -88,7 +87,7 @@ final class ResourceQueue {
         continue; // The leader changed while the action was queued.
       }
       if (!READ_ONLY_TASKS.contains(entry.action.request().task())) {
-        cancelRecurring(); // A monitor would report the state change as a failure.
+        cancelRecurring(); // A monitor would mistake this operation's effect for a failure.
       }
       busy = true;
       owner.call(entry.action, (done, result) -> finished(entry, done, result));

@@ -22,7 +22,7 @@ import java.util.Set;
  */
 final class StartedResources {
   /**
-   * Operations that use the parameters the resource was started with, even if the configuration has
+   * Operations that reuse the resource's start parameters, even if the configuration has since
    * changed.
    */
   private static final Set<Task> TASKS_USING_START_PARAMETERS =
@@ -77,7 +77,7 @@ final class StartedResources {
     return started.values().stream().allMatch(each -> each.agent().standard().equals("stonith"));
   }
 
-  /** Returns whether the resource was started with another agent or other parameters. */
+  /** Returns whether the request's agent or parameters differ from those of the last start. */
   boolean differsFromStart(OperationRequest requested) {
     OperationRequest known = started.get(requested.resource());
     return known != null

@@ -49,7 +49,7 @@ record SystemdExecutor(AgentSettings settings, ProcessRunner processes, TaskTime
   private static OperationResult startStopResult(OperationRequest request, ProcessOutcome outcome) {
     boolean missing = outcome.exitCode() == NO_SUCH_UNIT || isSystemdUnavailable(outcome);
     if (missing && request.is(Task.STOP)) {
-      // An unknown unit counts as stopped.
+      // A unit that does not exist is already stopped, so the stop succeeds.
       return ProcessOutcomeMapper.result(request, outcome, ExitCode.OK, "");
     }
     int exitCode =

@@ -160,7 +160,7 @@ class AgentExecutorTest {
     }
   }
 
-  /** Most containers have no systemd, and a failed stop there would block the resource. */
+  /** Most containers have no systemd. If the stop failed there, the resource would be blocked. */
   @Test
   void unitIsNotInstalledButStopSucceedsIfSystemdIsNotRunning() {
     try (AgentFixture agents = AgentFixture.ofTest(Map.of("UNITS", "none"))) {

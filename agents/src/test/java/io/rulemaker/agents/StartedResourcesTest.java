@@ -27,7 +27,7 @@ class StartedResourcesTest {
   private static final AgentId ADDRESS = AgentId.parse("ocf:heartbeat:IPaddr2");
   private static final AgentId OTHER = AgentId.parse("ocf:heartbeat:IPaddr");
 
-  /** The addresses that are up on the simulated host, each as {@code AGENT IP}. */
+  /** The IP addresses that are up on the simulated host, each formatted as {@code AGENT IP}. */
   private final Set<String> up = new HashSet<>();
 
   private final Map<String, Integer> failing = new HashMap<>();
@@ -163,7 +163,7 @@ class StartedResourcesTest {
   }
 
   @Test
-  void stopsResourceFoundByProbeUsingParametersOfProbe() {
+  void stopsProbedResourceWithParametersThatProbeUsed() {
     up.add("IPaddr2 10.0.0.1");
     dispatch("monitor", ADDRESS, ip(1));
     dispatch("stop", ADDRESS, ip(2));
@@ -173,7 +173,7 @@ class StartedResourcesTest {
   @Test
   void stopsOldInstanceBeforeStartingWithNewParameters() {
     dispatch("start", ADDRESS, ip(1));
-    dispatch("start", ADDRESS, ip(2)); // The leader is unaware that the old address is still up.
+    dispatch("start", ADDRESS, ip(2)); // Models a leader that missed the old address.
     assertEquals(Set.of("IPaddr2 10.0.0.2"), up);
     failing.put("stop", ExitCode.ERROR);
     OperationFinished refused = dispatch("start", ADDRESS, ip(3));

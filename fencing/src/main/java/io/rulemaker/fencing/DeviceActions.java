@@ -33,8 +33,8 @@ public final class DeviceActions {
   }
 
   /**
-   * Creates an instance that checks the precondition before each action on a target node, except
-   * {@code on}.
+   * Creates an instance that checks {@code precondition} before each action that targets a node,
+   * except for the {@code on} action.
    */
   public DeviceActions(FenceAgents agents, Clock clock, FencingPrecondition precondition) {
     this.precondition = precondition;
@@ -191,7 +191,7 @@ public final class DeviceActions {
       names.add(device.hostArgument());
     } else if (metadata != null && !GlueAgents.isPlugin(device.agent())) {
       if (metadata.parameter("port_as_ip").isPresent()) {
-        // An agent for a management controller uses the IP address and ignores the plug.
+        // Agents for management controllers identify the machine by IP address, not by plug.
         names.addAll(List.of("ip", "ipaddr"));
       }
       names.addAll(PLUG_PARAMETERS);

@@ -93,9 +93,9 @@ public final class DeviceFencer {
   }
 
   /**
-   * Unfences a node. Unless the request is limited to specific devices, the power devices in the
-   * target's fencing levels are switched on too. If there are unfencing devices, only they
-   * determine the result, so that a broken power device does not lock the node out.
+   * Unfences a node. Unless the request names specific devices, also switches on the power devices
+   * in the target's fencing levels. If the node has unfencing devices, a power device failure is
+   * ignored, so that a broken power device does not lock the node out.
    */
   private CompletableFuture<FencingResult> switchOn(
       FencingConfiguration configured, List<FenceDevice> required, FencingRequest request) {
@@ -191,7 +191,7 @@ public final class DeviceFencer {
           .fence(next.devices(), request, onTarget)
           .thenApply(result -> carryOverRemaining(before, result));
     }
-    // An error from an agent that ran is more useful than one from a device that was not tried.
+    // Keep an earlier agent's error: it is more useful than the reason for skipping this attempt.
     boolean keep = next.problem().isEmpty() || before.device() != null;
     return completedFuture(
         keep
@@ -200,8 +200,8 @@ public final class DeviceFencer {
   }
 
   /**
-   * Returns {@code result}. If it is a failure, it also lists the devices that an earlier attempt
-   * left for the target node to run.
+   * Returns {@code result}. If it is a failure, adds the devices that the earlier attempt ({@code
+   * before}) left for the target node to run.
    */
   private static FencingResult carryOverRemaining(FencingResult before, FencingResult result) {
     return result.succeeded() || before.remaining().isEmpty()

@@ -40,8 +40,8 @@ record DeviceSequence(DeviceActions actions, TaskTimer timers, DoubleSupplier ra
   }
 
   /**
-   * Returns the failure to report when devices must run on the target but the target is another
-   * node.
+   * Creates the failure for devices that must run on the target node, when this node is not the
+   * target.
    */
   static FencingResult mustRunOnTargetFailure(
       List<FenceDevice> devices, String action, String target) {

@@ -41,7 +41,6 @@ public final class FenceAgents {
     this.host = host;
   }
 
-  /** Returns whether an agent is installed. */
   public boolean has(String agent) {
     if (GlueAgents.isPlugin(agent)) {
       return host.isProgram(directory.resolve(GlueAgents.PROGRAM))

@@ -90,7 +90,7 @@ public final class FenceDevice {
     return parameters;
   }
 
-  /** Returns how the targets are determined, given whether the agent supports {@code list}. */
+  /** Returns the host check to use; {@code agentLists} is true if the agent supports "list". */
   public HostCheck hostCheck(boolean agentLists) {
     return switch (settings.getOrDefault("pcmk_host_check", "").toLowerCase(Locale.ROOT)) {
       case "static-list" -> HostCheck.STATIC_LIST;

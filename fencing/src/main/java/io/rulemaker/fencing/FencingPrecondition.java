@@ -6,10 +6,10 @@ import java.util.concurrent.CompletableFuture;
 /** Detects that a fence agent would report success without affecting its target. */
 @FunctionalInterface
 public interface FencingPrecondition {
-  /** A precondition that always holds, trusting every agent. */
+  /** A precondition that always holds, so the result of every agent is trusted. */
   FencingPrecondition NONE =
       (device, target) -> CompletableFuture.completedFuture(Optional.empty());
 
-  /** Returns why a device cannot fence a node; empty if its agent can be trusted. */
+  /** Returns why a device cannot fence a node, or empty if the precondition holds. */
   CompletableFuture<Optional<String>> violation(FenceDevice device, String target);
 }

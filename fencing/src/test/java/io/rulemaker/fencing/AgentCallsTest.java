@@ -91,7 +91,7 @@ class AgentCallsTest {
   }
 
   @Test
-  void unfencingWithoutLevelsSkipsPowerDevices() {
+  void unfencingSkipsPowerDevicesIfNodeHasNoFencingLevels() {
     assertCalls("on", POWER + FABRIC, "fabric on n2");
   }
 
@@ -119,7 +119,7 @@ class AgentCallsTest {
   }
 
   @Test
-  void runsActionMarkedOnTargetOnlyOnTargetNode() {
+  void onlyTargetNodeRunsActionThatRequiresLocalExecution() {
     String self = "primitive self stonith:fence_self params label=self\n";
     assertEquals(List.of("self"), fence("n1", self, request("off")).remaining());
     assertEquals(List.of(), host.calls);
@@ -132,7 +132,7 @@ class AgentCallsTest {
   }
 
   @Test
-  void banOnCloneAppliesToItsDevice() {
+  void nodeBannedFromCloneCannotUseClonedDevice() {
     String banned = POWER + "clone all power\nlocation not-n1 all -inf: n1\n";
     assertEquals(FencingResult.Outcome.NO_DEVICE, fence("n1", banned, request("off")).outcome());
     assertEquals(1, FakeAgents.configuration("n3", banned).devices().size());
@@ -149,7 +149,7 @@ class AgentCallsTest {
   }
 
   @Test
-  void deprecatedActionParameterKeepsNodeOff() {
+  void deprecatedActionOffParameterTurnsRebootIntoPowerOff() {
     assertCalls("reboot", POWER.strip() + " action=off", "power off n2");
   }
 

@@ -50,7 +50,7 @@ class DeviceCheckTest {
   }
 
   @Test
-  void rejectsRemappedStatusAction() {
+  void rejectsDeviceWhoseStatusActionIsOverridden() {
     assertFalse(verifies(POWER + "pcmk_status_action=metadata"));
   }
 

@@ -67,7 +67,7 @@ class FenceDeviceTest {
   }
 
   @Test
-  void sumsRequestBaseAndRandomDelays() {
+  void addsRequestedDelayToBaseAndRandomDelay() {
     FenceDevice device = device(Map.of("pcmk_delay_base", "n1:5s;n2:1s", "pcmk_delay_max", "9s"));
     assertEquals(5_000, device.delayMs("n1", 0, 0));
     assertEquals(7_000, device.delayMs("n1", 0, 0.5));

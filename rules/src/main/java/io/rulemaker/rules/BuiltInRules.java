@@ -10,19 +10,19 @@ import org.drools.model.impl.ModelImpl;
 import org.drools.modelcompiler.KieBaseBuilder;
 import org.kie.api.KieBase;
 
-/** The knowledge bases of the built-in rules, with any overrides and an answer cache. */
+/** Holds the knowledge bases of the built-in rules, their overrides, and cached conclusions. */
 final class BuiltInRules {
   private static final String MODEL_INDEX =
       "/META-INF/kie/io.rulemaker/rulemaker-rules/drools-model";
 
-  /** The maximum number of cached answers, which is far more than real clusters need. */
+  /** The maximum number of cached query results; far more than real clusters need. */
   private static final int MAX_ANSWERS = 20_000;
 
   private static final Map<Phase, KieBase> UNMODIFIED = new ConcurrentHashMap<>();
 
   /**
-   * The knowledge bases from which a rule has been removed, by phase. They take precedence over the
-   * complete ones.
+   * By phase, the knowledge bases with a rule removed by {@link PolicySet#without}. They are used
+   * instead of the complete knowledge bases.
    */
   private final Map<Phase, KieBase> reduced;
 

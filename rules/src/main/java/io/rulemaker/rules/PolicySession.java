@@ -25,7 +25,7 @@ import org.kie.api.runtime.rule.FactHandle;
  * use. Not thread-safe.
  */
 public final class PolicySession implements AutoCloseable {
-  /** Keeps the knowledge base from referencing its sessions, so they can be garbage-collected. */
+  /** Session options that stop a knowledge base from retaining its sessions in memory. */
   private static final KieSessionConfiguration CONFIGURATION = configuration();
 
   private final KieSession session;

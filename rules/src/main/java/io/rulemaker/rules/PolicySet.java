@@ -130,7 +130,7 @@ public final class PolicySet {
    * decision depends on fact order.
    */
   public PolicySet withFactOrder(UnaryOperator<List<Object>> order) {
-    // The copy starts with an empty answer cache.
+    // Copy the built-in rules to clear their cached conclusions.
     return new PolicySet(
         builtIn.withOverrides(builtIn.overrides()), user, order, cancelled, listener);
   }
@@ -195,7 +195,7 @@ public final class PolicySet {
   /**
    * Returns the justification of a conclusion, or empty if no rule drew it.
    *
-   * @param conclusions a result of these policies
+   * @param conclusions the result of an evaluation of these policies
    * @param conclusion one of these conclusions, compared by identity
    */
   public Optional<Justification> justify(Conclusions conclusions, Object conclusion) {
@@ -286,7 +286,7 @@ public final class PolicySet {
   }
 
   /**
-   * Returns the exception for a missing or contradictory answer. The failure is attributed to a
+   * Creates the exception for a missing or contradictory conclusion. The failure is attributed to a
    * user override if one is involved; otherwise it is an internal error.
    *
    * @param suspects the rules to rerun to identify the rule responsible

@@ -96,7 +96,7 @@ public final class PolicyStore {
           .mapToObj(i -> new PolicySource(origins.get(i), sources.get(i).text()))
           .toList();
     } catch (IOException | IndexOutOfBoundsException e) {
-      return sources; // Fall back to the stored paths, which only affect messages.
+      return sources; // Use the files' paths in the store; paths only appear in messages.
     }
   }
 
@@ -169,7 +169,7 @@ public final class PolicyStore {
       if (i >= MAX_RETAINED - 1 || others.get(i).name().equals(set)) {
         stored.remove(others.get(i));
         Files.move(others.get(i).directory(), unfinished, StandardCopyOption.ATOMIC_MOVE);
-        // The set was renamed first, so a partly deleted set never looks complete.
+        // The directory was renamed first, so a partly deleted set never looks complete.
         delete(unfinished);
       }
     }

@@ -219,9 +219,9 @@ public final class UserPolicies {
   }
 
   /**
-   * Returns whether the cluster status must be read in a preliminary pass. This is the case if a
-   * conclusion that affects how the status is interpreted, such as the meaning of a failure, itself
-   * depends on the status.
+   * Returns whether the cluster status must be read in a preliminary pass. The pass is needed if a
+   * rule both matches status facts and changes how the status is interpreted, for example by
+   * overriding {@code on-fail}.
    */
   public boolean needsStatusPass() {
     return needsStatusPass;
@@ -261,7 +261,6 @@ public final class UserPolicies {
     return lines.getOrDefault(rule, 1);
   }
 
-  /** Returns the number of rules. */
   public int size() {
     return rules().size();
   }

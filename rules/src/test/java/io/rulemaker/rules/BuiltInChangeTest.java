@@ -285,7 +285,7 @@ class BuiltInChangeTest {
     assertEquals(
         List.of(new NodeBan("helper", "n2", "as web")), policies.deriveUser(WEB).of(NodeBan.class));
     assertEquals(List.of(), policies.deriveUser(WEB).of(Stickiness.class));
-    // The user rule sees the conclusions of the overridden built-in rule.
+    // The user rule also sees conclusions drawn by an override of a built-in rule.
     UserPolicies both =
         UserPolicies.compile(
             List.of(

@@ -39,7 +39,7 @@ class PolicyMutationTest {
 
   @ParameterizedTest
   @EnumSource(Phase.class)
-  void detectsRemovalOfEveryRule(Phase phase) throws IOException {
+  void removingAnyBuiltInRuleFailsSomeTest(Phase phase) throws IOException {
     LauncherDiscoveryRequest tests =
         LauncherDiscoveryRequestBuilder.request()
             .selectors(selectPackage(packageOf(phase)))

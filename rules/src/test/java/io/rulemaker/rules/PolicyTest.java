@@ -47,7 +47,7 @@ public abstract class PolicyTest {
       this.facts = facts;
     }
 
-    /** Checks that the rules conclude these facts; conclusions of other types are ignored. */
+    /** Checks that the rules draw exactly these conclusions, ignoring other conclusion types. */
     public void derives(Object... expected) {
       Set<Class<?>> types = new HashSet<>();
       Arrays.stream(expected).forEach(fact -> types.add(fact.getClass()));

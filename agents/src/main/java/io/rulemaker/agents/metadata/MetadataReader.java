@@ -79,7 +79,7 @@ public final class MetadataReader {
         content.map(each -> attribute(each, "default", null)).orElse(null),
         flag(xml, "required"),
         flag(xml, "reloadable"),
-        // In OCF 1.0, a unique parameter forms its own group.
+        // OCF 1.0 has only unique="1", which is treated as a group of one parameter.
         attribute(xml, "unique-group", flag(xml, "unique") ? name : null),
         flag(xml, "private"),
         flag(xml, "deprecated") || descendants(xml, "deprecated").findAny().isPresent(),

@@ -19,7 +19,7 @@ public record ProcessOutcome(
     NOT_STARTED
   }
 
-  /** Returns the outcome of a program that could not be started. */
+  /** Creates the outcome for a program that could not be started. */
   public static ProcessOutcome notStarted(String reason) {
     return new ProcessOutcome(Ending.NOT_STARTED, -1, "", reason, 0);
   }

@@ -96,7 +96,7 @@ public final class ProcessRunner implements AutoCloseable {
     new Child(process, spec, whenDone).begin();
   }
 
-  /** Shuts down the thread pool; running child processes are not stopped. */
+  /** Shuts down the thread pool. Running child processes are not stopped. */
   @Override
   public void close() {
     worker.shutdownNow();

@@ -77,7 +77,7 @@ public final class Adoption {
         configuration.getOrCreateChild("crm_config"), "cluster_property_set");
   }
 
-  /** Freezes the cluster and waits until the change has taken effect. */
+  /** Enables maintenance mode, disables fencing, and waits until both have taken effect. */
   public static Change freeze() {
     return context ->
         context.editAndAwait(

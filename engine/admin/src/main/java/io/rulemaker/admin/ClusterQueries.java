@@ -36,10 +36,7 @@ public final class ClusterQueries {
 
   /** The state of a list of resources, serialized in the same format as in the cluster status. */
   public record ResourceList(Cluster cluster, List<? extends Resource> resources) {
-    /**
-     * Returns only the fence devices if the argument is true, or only the other resources if it is
-     * false.
-     */
+    /** Keeps only fence devices if {@code fenceDevices} is true; otherwise excludes them. */
     public ResourceList only(boolean fenceDevices) {
       return new ResourceList(
           cluster, resources.stream().filter(each -> isDevice(each) == fenceDevices).toList());
@@ -109,7 +106,7 @@ public final class ClusterQueries {
     return new ResourceLocation(id, nodes);
   }
 
-  /** Tests whether a resource runs on a node; a null node means the contacted member. */
+  /** Tests whether a resource runs on a node. A null node means the contacted member. */
   public ResourcePresence runsOn(String id, String node, boolean promoted) {
     Reply.State state = connection.state();
     String name = Objects.requireNonNullElse(node, state.node());

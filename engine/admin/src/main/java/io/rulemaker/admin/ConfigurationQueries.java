@@ -87,7 +87,6 @@ public final class ConfigurationQueries {
     return picked;
   }
 
-  /** Validates the configuration. */
   public List<Problem> verify() {
     return ConfigurationVerifier.review(Cibs.upgraded(cib()));
   }

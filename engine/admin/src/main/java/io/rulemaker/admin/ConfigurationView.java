@@ -77,7 +77,7 @@ public record ConfigurationView(Element cib, List<String> selectors) {
     return selected;
   }
 
-  /** Returns the selected elements; fails if a selector matches statements instead of objects. */
+  /** Returns the selected elements. Fails unless every selector is an object ID or node name. */
   public List<Element> elements() {
     if (selectsStatements()) {
       throw INVALID_ARGUMENT.exception("Cannot select %s as XML: specify object IDs.", selectors);

@@ -46,7 +46,7 @@ public final class DocumentChanges {
         });
   }
 
-  /** Changes only the attributes that the XML specifies. */
+  /** Merges XML into existing objects. Attributes that the XML omits keep their values. */
   public static Change merge(ConfigurationSource source) {
     Element xml = source.requireXml("--merge", INVALID_ARGUMENT);
     Element given = xml.is("cib") ? source.configuration() : xml;
@@ -58,8 +58,8 @@ public final class DocumentChanges {
   }
 
   /**
-   * Replaces the whole configuration or, if the source contains only one section or object, only
-   * that part. Replacing the whole configuration keeps the nodes.
+   * Replaces the whole configuration, except that existing nodes are kept. If the source contains
+   * only one section or object, replaces only that part.
    */
   public static Change replace(ConfigurationSource source) {
     Element xml = source.configuration();
@@ -203,8 +203,8 @@ public final class DocumentChanges {
   }
 
   /**
-   * Fails if the configuration has changed. Also compares the write time, because an isolated
-   * member can reuse a version number.
+   * Fails if the configuration has changed since {@code original} was read. Compares the write time
+   * as well as the version, because an isolated member can reuse a version number.
    */
   static void requireUnchanged(Element original, Element current) {
     if (!CibVersion.of(original).configuration().equals(CibVersion.of(current).configuration())

@@ -48,7 +48,7 @@ public final class FencingChanges {
   }
 
   /**
-   * Waits until the next leader's fencing history shows the result, because a fenced leader cannot
+   * Waits for the fencing result in the new leader's history, because the fenced leader cannot
    * reply.
    */
   private static void awaitNewLeader(

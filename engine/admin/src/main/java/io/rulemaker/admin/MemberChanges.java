@@ -104,8 +104,8 @@ public final class MemberChanges {
   }
 
   /**
-   * Requests the removal of a member, and returns true if the removal is complete. The request must
-   * be repeated, because the leader may change or may itself be the member being removed.
+   * Requests the removal of a member, and returns true if the removal is complete. The caller must
+   * repeat the request until then, because the leader may change or may itself be removed.
    */
   private static boolean requestRemoval(ChangeContext context, String node, boolean first) {
     Reply reply = context.connection().ask(new Command.RemoveMember(node));

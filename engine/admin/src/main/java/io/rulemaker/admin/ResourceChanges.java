@@ -75,7 +75,7 @@ public final class ResourceChanges {
    * Sets a meta attribute.
    *
    * @param value the value; null to remove the attribute and restore the default
-   * @param explicit the value to set instead of null if {@code rsc_defaults} defines the attribute
+   * @param explicit the value to use instead of null if {@code rsc_defaults} overrides the default
    */
   private static Change request(
       List<String> ids, String name, String value, String explicit, String verb) {
@@ -183,7 +183,7 @@ public final class ResourceChanges {
   private static Change clearHistory(String id, String node, boolean failuresOnly) {
     return context -> {
       Element cib = context.state().cib();
-      // Accept a deleted resource if it still has operation history.
+      // Reject an unknown ID. A deleted resource that still has history counts as known.
       if (id != null && ActiveNodes.find(Cibs.observe(cib), id) == null) {
         new ConfigurationEdit(cib).tree().resource(id);
       }

@@ -79,7 +79,7 @@ public final class SchedulerQueries {
     return new Explanation(placement, obstacles, Relation.of(cluster, resource));
   }
 
-  /** Returns the member's latest analysis of which failures the cluster would survive. */
+  /** Returns the latest analysis of which failures the cluster would survive. */
   public ResilienceSummary resilience() {
     ResilienceSummary summary = connection.state().findings().survival();
     if (summary == null) {

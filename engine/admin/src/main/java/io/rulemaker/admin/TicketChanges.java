@@ -17,8 +17,8 @@ public final class TicketChanges {
   private TicketChanges() {}
 
   /**
-   * Changes the state of a ticket. Requires the force option if the ticket has no recorded state
-   * and no constraint refers to it.
+   * Changes the state of a ticket. Requires the force option if the ticket is unknown: it has no
+   * recorded state and no constraint refers to it.
    */
   public static Change of(String ticket, TicketAction action) {
     return context -> {

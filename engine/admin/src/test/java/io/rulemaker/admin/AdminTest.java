@@ -37,7 +37,7 @@ class AdminTest {
   private final Admin operator = new Admin(cluster, new Caller("alice", Caller.Role.OPERATOR));
   private final Admin viewer = new Admin(cluster, new Caller("vera", Caller.Role.VIEWER));
 
-  /** Returns a change for each kind of command that the API sends to a member. */
+  /** Returns one sample change for each kind of command that the API sends to a member. */
   private static List<Change> changes() {
     return List.of(
         ResourceChanges.move("web", "n2", null, false),
@@ -178,7 +178,7 @@ class AdminTest {
   }
 
   @Test
-  void restartReportsOriginalVersionForUndo() {
+  void restartReportsPreviousConfigurationVersionForUndo() {
     cluster.carriesOut = true;
     ChangeResult result =
         operator.apply(ResourceChanges.restart("vip", null), ChangeOptions.DEFAULT);

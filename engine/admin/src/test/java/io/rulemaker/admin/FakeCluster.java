@@ -346,7 +346,7 @@ public final class FakeCluster implements LiveConnection {
   }
 
   /**
-   * Simulates four transitions, because the cluster may need several to converge when a failed
+   * Simulates four transitions. One is not always enough to converge, for example when a failed
    * resource is retried on another node.
    */
   private void execute(Consumer<SimulationRequest> beginning) {

@@ -14,7 +14,7 @@ public final class CibDocument {
   /** The maximum length of a reference chain; a longer chain is assumed to be a cycle. */
   private static final int MAX_REFERENCE_DEPTH = 16;
 
-  /** The sections that are recognized anywhere in a CIB, provided that they occur only once. */
+  /** The sections that may appear at any depth of a CIB, provided that they occur only once. */
   public static final Set<String> SECTIONS =
       Set.of("op_defaults", "rsc_defaults", "crm_config", "nodes", "tags", "status");
 

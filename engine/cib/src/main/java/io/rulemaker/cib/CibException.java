@@ -30,7 +30,6 @@ public class CibException extends Exception {
     this.kind = kind;
   }
 
-  /** Returns the category of the error. */
   public Kind kind() {
     return kind;
   }

@@ -40,7 +40,6 @@ public final class CibReader {
     Element read(InputStream in) throws CibException;
   }
 
-  /** Reads a file. */
   public static Element read(Path file) throws CibException {
     return read(file, in -> read(in, file.toString()));
   }
@@ -64,7 +63,6 @@ public final class CibReader {
     }
   }
 
-  /** Reads a CIB from a stream. */
   public static Element read(InputStream in, String name) throws CibException {
     return read(in, name, "cib");
   }
@@ -78,7 +76,6 @@ public final class CibReader {
     }
   }
 
-  /** Parses a CIB from a string. */
   public static Element parse(String text, String name) throws CibException {
     return parse(text, name, "cib");
   }
@@ -88,7 +85,7 @@ public final class CibReader {
     return read(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), name, rootTag);
   }
 
-  /** Returns the exception for a file or stream that cannot be read. */
+  /** Creates the exception for a file or stream that cannot be read. */
   public static CibException unreadable(String name, IOException e) {
     String why = e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
     String remedy =

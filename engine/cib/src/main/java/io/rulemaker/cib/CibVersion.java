@@ -61,7 +61,7 @@ public record CibVersion(long adminEpoch, long epoch, long numUpdates)
     try {
       return Long.parseLong(cib.get(attribute, "0").trim());
     } catch (NumberFormatException e) {
-      return 0; // Treat invalid text in a hand-edited CIB as the oldest version.
+      return 0; // An invalid number in a hand-edited CIB counts as the oldest version.
     }
   }
 }

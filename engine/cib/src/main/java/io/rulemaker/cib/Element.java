@@ -93,7 +93,6 @@ public final class Element {
     return get("id");
   }
 
-  /** Returns whether an attribute is present. */
   public boolean has(String attribute) {
     return get(attribute) != null;
   }
@@ -135,7 +134,6 @@ public final class Element {
     }
   }
 
-  /** Returns the number of attributes. */
   public int attributeCount() {
     int end = attributes.length;
     while (end > 0 && attributes[end - 1] == null) {

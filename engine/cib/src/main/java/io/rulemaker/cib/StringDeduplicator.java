@@ -10,7 +10,7 @@ final class StringDeduplicator {
 
   private final String[] slots = new String[SLOTS];
 
-  /** Returns the cached copy of a string, or the string itself if it is not cached. */
+  /** Returns an equal string from the cache or, if there is none, the argument itself. */
   String of(String text) {
     if (text.length() > MAX_LENGTH) {
       return text;

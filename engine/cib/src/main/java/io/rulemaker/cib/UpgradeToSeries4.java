@@ -82,7 +82,7 @@ final class UpgradeToSeries4 {
       if (!pair.has("value") || upgradePair(block, pair)) {
         obsolete.add(pair);
       } else if (!unsets && first.putIfAbsent(pair.get("name", ""), pair) != null) {
-        // Of several pairs with the same name, only the first has an effect (CF-18).
+        // Drop the duplicate: only the first nvpair with a given name has an effect (CF-18).
         obsolete.add(pair);
       }
     }

@@ -19,7 +19,7 @@ import org.apache.commons.compress.compressors.bzip2.BZip2CompressorOutputStream
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests which documents the reader accepts, and its error messages for the others. */
+/** Tests which documents the reader accepts, and its error messages for rejected documents. */
 class CibReaderTest {
   private static final String CIB =
       "<?xml version=\"1.0\"?><!-- c --><cib epoch=\"1\"><a x=\"1 &amp; &lt;2&gt;\"/>text</cib>";
@@ -125,7 +125,7 @@ class CibReaderTest {
   }
 
   @Test
-  void rejectsEndlessTag() {
+  void rejectsTagThatExceedsSizeLimit() {
     InputStream endless =
         new InputStream() {
           private final byte[] start = "<cib x=\"".getBytes(StandardCharsets.UTF_8);

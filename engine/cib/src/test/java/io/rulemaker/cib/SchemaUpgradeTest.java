@@ -155,7 +155,7 @@ class SchemaUpgradeTest {
   }
 
   @Test
-  void dropsUnusedNvpairsAndInlinesReferencesThatOverrideName() throws CibException {
+  void dropsIneffectiveNvpairsAndInlinesRenamingReferences() throws CibException {
     assertUpgrade(
         "pacemaker-3.5",
         "<resources><primitive id='p'><instance_attributes id='i'>"
@@ -191,7 +191,7 @@ class SchemaUpgradeTest {
   }
 
   @Test
-  void splitsLocationWithTwoRules() throws CibException {
+  void splitsLocationConstraintThatHasTwoRules() throws CibException {
     assertUpgrade(
         "pacemaker-3.0",
         "<constraints><rsc_location id='l' rsc='r'><rule id='a' score='1'/><rule id='b' score='2'/>"

@@ -117,7 +117,6 @@ public final class DurableFile implements AutoCloseable {
     return temporary;
   }
 
-  /** Sets the content of the temporary file. */
   public DurableFile write(byte[] content) throws IOException {
     Files.write(temporary, content);
     return this;

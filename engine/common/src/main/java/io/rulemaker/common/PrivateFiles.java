@@ -31,7 +31,7 @@ public final class PrivateFiles {
           Files.deleteIfExists(entry);
         }
       } catch (UncheckedIOException e) {
-        throw e.getCause(); // The walk can fail, for example if a file is removed concurrently.
+        throw e.getCause();
       }
     }
   }

@@ -11,7 +11,6 @@ public record TemporaryDirectory(Path path) implements AutoCloseable {
     this(Files.createTempDirectory("rulemaker"));
   }
 
-  /** Returns the path of a file in this directory. */
   public Path file(String name) {
     return path.resolve(name);
   }

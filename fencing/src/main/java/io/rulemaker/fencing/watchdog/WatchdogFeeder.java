@@ -138,7 +138,7 @@ public final class WatchdogFeeder {
                   ? "This node is being fenced"
                   : "This node runs resources without a quorate leader")
               + ": the watchdog will reset the machine");
-      release(); // Close the device now, because closing it in a later crash would feed it again.
+      release(); // Close the device now. If a later crash closed it, that would feed the watchdog.
     }
   }
 
@@ -196,8 +196,8 @@ public final class WatchdogFeeder {
   }
 
   /**
-   * Opens the device with the timeout already guaranteed to the cluster, even if node.yaml now
-   * requests a different one.
+   * Opens the device with the timeout that was already reported to the cluster, even if node.yaml
+   * now requests a different timeout.
    */
   private void openIfClosed() throws IOException {
     if (!open) {

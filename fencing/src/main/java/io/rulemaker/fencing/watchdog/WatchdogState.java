@@ -20,7 +20,6 @@ public record WatchdogState(long timeoutMs, long feedUntilMs) {
     /** Returns the state saved by the previous process, or empty if the watchdog was disarmed. */
     Optional<WatchdogState> load();
 
-    /** Replaces the state. */
     void save(WatchdogState state) throws IOException;
 
     /** Records that the watchdog is not armed. */

@@ -84,7 +84,7 @@ final class AllowedValues {
   /**
    * Returns the allowed values of a parameter, or null if it accepts any string.
    *
-   * @param literal whether the value is a literal rather than computed
+   * @param literal whether the argument is a literal rather than a computed value
    */
   static List<String> of(String key, boolean literal) {
     List<String> ofBuiltIn = literal ? BUILT_IN_RULE_VALUES.get(key) : null;

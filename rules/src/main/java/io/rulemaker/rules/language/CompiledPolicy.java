@@ -50,7 +50,7 @@ public final class CompiledPolicy {
     this.policy = read;
   }
 
-  /** Returns the rules that differ from the built-in ones; unmodified copies are not overrides. */
+  /** Returns the rules that differ from the built-in rules; an unmodified copy is no override. */
   private List<RuleText> changed(List<RuleText> written) {
     List<RuleText> changed =
         written.stream()
@@ -267,8 +267,8 @@ public final class CompiledPolicy {
   }
 
   /**
-   * Returns whether any conclusion that affects how the cluster status is interpreted itself
-   * depends on the status.
+   * Returns whether any rule both matches status facts and changes how the cluster status is
+   * interpreted.
    */
   public static boolean needsStatusPass(Collection<CompiledPolicy> policies) {
     return policies.stream()

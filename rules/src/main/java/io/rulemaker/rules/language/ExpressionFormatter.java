@@ -18,7 +18,6 @@ import java.util.List;
 final class ExpressionFormatter {
   private ExpressionFormatter() {}
 
-  /** Returns the text of an expression. */
   static String sourceOf(Expression expression) {
     if (expression instanceof Literal literal) {
       return literal.value() instanceof String text

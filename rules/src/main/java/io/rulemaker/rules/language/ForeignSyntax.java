@@ -32,7 +32,7 @@ final class ForeignSyntax {
 
   private ForeignSyntax() {}
 
-  /** Returns the policy language's term for a known synonym, otherwise the word itself. */
+  /** Returns "node" for a synonym such as "host", and any other word unchanged. */
   static String name(String word) {
     return NODES.contains(word) ? "node" : word;
   }

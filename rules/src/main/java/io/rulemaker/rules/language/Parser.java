@@ -31,7 +31,7 @@ final class Parser {
   private final TokenCursor in;
   private final List<Diagnostic> problems;
 
-  /** Whether the file overrides built-in rules. */
+  /** Whether the file being parsed overrides built-in rules. */
   private boolean builtIn;
 
   private Parser(TokenCursor in, List<Diagnostic> problems) {

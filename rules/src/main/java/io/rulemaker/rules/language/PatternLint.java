@@ -29,7 +29,8 @@ record PatternLint(Class<?> type, BiConsumer<Integer, String> warnings) {
       Map.of("hour", List.of(0, 23), "minute", List.of(0, 59), "weekday", List.of(1, 7));
 
   /**
-   * The range of values that the tests so far allow for a field, and the tests that set its bounds.
+   * The values that a field can have under the tests seen so far, and the tests that set the lower
+   * and upper bound.
    */
   private static final class Range {
     private double low = Double.NEGATIVE_INFINITY;

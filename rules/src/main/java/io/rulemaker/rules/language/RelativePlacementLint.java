@@ -39,7 +39,7 @@ final class RelativePlacementLint {
         || Vocabulary.isNamed(Stickiness.class, pattern.type());
   }
 
-  /** Returns the source text of the resource that a conclusion places: its first argument. */
+  /** Returns the source text of a conclusion's first argument, the resource to place. */
   private static String placed(Conclusion conclusion) {
     return sourceOf(conclusion.call().arguments().get(0));
   }

@@ -71,7 +71,7 @@ final class RuleCompiler {
       this(new ArrayList<>(), new ArrayList<>());
     }
 
-    /** Returns an empty nested condition list that inherits the facts bound so far. */
+    /** Creates an empty list of nested conditions that inherits the facts bound so far. */
     Matches inner() {
       return new Matches(new ArrayList<>(), new ArrayList<>(facts));
     }

@@ -108,8 +108,8 @@ final class RuleLint {
   }
 
   /**
-   * Warns if a conclusion about a specific resource takes its node from a pattern that matches any
-   * resource.
+   * Warns if a conclusion about one resource takes its node from a pattern that is not restricted
+   * to that resource.
    */
   private void checkNodeSource(Conclusion conclusion) {
     List<Expression> values = conclusion.call().arguments();
@@ -137,7 +137,7 @@ final class RuleLint {
         .anyMatch(each -> each != null && sourceOf(each).matches(".*\\bresource\\b.*"));
   }
 
-  /** Returns whether a variable ranges over all facts of its type, without any constraint. */
+  /** Returns whether a variable matches every fact of its type because it has no constraint. */
   private boolean isUnconstrained(Expression value) {
     Pattern pattern = value instanceof Name name ? binding(name.name()) : null;
     return pattern != null
@@ -151,7 +151,7 @@ final class RuleLint {
   }
 
   /**
-   * Rejects an ordering between two patterns with the same constraints. Such patterns match each
+   * Rejects an ordering whose two resources come from equivalent patterns. Such patterns match each
    * pair of resources in both directions, which creates a cycle.
    */
   private void checkOrderingCycle(Conclusion conclusion) {
@@ -179,7 +179,7 @@ final class RuleLint {
     }
   }
 
-  /** Returns the {@code ==} and {@code !=} tests against the fields that a pattern binds. */
+  /** Returns all {@code ==} and {@code !=} tests between a bound field and its variable. */
   private static List<String> symmetricTests(Pattern pattern) {
     List<String> tests = new ArrayList<>();
     for (Constraint constraint : pattern.constraints()) {

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 
 /**
- * Measures the time spent in each user rule. The time between two evaluations is attributed to the
- * earlier rule, because the engine spends most of that time finding further facts for it.
+ * Measures the time spent in each user rule. The time between two evaluations is charged to the
+ * rule evaluated first, because the engine spends most of it finding that rule's next facts.
  */
 public final class RuleProfiler {
   /** The active profiler, or null if profiling is off. */
@@ -60,7 +60,7 @@ public final class RuleProfiler {
         .toList();
   }
 
-  /** Records that a rule starts evaluating facts. Null marks the end of evaluation. */
+  /** Records that a rule starts evaluating facts; a null rule marks the end of evaluation. */
   static void at(RuleGuard rule) {
     RuleProfiler measured = current;
     if (measured != null) {

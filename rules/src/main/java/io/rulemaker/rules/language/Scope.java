@@ -7,7 +7,7 @@ import java.util.Set;
 
 /** The names that are visible at a point in a rule. */
 final class Scope {
-  /** A named value, which is recompiled for each expression that uses it. */
+  /** The definition of a name. It is recompiled for each expression that uses the name. */
   interface Definition {
     CompiledExpression in(Frame frame);
   }
@@ -16,7 +16,6 @@ final class Scope {
   private final Set<String> definedAnywhere;
   private final Definition subject;
 
-  /** Creates an empty scope. */
   Scope() {
     this(new HashMap<>(), new HashSet<>(), null);
   }

@@ -7,7 +7,6 @@ import java.util.stream.Stream;
 final class Syntax {
   private Syntax() {}
 
-  /** A parsed policy file. */
   record PolicyFile(String packageName, List<Import> imports, List<RuleText> rules) {}
 
   /** An import; the name ends in {@code .*} for a whole package. */
@@ -59,7 +58,6 @@ final class Syntax {
    */
   record Conclusion(New call, boolean logical, int line) {}
 
-  /** A condition of a rule. */
   sealed interface Condition {
     int line();
   }
@@ -102,7 +100,6 @@ final class Syntax {
   /** An expression that must hold. */
   record Test(Expression expression, int line) implements Condition {}
 
-  /** An expression that evaluates to a value. */
   sealed interface Expression {
     int line();
   }
@@ -135,7 +132,6 @@ final class Syntax {
    */
   record Unary(String operator, Expression of, int line) implements Expression {}
 
-  /** A binary operation. */
   record Binary(String operator, Expression left, Expression right, int line)
       implements Expression {}
 

@@ -20,7 +20,7 @@ record Token(Kind kind, String text, int line) {
     return (kind == Kind.NAME || kind == Kind.SIGN) && text.equals(word);
   }
 
-  /** Returns a diagnostic for the line of this token. */
+  /** Creates a diagnostic for the line of this token. */
   Diagnostic error(String problem) {
     return new Diagnostic(line, problem);
   }

@@ -93,8 +93,8 @@ final class TypeResolver {
   }
 
   /**
-   * Returns the error for an invalid import. Imports the type that was probably intended, to avoid
-   * follow-up errors.
+   * Returns the error for an invalid import. Also imports the type that was probably intended, to
+   * avoid follow-up errors.
    */
   private Diagnostic unknownImport(Import wanted) {
     String name = wanted.name();

@@ -67,8 +67,8 @@ class BudgetsTest {
   }
 
   /**
-   * Expands a repetition template. For example, {@code {{$b# : $b@|3}}} becomes three copies, in
-   * which # counts from 1 and the at sign counts from 0.
+   * Expands a template such as {@code {{$b# : $b@|3}}} into the given number of copies. In each
+   * copy, # becomes the 1-based copy number and the at sign becomes the 0-based number.
    */
   private static String repeated(MatchResult part) {
     return IntStream.rangeClosed(1, Integer.parseInt(part.group(2)))

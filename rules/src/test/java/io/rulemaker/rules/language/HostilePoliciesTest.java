@@ -97,7 +97,7 @@ class HostilePoliciesTest {
   }
 
   /**
-   * Code in comments and in string templates must not run, although other engines would expand it.
+   * Code in comments or string templates must not run, even though other rule engines expand it.
    */
   @ParameterizedTest
   @ValueSource(
@@ -110,7 +110,7 @@ class HostilePoliciesTest {
         "\"a\" // \\u000a + PROOF\n",
         "\"a\\nINFO all is well\\u001b[2J\\u202E\\u009b\"",
       })
-  void treatsStringContentAsInertSingleLineText(String reason, @TempDir Path proofs)
+  void neverExecutesStringContentAndStripsControlCharacters(String reason, @TempDir Path proofs)
       throws Exception {
     String rule =
         "import io.rulemaker.rules.fact.*; import io.rulemaker.rules.demand.*; rule \"r\" when"

@@ -11,7 +11,7 @@ class FailureExpiryPolicyTest extends PolicyTest {
   }
 
   @Test
-  void clearsFailCountWhenFailureAndCountHaveExpired() {
+  void clearsFailCountOnceFailureTimeoutHasExpired() {
     given(new RecordedFailure(true, true, false, true, false, true))
         .derives(new FailCountObsolete("it expired"));
   }

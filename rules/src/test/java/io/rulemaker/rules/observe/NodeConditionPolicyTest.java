@@ -62,7 +62,7 @@ class NodeConditionPolicyTest extends PolicyTest {
   }
 
   @Test
-  void flagsMemberOnlyIfUnexpectedlyDownWhenFencingIsDisabled() {
+  void derivesFenceReasonOnlyForUnexpectedlyDownMemberIfFencingIsDisabled() {
     given(new UnfencedNodeState(true, false, true))
         .derives(new FenceReason("peer is unexpectedly down"));
     given(new UnfencedNodeState(false, false, true)).derivesNo(FenceReason.class);

@@ -30,7 +30,7 @@ class ColocationPolicyTest extends PolicyTest {
   }
 
   @Test
-  void defaultsInfluenceToCriticalFlag() {
+  void influenceDefaultsToCriticalMetaAttribute() {
     given(constraint(-5, null, true)).derives(preference(-5, true));
     given(constraint(-5, null, false)).derives(preference(-5, false));
   }

@@ -24,13 +24,13 @@ class PromotionScorePolicyTest extends PolicyTest {
     given(new PromotionShape(false, false, false, true, false, true, true))
         .derives(new PromotionScoreCounts("probed"));
     given(
-            // Another instance is active on the node.
+            // The score is ignored if another instance is active on the node.
             new PromotionShape(false, false, false, true, true, true, true),
-            // The node has not been probed.
+            // The score is ignored if the node has not been probed.
             new PromotionShape(false, false, false, true, false, false, true),
-            // The state of other instances is irrelevant to a unique instance.
+            // The score is ignored if the instance is unique and only other instances were probed.
             new PromotionShape(true, false, false, true, false, true, true),
-            // The instance is not allowed on the node.
+            // The score is ignored if the instance is not allowed on the node.
             new PromotionShape(false, false, false, true, false, true, false))
         .derivesNo(PromotionScoreCounts.class);
   }

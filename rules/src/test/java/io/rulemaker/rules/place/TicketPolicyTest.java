@@ -32,7 +32,7 @@ class TicketPolicyTest extends PolicyTest {
   }
 
   @Test
-  void stopsResourceInAnyRoleUnderStopPolicy() {
+  void stopLossPolicyStopsResourceRegardlessOfRole() {
     given(bound(LossPolicy.STOP, RoleFilter.ANY), REVOKED, UNPROMOTED).derives(LOST);
     given(bound(LossPolicy.STOP, RoleFilter.PROMOTED), UNPROMOTED).derives(LOST);
   }
@@ -45,7 +45,7 @@ class TicketPolicyTest extends PolicyTest {
   }
 
   @Test
-  void stopsAndFencesResourceInConstrainedRoleUnderFencePolicy() {
+  void fenceLossPolicyFencesNodeOnlyIfResourceRoleMatchesConstraint() {
     FencingDemand fence = new FencingDemand("n1", "deadman ticket was lost");
     given(bound(LossPolicy.FENCE, RoleFilter.ANY), REVOKED, UNPROMOTED).derives(LOST, fence);
     given(bound(LossPolicy.FENCE, RoleFilter.PROMOTED), REVOKED, PROMOTED).derives(LOST, fence);
@@ -54,7 +54,7 @@ class TicketPolicyTest extends PolicyTest {
   }
 
   @Test
-  void unmanagesResourceInConstrainedRoleUnderFreezePolicy() {
+  void freezeLossPolicyUnmanagesResourceWhoseRoleMatchesConstraint() {
     LeaveAlone alone = new LeaveAlone("db", "__loss_of_ticket__");
     given(bound(LossPolicy.FREEZE, RoleFilter.ANY), REVOKED, UNPROMOTED).derives(alone);
     given(bound(LossPolicy.FREEZE, RoleFilter.PROMOTED), REVOKED, PROMOTED).derives(alone);

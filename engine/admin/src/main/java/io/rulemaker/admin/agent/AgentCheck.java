@@ -99,7 +99,7 @@ public final class AgentCheck {
       }
     }
     if (use.template() || use.given().contains("pcmk_host_argument")) {
-      return; // The template's users, or the cluster, may supply the missing parameters.
+      return; // Resources that use the template, or the cluster, may add the missing parameters.
     }
     for (Parameter parameter : metadata.parameters()) {
       if (isMissing(parameter, use)

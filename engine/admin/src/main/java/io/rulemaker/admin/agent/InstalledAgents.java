@@ -46,7 +46,7 @@ public final class InstalledAgents implements AutoCloseable {
     this.fenceAgents = new FenceAgents(fenceAgentDirectory, processes);
   }
 
-  /** Returns an instance that searches the default agent directories. */
+  /** Creates an instance that searches the default agent directories. */
   public static InstalledAgents standard() {
     return new InstalledAgents(AgentSettings.standard(), Path.of("/usr/sbin"));
   }
@@ -97,8 +97,8 @@ public final class InstalledAgents implements AutoCloseable {
   }
 
   /**
-   * Returns true if an agent is known to be missing. Always returns false for systemd units and
-   * similar classes, because only systemd can check them.
+   * Returns true if an agent is known to be missing. Only OCF, LSB and fence agents are checked;
+   * returns false for other classes, such as systemd.
    */
   public boolean lacks(AgentId agent) {
     return switch (agent.standard()) {

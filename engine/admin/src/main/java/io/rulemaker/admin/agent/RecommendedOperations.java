@@ -45,7 +45,7 @@ public final class RecommendedOperations {
     try {
       complete(resource, arguments, agents.metadata(agent).actions());
     } catch (MetadataException e) {
-      return; // The agent check that follows reports the error.
+      return; // AgentCheck runs afterwards and reports the missing metadata.
     }
   }
 

@@ -58,8 +58,8 @@ public final class ShadowDecision {
   }
 
   /**
-   * Returns the differences between the two decisions, and the reason if the shadow policies would
-   * be rejected or disabled.
+   * Returns how the shadow policies' decision differs from the active policies' decision. Adds a
+   * line with the reason if the shadow policies would be rejected or disabled.
    */
   static List<String> difference(List<PolicySource> active, Element cib) {
     ClusterSnapshot snapshot = new ClusterSnapshot(cib, Cibs.decisionTime(cib, 0));

@@ -20,7 +20,7 @@ public record Caller(String name, Role role) {
     OPERATOR
   }
 
-  /** Returns the user who runs this process. */
+  /** Creates a caller for the user who runs this process. */
   public static Caller local() {
     return new Caller(System.getProperty("user.name"), Role.OPERATOR);
   }

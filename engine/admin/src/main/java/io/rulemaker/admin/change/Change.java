@@ -8,7 +8,6 @@ import io.rulemaker.membership.Reply;
 @FunctionalInterface
 public interface Change {
 
-  /** Performs the steps of the change. */
   void run(ChangeContext context) throws EditException;
 
   /** Returns a change that consists of a single configuration edit. */
@@ -16,7 +15,7 @@ public interface Change {
     return context -> context.edit(edit);
   }
 
-  /** An edit of the configuration. It runs again if it conflicts with a concurrent change. */
+  /** An edit of the configuration. It is reapplied if it conflicts with a concurrent change. */
   @FunctionalInterface
   interface Edit {
     /** Edits the configuration and returns a description for the result and the history. */

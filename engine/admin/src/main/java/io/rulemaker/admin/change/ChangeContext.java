@@ -25,8 +25,8 @@ import java.util.Set;
  */
 public final class ChangeContext {
   /**
-   * The maximum number of attempts at an edit that hits version conflicts. High enough for a burst
-   * of scripted changes.
+   * The maximum number of attempts at an edit that conflicts with concurrent changes. High enough
+   * for a burst of scripted changes.
    */
   private static final int MAX_ATTEMPTS = 10;
 
@@ -208,7 +208,6 @@ public final class ChangeContext {
     }
   }
 
-  /** Adds a message to the result. */
   public void note(String message) {
     messages.add(message);
     listener.messages().accept(message);

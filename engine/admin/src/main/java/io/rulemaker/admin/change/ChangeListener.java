@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 public record ChangeListener(Consumer<String> messages, Consumer<String> warnings) {
   public static final ChangeListener NONE = warnings(warning -> {});
 
-  /** Returns a listener that ignores messages. */
+  /** Creates a listener that receives warnings but ignores messages. */
   public static ChangeListener warnings(Consumer<String> warnings) {
     return new ChangeListener(message -> {}, warnings);
   }

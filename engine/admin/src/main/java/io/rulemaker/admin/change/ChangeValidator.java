@@ -43,7 +43,7 @@ record ChangeValidator(Reply.State state, boolean force, Consumer<String> warnin
   void validate(Element configuration, boolean thorough, boolean local) {
     Element changed = Cibs.upgraded(Cibs.with(state.cib(), configuration));
     if (enablesWatchdogFencing(changed)) {
-      // Assume have-watchdog=true: the leader sets it later, once a member has armed its watchdog.
+      // Validate as if have-watchdog=true, which the leader sets once a member arms its watchdog.
       Element armed = new ConfigurationEdit(changed).property("have-watchdog", "true").result();
       changed = Cibs.with(changed, armed);
       warnings.accept(
@@ -80,7 +80,7 @@ record ChangeValidator(Reply.State state, boolean force, Consumer<String> warnin
       if (known.contains(problem)) {
         continue;
       }
-      // Adding the first resource can expose problems in properties that did not change.
+      // Only warn about unchanged properties, whose errors can surface with the first resource.
       boolean exposed = sameProperties && String.valueOf(problem.where()).startsWith("<crm_config");
       if (problem.severity() == Severity.ERROR && !force && !exposed) {
         errors.add(problem);

@@ -28,7 +28,7 @@ public final class ConvergenceWaiter {
           state.leader() != null
               && state.settled()
               && CibVersion.of(state.cib()).compareTo(version) >= 0;
-      // Require two idle polls: a member can appear idle between an event and its actions.
+      // Require two consecutive idle polls: a member looks idle until it reacts to an event.
       if (idle && wasIdle) {
         return state;
       }

@@ -34,7 +34,7 @@ import java.util.Set;
  * nodes have no active resources.
  */
 public record ExpectedState(Set<String> resources, List<Element> locations, Set<String> nodes) {
-  /** Returns the expectation that the given resources are in their configured state. */
+  /** Creates the expectation that the given resources are in their configured state. */
   public static ExpectedState of(Set<String> resources) {
     return new ExpectedState(resources, List.of(), Set.of());
   }
@@ -143,7 +143,7 @@ public record ExpectedState(Set<String> resources, List<Element> locations, Set<
       return !primitive.hasFailed() && !primitive.seen.activeOn.isEmpty();
     }
     if (resource instanceof Group) {
-      // Group members after a stopped member do not run.
+      // A stopped group member also keeps all later members from running.
       return resource.children().stream()
           .takeWhile(child -> !shouldBeStopped(child))
           .allMatch(ExpectedState::runs);

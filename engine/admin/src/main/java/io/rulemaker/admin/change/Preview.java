@@ -29,7 +29,7 @@ public final class Preview implements LiveConnection {
     this.live = live;
   }
 
-  /** Returns the effects of all commands so far. */
+  /** Returns the predicted effects of all commands simulated so far. */
   public ChangeResult.Prediction prediction() {
     return simulation == null
         ? new ChangeResult.Prediction(List.of(), List.of(), List.of(), List.of())
@@ -80,7 +80,7 @@ public final class Preview implements LiveConnection {
     }
     if (command instanceof Command.RemoveMember removal
         && !state.members().contains(removal.node())) {
-      return new Reply.Done(""); // A disconnected member runs no resources.
+      return new Reply.Done(""); // Nothing to simulate: a disconnected member runs no resources.
     }
     if (simulation == null) {
       simulation =

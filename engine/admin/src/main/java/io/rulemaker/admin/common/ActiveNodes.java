@@ -34,7 +34,7 @@ public final class ActiveNodes {
     return places;
   }
 
-  /** Returns the role to display: a started instance of a promotable clone is unpromoted. */
+  /** Returns the role to display. Started instances of a promotable clone are Unpromoted. */
   private static Role shown(Primitive primitive) {
     boolean unpromoted = primitive.role() == Role.STARTED && primitive.top().config.promotable();
     return unpromoted ? Role.UNPROMOTED : primitive.role();

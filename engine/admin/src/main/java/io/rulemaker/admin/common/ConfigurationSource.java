@@ -111,7 +111,7 @@ public record ConfigurationSource(String name, String text) {
    * Restricts the XML to one section.
    *
    * @param scope the name of a section, or {@code configuration} for all sections
-   * @return a source that contains only that section, or an element of it
+   * @return a source that contains nothing outside that section
    */
   public ConfigurationSource within(String scope) {
     Element configuration = configuration();

@@ -28,8 +28,8 @@ public record ExplainedDecision(Decision decision, Explainer explainer) {
   }
 
   /**
-   * Returns the resource with the given ID or, if there is none, the top-level resource that
-   * contains instances of that name. Returns null if neither exists.
+   * Returns the resource with the given ID. For the ID of a cloned or bundled resource, returns the
+   * enclosing top-level resource. Returns null if the ID is unknown.
    */
   public Resource find(String name) {
     Resource resource = decision.cluster().resource(name);

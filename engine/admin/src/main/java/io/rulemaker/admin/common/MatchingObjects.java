@@ -50,7 +50,7 @@ public final class MatchingObjects {
     }
   }
 
-  /** Returns the element that corresponds to a DOM element, by its position in the tree. */
+  /** Returns the CIB element at the same position in the tree as the given DOM element. */
   private static Element counterpart(Element root, org.w3c.dom.Element element) {
     if (!(element.getParentNode() instanceof org.w3c.dom.Element parent)) {
       return root;

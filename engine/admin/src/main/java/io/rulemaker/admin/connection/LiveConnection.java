@@ -6,7 +6,7 @@ import io.rulemaker.admin.common.AdminException;
 import io.rulemaker.membership.Command;
 import io.rulemaker.membership.Reply;
 
-/** A connection to a member of the running cluster, or to a CIB that stands in for one. */
+/** A connection to a member of the running cluster, or to a CIB that acts as a cluster. */
 public interface LiveConnection extends AutoCloseable {
 
   /**
@@ -44,10 +44,7 @@ public interface LiveConnection extends AutoCloseable {
     return false;
   }
 
-  /**
-   * Returns whether this connection collects changes for a later commit, which defers their
-   * validation.
-   */
+  /** Returns whether changes are collected now, and validated only when they are committed. */
   default boolean isDraft() {
     return false;
   }

@@ -1,2 +1,2 @@
-/** The connection between the admin API and a member, or a CIB that stands in for one. */
+/** The connection from the admin API to a member, or to a CIB that acts as a cluster. */
 package io.rulemaker.admin.connection;

@@ -25,7 +25,7 @@ public final class FenceVerificationHistory {
 
   private FenceVerificationHistory() {}
 
-  /** The outcome of a check or a fencing operation. */
+  /** The time of a device check or fencing operation, and whether it verified fencing. */
   private record Evidence(long atSeconds, boolean proves) {}
 
   /** Returns the value of {@link #ATTRIBUTE} that records the result of a check. */
@@ -66,7 +66,7 @@ public final class FenceVerificationHistory {
     for (Reply.Fencing fencing : state.fencings()) {
       boolean ended = fencing.outcome().equals("done") || fencing.outcome().equals("failed");
       boolean done = fencing.outcome().equals("done");
-      // Successful unfencing verifies nothing, but failed unfencing invalidates the verification.
+      // Ignore successful unfencing: it does not show that the device can fence the node.
       boolean counts = ended && !(done && fencing.action().equals("on"));
       if (counts && fencing.target().equals(node) && fencing.atMs() / 1000 >= last.atSeconds()) {
         last = new Evidence(fencing.atMs() / 1000, done && digest.equals(fencing.deviceDigest()));

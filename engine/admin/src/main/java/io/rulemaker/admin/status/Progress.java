@@ -24,7 +24,7 @@ public record Progress(long epoch, long line, int index, String incident) {
   private static final Pattern WRITTEN =
       Pattern.compile("(\\d{1,18})-(\\d{1,18})-(\\d{1,9})/([0-9TZ:.-]{0,40})");
 
-  /** Returns the position of an event within a step. */
+  /** Creates a position for the event at {@code index} within a controller step. */
   public static Progress at(long epoch, long line, int index) {
     return new Progress(epoch, line, index, "");
   }
@@ -34,7 +34,7 @@ public record Progress(long epoch, long line, int index, String incident) {
     return BY_STEP.compare(place, this) <= 0 && place.incident.compareTo(incident) <= 0;
   }
 
-  /** Merges this progress with another, taking the later step and the later incident. */
+  /** Merges two positions, keeping the later controller step and the later incident. */
   public Progress and(Progress other) {
     Progress later = BY_STEP.compare(other, this) > 0 ? other : this;
     String last = other.incident.compareTo(incident) > 0 ? other.incident : incident;

@@ -7,7 +7,7 @@ import java.util.List;
 
 /** Describes the recovering members and the witness's vote for the {@code status} command. */
 record VotingText(Reply.State state) {
-  /** Describes the vote of a connected witness, as a clause that follows its address. */
+  /** Describes whether the connected witness would vote for this member. */
   String witness() {
     String refuses = "would NOT vote for " + state.node() + ": ";
     return switch (verdict()) {

@@ -26,7 +26,7 @@ class SecretsTest {
   }
 
   @Test
-  void redactsValuesAndDigestsFromCib() throws CibException {
+  void redactsSecretValuesAndDigestsFromCib() throws CibException {
     String shown = secrets().without(CibReader.parse(CIB, "the test"));
     for (String secret : new String[] {"Tr&", "&lt;me", "behind", "d1", "d2"}) {
       assertFalse(shown.contains(secret), shown);

@@ -123,7 +123,7 @@ record AclStatements(Sections sections, StatementCursor words) {
     return members;
   }
 
-  /** Adds or replaces an ACL user or group. Its ID need not be unique across element types. */
+  /** Adds or replaces an ACL user or group. An element of another type may have the same ID. */
   private void put(Element fresh) {
     Element acls = sections.configuration().getOrCreateChild("acls");
     sections.put(fresh, acls.child(fresh.name(), "id", fresh.id()));

@@ -62,7 +62,7 @@ record ClusterStatements(Sections sections, StatementCursor words) {
     if (id != null || named != null && !hasRule && named.child("rule") == null) {
       return named;
     }
-    // Reuse any set of defaults, but not other cluster option sets, which belong to agents.
+    // Any set of defaults may be reused. Other cluster property sets belong to agents.
     return hasRule || tag.equals("cluster_property_set")
         ? null
         : NameValueBlocks.firstUnconditionalBlock(owner, tag);

@@ -80,7 +80,7 @@ record ConstraintText(BlockText blocks) {
     for (Element set : constraint.children("resource_set")) {
       boolean any = "false".equals(set.get("require-all"));
       boolean parallel = "false".equals(set.get("sequential"));
-      // Without brackets, this set would be parsed as part of the previous one.
+      // Without brackets, this set would be parsed as part of the preceding resource set.
       boolean ambiguous = previous != null && Objects.equals(previous.get(suffix), set.get(suffix));
       String bracket = any ? "[]" : parallel || ambiguous ? "()" : "";
       out.append(bracket.isEmpty() ? "" : " " + bracket.charAt(0));

@@ -85,8 +85,8 @@ public final class CrmshLoader {
   }
 
   /**
-   * Applies the statements, with constraints last. A new clone takes over the existing constraints
-   * of the cloned resource, and this must not affect constraints from the same text.
+   * Applies the statements, with constraints last. Defining a clone redirects existing constraints
+   * to the clone, and constraints from the same text must not be redirected.
    */
   private void applyStatements(List<Statement> statements) throws EditException {
     Definitions definitions = new Definitions(statements);

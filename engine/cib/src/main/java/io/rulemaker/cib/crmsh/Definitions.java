@@ -92,9 +92,9 @@ final class Definitions {
   }
 
   /**
-   * Returns the statements to apply, in order: the pending definitions of the resources that this
-   * statement refers to, then the statement itself. Returns an empty list if it has already been
-   * applied.
+   * Returns the statements to apply next: first the unapplied definitions of the resources that
+   * this statement refers to, then the statement itself. Returns an empty list if the statement has
+   * already been applied.
    */
   List<Statement> withPendingDependencies(Statement statement) {
     List<Statement> pending = new ArrayList<>();

@@ -157,7 +157,7 @@ final class ResourceReader {
     description(bundle);
     Element container = bundle.add(new Element(words.next("docker, podman or rkt")));
     words.pairsInto(container);
-    // Before Pacemaker 2.0, promoted-max was called masters.
+    // Convert "masters", the name of promoted-max before Pacemaker 2.0.
     String masters = container.get("masters");
     container.set("masters", null).set("promoted-max", container.get("promoted-max", masters));
     while (words.has()) {

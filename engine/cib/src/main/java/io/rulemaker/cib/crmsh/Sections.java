@@ -37,7 +37,7 @@ record Sections(Element configuration, boolean mayReplace) {
   }
 
   /**
-   * Returns the element that a new element with this ID will replace, or null if there is none.
+   * Returns the existing element with this ID, which will be replaced, or null if there is none.
    *
    * @param tags the XML tags that the existing element is allowed to have
    */

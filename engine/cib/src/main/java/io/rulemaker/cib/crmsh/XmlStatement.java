@@ -31,7 +31,7 @@ record XmlStatement(Sections sections, StatementCursor words) {
     }
     Element replaced =
         element.id() == null ? null : sections.replaced(words, element.id(), element.name());
-    // A child of a replaceable section, such as an option set, can be replaced but not created.
+    // An element such as an option set has no section mapping, so it must already exist.
     boolean part = replaced != null && REPLACEABLE_SECTIONS.contains(replaced.parent().name());
     if (element.id() == null || Sections.of(element.name()) == null && !part) {
       throw words.error("<" + element.name() + "> cannot be configured on its own");

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The use of an agent by a primitive or a template.
+ * The agent that a primitive or template uses, and the names of the parameters that it sets.
  *
  * @param resource the ID of the primitive or template
  * @param template whether the resource is a template, which may omit required parameters

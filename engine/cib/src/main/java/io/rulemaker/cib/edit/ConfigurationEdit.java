@@ -146,8 +146,8 @@ public final class ConfigurationEdit {
   }
 
   /**
-   * Removes the options of a previously printed option set, before the edited text is merged back.
-   * Merging alone would keep the options that the user deleted.
+   * Removes the options in {@code printed} from their option set before the user's edited copy is
+   * merged back. Merging alone would keep the options that the user deleted.
    */
   public void removePrintedOptions(Element printed) {
     Element set = tree.find(printed.id());

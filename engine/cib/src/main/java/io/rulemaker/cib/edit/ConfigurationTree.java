@@ -63,10 +63,7 @@ public final class ConfigurationTree {
     return resources().stream().filter(r -> id.equals(r.id())).findFirst().orElse(null);
   }
 
-  /**
-   * Returns the IDs passed to {@link #resource} so far, which identify the resources affected by
-   * the edit.
-   */
+  /** Returns the IDs of the resources that the edit has looked up with {@link #resource}. */
   public Set<String> named() {
     return named;
   }

@@ -28,12 +28,12 @@ public final class EditException extends Exception {
     this.kind = kind;
   }
 
-  /** Returns the error for an element that does not exist. */
+  /** Creates the error for an element that does not exist. */
   public static EditException notFound(String message) {
     return new EditException(Kind.NOT_FOUND, message);
   }
 
-  /** Returns the error for an element that already exists. */
+  /** Creates the error for an element that already exists. */
   public static EditException exists(String message) {
     return new EditException(Kind.EXISTS, message);
   }

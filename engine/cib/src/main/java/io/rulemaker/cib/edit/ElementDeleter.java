@@ -70,7 +70,7 @@ record ElementDeleter(Element configuration, ConfigurationTree tree) {
   private static void preserveMembers(Element target, Element parent, Set<String> deleted) {
     for (Element child : ConfigurationTree.members(target)) {
       if (target.is("bundle")) {
-        deleted.add(child.id()); // A bundle's primitive cannot run without its containers.
+        deleted.add(child.id()); // Delete the primitive too: it needs the bundle's containers.
         continue;
       }
       int position = parent.children().indexOf(target);

@@ -16,12 +16,12 @@ public record MoveTarget(String node, String role, String until) {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-  /** Returns a target that applies to all roles and expires at the given time. */
+  /** Creates a target that applies to all roles and expires at the given time. */
   public static MoveTarget until(String node, Instant end) {
     return new MoveTarget(node, "Started", TIME.format(end));
   }
 
-  /** Returns a target that applies to all roles and never expires. */
+  /** Creates a target that applies to all roles and never expires. */
   public static MoveTarget on(String node) {
     return new MoveTarget(node, "Started", null);
   }

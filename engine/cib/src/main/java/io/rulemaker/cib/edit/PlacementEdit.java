@@ -55,7 +55,7 @@ record PlacementEdit(Element configuration) {
     return "cli-ban-" + resource + "-on-" + node;
   }
 
-  /** The IDs of a constraint and of the rule elements that implement its expiry. */
+  /** The IDs of a move or ban constraint and of the rule elements that make it expire. */
   private record Ids(String constraint, String rule, String expression, String lifetime) {}
 
   private void add(String resource, MoveTarget target, String score, Ids ids) {

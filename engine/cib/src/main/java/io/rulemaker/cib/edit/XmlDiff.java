@@ -53,7 +53,7 @@ public final class XmlDiff {
       return;
     }
     compareAttributes(source, target, path);
-    // Track the child list as patched so far, because recorded positions refer to that list.
+    // Track the children as patched so far, because patch positions are indexes into that list.
     List<Element> current = new ArrayList<>();
     for (Element child : source.children()) {
       Element counterpart = counterpart(child, target.children());

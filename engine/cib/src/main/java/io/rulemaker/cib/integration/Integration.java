@@ -161,7 +161,7 @@ public record Integration(String id, Kind kind, boolean receives, Map<String, St
   }
 
   /**
-   * Removes an integration from a configuration and returns whether it existed. An empty section is
+   * Removes an integration from a configuration. Returns true if it existed. An empty section is
    * kept, because omitting the section means "keep the existing integrations".
    */
   public static boolean remove(Element configuration, String id) {

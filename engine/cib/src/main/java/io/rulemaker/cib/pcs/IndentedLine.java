@@ -105,7 +105,7 @@ record IndentedLine(int number, int indent, String text, List<IndentedLine> belo
     }
   }
 
-  /** Returns the parenthesized annotations by name. Newer pcs prints them as child lines. */
+  /** Returns this line's annotations by name, whether in parentheses or on child lines. */
   Map<String, String> remarks() {
     Map<String, String> remarks = new LinkedHashMap<>();
     Matcher matcher = ANNOTATION_PATTERN.matcher(text);

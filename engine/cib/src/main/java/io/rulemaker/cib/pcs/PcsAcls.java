@@ -47,7 +47,7 @@ final class PcsAcls {
   private String createRole(String id) throws EditException {
     rejectDuplicateId("acl_role", id);
     Element role = acls.add("acl_role", id);
-    words.pairs().forEach(role::set); // The pairs set attributes such as the description.
+    words.pairs().forEach(role::set); // NAME=VALUE arguments, such as description, are attributes.
     permissions(role);
     return "created role " + id;
   }

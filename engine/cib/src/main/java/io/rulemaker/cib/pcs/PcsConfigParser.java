@@ -195,7 +195,7 @@ public final class PcsConfigParser {
           }
         }
       }
-      case "Cluster Name", "Quorum" -> {} // These sections hold Corosync settings.
+      case "Cluster Name", "Quorum" -> {} // Ignore Corosync settings, which are not in the CIB.
       default ->
           throw new EditException(
               "'" + line.text() + "' is not a section heading of 'pcs config' output");

@@ -233,8 +233,8 @@ record PcsConstraints(ConfigurationEdit edit, PcsArguments words) {
   }
 
   /**
-   * Removes constraints with the given tag. With two arguments, removes the constraints between
-   * that pair; otherwise, removes all constraints that refer to any argument.
+   * Removes constraints with the given XML tag. If the command names two resources, removes the
+   * constraints between them; otherwise, removes those that match any named resource or ID.
    */
   private String deleteBetween(String tag, String firstId, String secondId) throws EditException {
     List<String> named = words.rest();

@@ -29,7 +29,7 @@ public final class ClusterReader {
 
   /** The cluster status to assume if the input has no status section. */
   public enum Status {
-    /** Assume no status: no node has been seen. */
+    /** Leave the status empty, as if no node had ever joined. */
     NONE,
     /** Assume that all nodes are members and that no resource is running yet. */
     NODES_UP

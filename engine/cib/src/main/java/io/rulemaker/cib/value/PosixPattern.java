@@ -45,7 +45,7 @@ public final class PosixPattern {
    * xxx}); infinite on overflow.
    */
   private static double length(String expression) {
-    // For each open group: its total length and the length of its last element.
+    // One entry per open parenthesis: {length of the group so far, length of its last element}.
     Deque<double[]> groups = new ArrayDeque<>();
     groups.push(new double[2]);
     for (int i = 0; i < expression.length(); i++) {

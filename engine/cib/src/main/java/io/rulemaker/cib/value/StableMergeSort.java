@@ -28,8 +28,8 @@ public final class StableMergeSort {
   }
 
   /**
-   * Sorts the range from {@code start} to {@code end} into {@code to}. Both arrays must initially
-   * hold the same elements in that range.
+   * Sorts the range [start, end) of the array {@code to}, using {@code from} as scratch space. Both
+   * arrays must initially hold the same elements in that range.
    */
   private static <T> void sort(T[] to, T[] from, int start, int end, Comparator<? super T> order) {
     if (end - start < 2) {

@@ -405,7 +405,7 @@ monitor a:Promoted 7s:30s
   }
 
   @Test
-  void mergesReferenceIntoExistingOptionSet() throws EditException {
+  void mergesNvpairReferenceIntoExistingOptionSet() throws EditException {
     load("rsc_defaults priority=1");
     update("rsc_defaults @shared");
     assertTrue(xml("rsc_defaults").contains("<nvpair id-ref=\"shared\"/>"), xml("rsc_defaults"));
@@ -500,7 +500,7 @@ monitor a:Promoted 7s:30s
   }
 
   @Test
-  void loadsNamedValuesAndReferencesToThem() throws EditException {
+  void loadsNvpairsWithExplicitIdsAndReferencesToThem() throws EditException {
     load(
         """
         primitive ip IPaddr2 params $vip:ip=192.0.2.1 $nic=eth0

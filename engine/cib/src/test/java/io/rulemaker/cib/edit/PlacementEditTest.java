@@ -38,7 +38,7 @@ class PlacementEditTest {
   }
 
   @Test
-  void writesBanWithLifetimeUsingBanSpecificIds() throws EditException {
+  void writesExpiringBanAsRuleWithCliBanIds() throws EditException {
     edit.ban("web", new MoveTarget("n2", "Promoted", "2026-11-21 13:49:42Z"));
     assertEquals(
         """
@@ -77,7 +77,7 @@ class PlacementEditTest {
   }
 
   @Test
-  void clearMatchesNodeNamedInRule() throws EditException {
+  void clearRemovesExpiringBanByNodeName() throws EditException {
     edit.ban("web", new MoveTarget("n2", "Started", "2026-11-21 13:49:42Z")).ban("web", "n1");
     assertEquals(List.of("cli-ban-web-on-n2"), edit.clear("web", "n2", null));
     assertEquals(List.of("cli-ban-web-on-n1"), edit.clear("web", null, null));

@@ -39,7 +39,7 @@ class RequestsAndDeletionTest {
   }
 
   @Test
-  void doesNotWriteToBlockWithRule() throws EditException {
+  void createsNewAttributeBlockIfExistingBlockHasRule() throws EditException {
     Element db = edit.tree().resource("db");
     Element block = db.add(new Element("meta_attributes").set("id", "sometimes"));
     block.add(new Element("rule").set("id", "sometimes-rule"));

@@ -27,8 +27,8 @@ class XmlDiffTest {
       """;
 
   /**
-   * Differs from {@link #BEFORE} by a deleted, a created and a moved element, by attribute values,
-   * and by children without IDs.
+   * Differs from {@link #BEFORE} in attribute values, in children without IDs, and in one deleted,
+   * one created and one moved element.
    */
   private static final String AFTER =
       """

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests that pcs commands remove only what they name, and that invalid ones remove nothing. */
+/** Tests that pcs commands remove only the named objects, and nothing if they are invalid. */
 class PcsRemovalTest {
   private static ConfigurationEdit cluster() throws CibException {
     String text =
@@ -85,7 +85,7 @@ class PcsRemovalTest {
   }
 
   @Test
-  void ungroupingSameMemberTwiceKeepsGroup() throws CibException, EditException {
+  void ungroupWithDuplicateMemberArgumentKeepsOtherMembers() throws CibException, EditException {
     assertTrue(after("resource ungroup g a a").contains("group g b"));
   }
 }

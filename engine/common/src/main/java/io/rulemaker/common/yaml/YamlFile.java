@@ -142,13 +142,14 @@ public final class YamlFile {
   }
 
   /**
-   * Returns an error that is prefixed with the file name and the line of the given JSON pointer.
+   * Creates an error whose message starts with the file name and the line that the JSON pointer
+   * refers to.
    */
   public YamlException error(String pointer, String problem) {
     return errorAt(line(pointer), problem, null);
   }
 
-  /** Returns an error of the form {@code 'KEY' PREDICATE}, such as {@code 'name' is required}. */
+  /** Creates an error of the form {@code 'KEY' PREDICATE}, such as {@code 'name' is required}. */
   public YamlException invalid(String pointer, String predicate) {
     return error(pointer, "'" + pointer.substring(pointer.lastIndexOf('/') + 1) + "' " + predicate);
   }
