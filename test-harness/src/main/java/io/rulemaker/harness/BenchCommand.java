@@ -27,9 +27,9 @@ import picocli.CommandLine.Parameters;
     name = "bench",
     mixinStandardHelpOptions = true,
     description = {
-      "Benchmark the scheduler on large generated clusters, and print median times. Measures"
-          + " new processes (also of crm_simulate, if installed), and a warm JVM that decides from"
-          + " scratch and after one failed monitor. The largest clusters need a larger heap:"
+      "Benchmark the scheduler on large generated clusters, and print median times. Measures cold"
+          + " starts (also of crm_simulate, if installed) and two decisions in a warm JVM: one from"
+          + " scratch and one after a monitor failure. The largest clusters need a larger heap:"
           + " RULEMAKER_JAVA_OPTS=-Xmx8g."
     },
     exitCodeList = {"0:done", "64:invalid option or argument"})

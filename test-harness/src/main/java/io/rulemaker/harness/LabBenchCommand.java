@@ -76,11 +76,11 @@ final class LabBenchCommand extends HarnessCommand implements Callable<Integer> 
       description = {
         "outage: measure downtime when the active node loses power, without fencing (a"
             + " client polls every 10 ms).",
-        "fenced-outage: measure the same downtime with fencing.",
+        "fenced-outage: like outage, but with fencing.",
         "move: measure downtime during a planned move of the address.",
         "load: verify that saturating all CPUs causes no failover or fencing.",
         "safety: inject kills, freezes, partitions and power failures, and check invariants.",
-        "Executor faults are injected in a cluster with two executors."
+        "For faults that target executors, the lab includes two executor hosts."
       })
   private List<BenchmarkKind> benchmarks;
 

@@ -307,8 +307,8 @@ final class TryCommand extends HarnessCommand {
               names = "--places",
               defaultValue = "3",
               description = {
-                "Number of executors on which each resource may run and is probed; 0 means all,"
-                    + " so that every resource is probed everywhere (default: 3)."
+                "Number of executors on which each resource is allowed to run and is probed; 0"
+                    + " means all executors (default: 3)."
               })
           int places,
       @Option(

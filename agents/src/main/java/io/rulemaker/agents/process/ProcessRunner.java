@@ -135,7 +135,7 @@ public final class ProcessRunner implements AutoCloseable {
       try (OutputStream in = process.getOutputStream()) {
         in.write(spec.input().getBytes(StandardCharsets.UTF_8));
       } catch (IOException e) {
-        LOG.debug("{} did not read its input: {}", spec.command(), e.getMessage());
+        LOG.debug("Command {} did not read its standard input: {}", spec.command(), e.getMessage());
       }
     }
 
@@ -162,7 +162,7 @@ public final class ProcessRunner implements AutoCloseable {
     private void killIfAlive() {
       if (process.isAlive() && !group.kill()) {
         LOG.error(
-            "{} timed out and cannot be killed; it may be blocked on a device", spec.command());
+            "Command {} timed out and cannot be killed; it may be blocked on I/O", spec.command());
       }
     }
 

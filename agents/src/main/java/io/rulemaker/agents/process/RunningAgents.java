@@ -48,7 +48,9 @@ public final class RunningAgents {
         long pid = Long.parseLong(file.getFileName().toString());
         String[] fields = Files.readString(file).split(" ", 3);
         if (fields.length == 3 && fields[0].equals(startTime(pid))) {
-          LOG.warn("Waiting for the agent of '{}' that was running before the restart", fields[2]);
+          LOG.warn(
+              "An agent process of '{}' survived the service restart; waiting for it to exit",
+              fields[2]);
           orphans.add(new Orphan(pid, fields[0], Long.parseLong(fields[1]), fields[2]));
         } else {
           Files.delete(file);

@@ -36,7 +36,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Compare scheduling decisions with Pacemaker's. Uses the scheduler inputs that Pacemaker"
           + " saves and lists each decision that differs. Changes nothing.",
-      "Lines with - are actions of Pacemaker only; lines with + are actions of Rulemaker only."
+      "Actions marked - are scheduled only by Pacemaker; actions marked + only by Rulemaker."
     },
     exitCodeList = {
       "0:all decisions match",

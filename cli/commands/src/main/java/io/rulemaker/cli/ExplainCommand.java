@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
     name = "explain",
     description =
         "Explain the placement of a resource or the reason for an action. For a resource, shows"
-            + " each score with its source, each ban, and the deciding comparison. With a node,"
+            + " each score with its source, each ban, and why the chosen node won. Given a NODE,"
             + " shows what would have to change for the resource to run there. For an action such"
             + " as web_stop_0, shows why it is scheduled.",
     exitCodeList = {

@@ -148,7 +148,7 @@ final class PolicyCommand {
       @Parameters(
               arity = "0..1",
               paramLabel = "WORD",
-              description = "Word to filter conclusions by.")
+              description = "Show only conclusions that mention this word.")
           String word)
       throws CibException {
     Element cib = input.read();

@@ -112,7 +112,8 @@ final class SimulateOptions {
     @Option(
         names = {"-q", "--quorum"},
         paramLabel = "BOOL",
-        description = "Set whether the cluster has quorum; ignored without another change.")
+        description =
+            "Set whether the cluster has quorum; ignored unless another change is injected.")
     String quorum;
 
     @Option(

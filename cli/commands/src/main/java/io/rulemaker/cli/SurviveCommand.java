@@ -20,9 +20,9 @@ import picocli.CommandLine.Option;
 @Command(
     name = "survive",
     description = {
-      "Predict the impact of each possible single failure. Fails every node, rack or site, fence"
-          + " device, resource and ticket, one at a time. Each failure is simulated on a copy; the"
-          + " cluster itself is only read.",
+      "Predict the impact of each possible single failure. Simulates the failure of every node,"
+          + " rack or site, fence device, resource and ticket, one at a time. The real cluster is"
+          + " not affected.",
       "Times are estimates based on the past durations of actions and fencing operations. For a"
           + " resource failure, downtime is counted from when its monitor detects the failure."
     },

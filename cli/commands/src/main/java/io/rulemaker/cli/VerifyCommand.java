@@ -22,8 +22,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "verify",
     description =
-        "Validate a configuration. Reports the element, the problem and the fix. An error means"
-            + " that a setting is altered or ignored; a warning does not.",
+        "Validate a configuration. Reports the element, the problem and the fix. Errors are"
+            + " settings that the cluster overrides or ignores; other problems are warnings.",
     exitCodeList = {
       "0:no errors were found",
       "1:errors were found, or warnings with --strict",

@@ -92,7 +92,7 @@ public final class WitnessServer implements AutoCloseable {
       DaemonThread.begin(() -> serve(raw, slot), "cluster");
     } else {
       LOG.warn(
-          "Rejected {}: the limit of {} connections is reached",
+          "Rejected a connection from {}: the limit of {} connections is reached",
           raw.getInetAddress(),
           MAX_CONNECTIONS);
       HandshakeLimiter.close(raw);
@@ -138,7 +138,8 @@ public final class WitnessServer implements AutoCloseable {
       WitnessVoteResponse response =
           witness.response(request, nowMs, ballot -> files.write(cluster, ballot));
       if (!Objects.equals(before, witness.ballot().holder())) {
-        LOG.info("Cluster {}: the vote is now held by {}", cluster, witness.ballot().holder());
+        LOG.info(
+            "Cluster {}: the witness vote is now held by {}", cluster, witness.ballot().holder());
       }
       return response;
     } catch (IOException | UncheckedIOException e) {

@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
       "Add members to the running cluster. Prints the join command for each. A new member gets a"
           + " vote as soon as its service is running. No resources are moved and no services are"
           + " restarted.",
-      "For an existing member, updates its addresses; they take effect when its service is"
+      "If NODE is already a member, its addresses are updated; they take effect when its service is"
           + " restarted."
     })
 public final class AddMemberCommand extends InvitationCommand {
@@ -36,13 +36,14 @@ public final class AddMemberCommand extends InvitationCommand {
       paramLabel = "NODE[=HOST[:PORT][,HOST[:PORT]...]]",
       mapFallbackValue = "",
       description =
-          "New members and their listen addresses, one per link (default: the resolved name, with"
-              + " this host's port).")
+          "New members and their listen addresses, one per link (default: the address that NODE"
+              + " resolves to, with this host's port).")
   private Map<String, String> members;
 
   @Option(
       names = "--no-invite",
-      description = "Print no join codes; the hosts already have the key and node.yaml.")
+      description =
+          "Do not print join codes. Use this if the hosts already have the cluster key and node.yaml.")
   private boolean uninvited;
 
   @Override

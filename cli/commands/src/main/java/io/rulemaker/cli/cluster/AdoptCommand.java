@@ -84,7 +84,8 @@ public final class AdoptCommand implements Callable<Integer> {
   private static final class Step {
     @Option(
         names = "--check",
-        description = "Only report the differences and the issues that block adoption.")
+        description =
+            "Report what would behave differently and what blocks adoption; change nothing.")
     private boolean check;
 
     @Option(
@@ -161,7 +162,8 @@ public final class AdoptCommand implements Callable<Integer> {
       names = "--rulemaker",
       paramLabel = "COMMAND",
       defaultValue = "systemctl %s rulemaker",
-      description = "Like --pacemaker, for the Rulemaker service (default: systemctl).")
+      description =
+          "Command that stops and starts Rulemaker, in the same format as --pacemaker (default: systemctl).")
   private String rulemaker;
 
   @Override

@@ -41,8 +41,8 @@ public final class InitCommand extends InvitationCommand {
       paramLabel = "NODE[=HOST[:PORT][,HOST[:PORT]...]]",
       mapFallbackValue = "",
       description =
-          "All members and their listen addresses, one per link (default: the resolved name, port"
-              + " 7800). With --bootstrap, specify only the names.")
+          "All members and their listen addresses, one per link (default: the address that NODE"
+              + " resolves to, port 7800). With --bootstrap, specify only the names.")
   private Map<String, String> members;
 
   @Option(

@@ -52,7 +52,9 @@ abstract class InvitationCommand implements Callable<Integer> {
           "Listen for joining hosts here (default: this host's first address, port " + PORT + ").")
   private String listen;
 
-  @Option(names = "--now", description = "Start the service now, here and on each host that joins.")
+  @Option(
+      names = "--now",
+      description = "Start the service immediately, on this host and on each host that joins.")
   boolean now;
 
   private long validityMs;

@@ -68,7 +68,8 @@ public final class JoinCommand implements Callable<Integer> {
       index = "1",
       arity = "0..1",
       paramLabel = "CODE",
-      description = "Single-use join code (default: standard input, which other users cannot see).")
+      description =
+          "Single-use join code. If omitted, it is read from standard input, which keeps it out of the process list.")
   private String code;
 
   @Option(
@@ -91,8 +92,8 @@ public final class JoinCommand implements Callable<Integer> {
       defaultValue = NodeRole.MEMBER_NAME,
       description =
           "Role of this node: member (default) or executor. An executor runs resources but has no"
-              + " vote, and need not be listed on the other nodes. A join code sets the"
-              + " role itself.")
+              + " vote, and need not be listed on the other nodes. With a join code, the inviting"
+              + " host sets the role.")
   private String role;
 
   @Option(

@@ -30,7 +30,9 @@ public final class UserCommand {
 
   @ParentCommand private ClusterCommand cluster;
 
-  @Command(name = "add", description = "Add a user and print its token, which is not stored.")
+  @Command(
+      name = "add",
+      description = "Add a user and print its token, which cannot be shown again.")
   void add(
       @Mixin Output output,
       @Parameters(paramLabel = "NAME", description = "Name of the new user.") String name,

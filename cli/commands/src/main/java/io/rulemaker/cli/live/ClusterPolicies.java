@@ -47,8 +47,8 @@ public final class ClusterPolicies extends ClusterChangeCommand {
       description = {
         "Compare decisions with and without the given policies. Evaluates the running cluster and,"
             + " optionally, past inputs. Changes nothing.",
-        "Lines with - result from the active policies; lines with + would result from the"
-            + " given ones."
+        "Lines marked - come from the active policies; lines marked + come from the given"
+            + " policies."
       })
   static void tryOut(
       @Mixin LiveSession session,
@@ -125,8 +125,8 @@ public final class ClusterPolicies extends ClusterChangeCommand {
       name = "shadow",
       description = {
         "Show the decisions that the shadow policies would have changed.",
-        "Lines with - resulted from the active policies; lines with + would have resulted from the"
-            + " shadow policies."
+        "Lines marked - come from the active policies; lines marked + come from the shadow"
+            + " policies."
       })
   static void shadow(@Mixin LiveSession session) {
     ShadowReport report = session.admin().policies().shadow();

@@ -15,8 +15,8 @@ import picocli.CommandLine.Parameters;
     name = "witness",
     description =
         "Manage the witness, the third vote in a two-node cluster. It runs on a third machine"
-            + " ('rulemaker witness run'). If the two nodes are partitioned, one of them continues,"
-            + " never both. 'status' shows the witness.")
+            + " ('rulemaker witness run'). If the two nodes are partitioned, at most one of them"
+            + " keeps quorum. 'rulemaker status' shows the state of the witness.")
 public final class ClusterWitnessCommand extends ClusterChangeCommand {
   private static final int CONNECT_TIMEOUT_MS = 5_000;
 

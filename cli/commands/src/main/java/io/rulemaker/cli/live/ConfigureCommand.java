@@ -60,7 +60,9 @@ public final class ConfigureCommand extends ClusterChangeCommand {
       })
   static void load(
       @Mixin ChangeSession session,
-      @Option(names = "--merge", description = "For XML, change only the given attributes.")
+      @Option(
+              names = "--merge",
+              description = "Merge XML input into existing objects instead of replacing them.")
           boolean merge,
       @Parameters(paramLabel = "FILE", description = "Input file, or - for standard input.")
           String file) {
@@ -80,7 +82,7 @@ public final class ConfigureCommand extends ClusterChangeCommand {
       @Option(
               names = "--base",
               paramLabel = "FILE",
-              description = "Apply only the differences from this original CIB.")
+              description = "Apply only the differences between this base CIB and the input file.")
           String base,
       @Option(
               names = "--scope",

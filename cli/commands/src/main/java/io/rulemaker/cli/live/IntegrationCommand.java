@@ -23,8 +23,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "integration",
     description =
-        "Manage integrations with external systems. They receive failures, decisions and incidents,"
-            + " or send messages that become node attributes.")
+        "Manage integrations with external systems. An integration either sends failures, decisions"
+            + " and incidents to such a system, or turns its messages into node attributes.")
 public final class IntegrationCommand extends ClusterChangeCommand {
 
   @Command(
@@ -34,17 +34,18 @@ public final class IntegrationCommand extends ClusterChangeCommand {
         "KIND and its parameters: webhook url= [user= password= | token=]; kafka brokers= topic="
             + " [Kafka client settings, such as security.protocol=]; mqtt server= topic= [user="
             + " password=]; mail server= from= to= [user= password=]; syslog server=.",
-        "events= selects the event types to send: failure, news, decision and incident"
-            + " (default: all)."
+        "events= selects the event types to send: failure, news (node and leader changes), decision"
+            + " and incident (default: all)."
       })
   static void add(
       @Mixin ChangeSession session,
       @Option(
               names = "--receive",
               description =
-                  "Receive messages instead of sending events: webhook (through the node's HTTPS"
-                      + " server), kafka or mqtt. node=, name= and value= locate these fields in a"
-                      + " message, such as /host.")
+                  "Receive messages instead of sending events. KIND must be webhook (through the"
+                      + " node's HTTPS server), kafka or mqtt. node=, name= and value= specify the"
+                      + " attribute to set, as literals or as JSON pointers into the message, such"
+                      + " as node=/host.")
           boolean receive,
       @Parameters(index = "0", paramLabel = "NAME", description = "Integration name.") String id,
       @Parameters(index = "1", paramLabel = "KIND", description = "Protocol to use.") String kind,

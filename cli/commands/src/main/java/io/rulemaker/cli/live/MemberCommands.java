@@ -25,7 +25,7 @@ public final class MemberCommands extends ClusterChangeCommand {
       @Option(
               names = "--replace",
               description =
-                  "Keep its attributes and constraints for a new host with the same name.")
+                  "Keep the member's attributes and constraints for a new host of that name.")
           boolean replace,
       @Parameters(paramLabel = "NODE", description = "Member to remove; not the local host.")
           String node) {
@@ -53,7 +53,9 @@ public final class MemberCommands extends ClusterChangeCommand {
       })
   static void recover(
       @Mixin LiveSession session,
-      @Option(names = "--force", description = "Accept the loss of any newer changes.")
+      @Option(
+              names = "--force",
+              description = "Accept that newer configuration changes may be lost.")
           boolean force) {
     session.apply(MemberChanges.recover(), ChangeOptions.DEFAULT.withForce(force));
   }

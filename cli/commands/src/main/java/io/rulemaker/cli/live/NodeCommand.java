@@ -135,7 +135,7 @@ public final class NodeCommand extends ClusterChangeCommand {
     @Parameters(
         index = "1..*",
         paramLabel = "NAME[=VALUE]",
-        description = "Names to show, or values to set.")
+        description = "Attributes to show (NAME) or set (NAME=VALUE).")
     private List<String> pairs;
   }
 }

@@ -34,7 +34,8 @@ import picocli.CommandLine.Parameters;
       "Collect diagnostic data from all hosts into one archive. Includes logs, scheduler inputs,"
           + " agent output and host state. Passwords, keys and private agent parameters are"
           + " redacted.",
-      "TIME is a duration before now (2h), or 14:30, 2026-11-21 or '2026-11-21 14:30'."
+      "TIME is a duration ago (2h), a time (14:30), a date (2026-11-21), or a date and time"
+          + " ('2026-11-21 14:30')."
     },
     exitCodeList = {
       "0:the archive includes all online hosts",

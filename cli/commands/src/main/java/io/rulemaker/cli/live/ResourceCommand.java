@@ -70,7 +70,7 @@ public final class ResourceCommand extends ClusterChangeCommand {
       @Option(
               names = "--on",
               paramLabel = "NODE",
-              description = "Test for the resource on this node.")
+              description = "Test whether the resource runs on this node.")
           String on,
       @Option(names = "--promoted", description = "Consider only the promoted role.")
           boolean promoted) {
@@ -169,7 +169,7 @@ public final class ResourceCommand extends ClusterChangeCommand {
     @Parameters(
         index = "1..*",
         paramLabel = "NAME[=VALUE]",
-        description = "Names to show, or values to set.")
+        description = "Settings to show (NAME) or change (NAME=VALUE).")
     private List<String> pairs;
   }
 }

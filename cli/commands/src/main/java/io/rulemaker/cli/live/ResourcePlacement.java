@@ -14,8 +14,8 @@ public final class ResourcePlacement extends ClusterChangeCommand {
       name = "move",
       description = {
         "Move a resource to a node, or away from its current node.",
-        "The resulting INFINITY preference (cli-prefer-RESOURCE) or ban remains until 'clear'"
-            + " removes it."
+        "This creates a location constraint (cli-prefer-RESOURCE with score INFINITY, or a ban),"
+            + " which remains until 'resource clear' removes it."
       })
   static void move(@Mixin ChangeSession session, @Mixin Target target) {
     session.apply(ResourceChanges.move(target.id, target.node, target.lifetime, target.promoted));

@@ -16,7 +16,7 @@ public final class ResourceRequests extends ClusterChangeCommand {
   @Command(
       name = "start",
       aliases = "enable",
-      description = "Start resources by clearing their Stopped target role.")
+      description = "Start resources by removing target-role=Stopped.")
   static void start(@Mixin ChangeSession session, @Mixin Resources resources) {
     session.apply(ResourceChanges.start(resources.ids));
   }
@@ -124,7 +124,7 @@ public final class ResourceRequests extends ClusterChangeCommand {
     @Option(
         names = "--node",
         paramLabel = "NODE",
-        description = "Clear only the history on this node; needs no RESOURCE.")
+        description = "Same as the NODE argument, but can be used without RESOURCE.")
     private String node;
 
     @Option(

@@ -94,7 +94,7 @@ public record StatusText(
   }
 
   private static String revertHint(UnconfirmedChange change) {
-    return "The change to version %s will be reverted at %s unless you run 'rulemaker configure confirm'."
+    return "The unconfirmed change (version %s) will be reverted at %s unless you run 'rulemaker configure confirm'."
         .formatted(change.after(), Instant.ofEpochSecond(change.untilMs() / 1000));
   }
 

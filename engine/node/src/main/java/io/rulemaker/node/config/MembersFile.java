@@ -50,8 +50,8 @@ public record MembersFile(Path file, NodeConfig config) {
       LOG.info("Updated the member list in {}: {}", file, members.names());
     } catch (IOException | ConfigException e) {
       LOG.warn(
-          "Cannot update {} with the current members {}; add them manually so that the"
-              + " node can start if its data is lost: {}",
+          "Cannot update {} with the current members {}; add them manually so that this node can"
+              + " start even if its data directory is lost: {}",
           file,
           members.names(),
           e.getMessage());

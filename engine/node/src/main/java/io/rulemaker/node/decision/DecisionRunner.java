@@ -100,7 +100,9 @@ public final class DecisionRunner implements AutoCloseable {
     String reason = "no decision within " + deadlineMs / 1000.0 + " s";
     owner.abandon();
     LOG.error(
-        "{}; abandoning the decision thread, which may keep running until it finishes", reason);
+        "The scheduler timed out ({}); abandoning its thread, which may keep running until it"
+            + " finishes",
+        reason);
     results.accept(new MemberInput.DecisionFailed(request.requestId(), reason));
   }
 

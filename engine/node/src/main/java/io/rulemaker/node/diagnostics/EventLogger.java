@@ -63,9 +63,9 @@ public final class EventLogger {
         LOG.warn("{}: completed by device {}", fencing, result.device());
       } else if (result.outcome() == FencingResult.Outcome.NO_DEVICE
           && !result.remaining().isEmpty()) {
-        LOG.info("{}: devices {} must run on another node", fencing, result.remaining());
+        LOG.info("{}: another node must run the fence devices {}", fencing, result.remaining());
       } else {
-        LOG.error("{}: FAILED: {}", fencing, result.reason());
+        LOG.error("{}: failed: {}", fencing, result.reason());
       }
     }
   }
@@ -98,7 +98,7 @@ public final class EventLogger {
   public static void effect(Effect effect) {
     if (effect instanceof Effect.Decided decided) {
       LOG.info(
-          "Decision {}: {} actions, triggered by: {}",
+          "Decision {}: {} action(s), triggered by: {}",
           decided.transition(),
           decided.actions(),
           String.join("; ", decided.causes()));

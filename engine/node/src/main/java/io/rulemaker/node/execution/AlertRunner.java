@@ -65,7 +65,9 @@ public final class AlertRunner implements AutoCloseable {
       if (queue.waiting.size() >= MAX_QUEUE_SIZE) {
         if (queue.dropped++ == 0) {
           LOG.warn(
-              "Alert '{}': {} events are queued; dropping new events", alert.id(), MAX_QUEUE_SIZE);
+              "Alert '{}': the queue is full ({} events); dropping new events",
+              alert.id(),
+              MAX_QUEUE_SIZE);
         }
         continue;
       }
@@ -106,10 +108,11 @@ public final class AlertRunner implements AutoCloseable {
       String id, RecipientQueue queue, ProcessSpec spec, ProcessOutcome outcome) {
     queue.running--;
     if (!outcome.succeeded()) {
-      LOG.warn("Alert '{}': '{}' {}", id, spec.command().get(0), failureMessage(spec, outcome));
+      LOG.warn(
+          "Alert '{}': agent '{}' {}", id, spec.command().get(0), failureMessage(spec, outcome));
     }
     if (queue.dropped > 0 && queue.waiting.isEmpty()) {
-      LOG.warn("Alert '{}': dropped {} events", id, queue.dropped);
+      LOG.warn("Alert '{}': dropped {} event(s) while the queue was full", id, queue.dropped);
       queue.dropped = 0;
     }
     runNext(id, queue);

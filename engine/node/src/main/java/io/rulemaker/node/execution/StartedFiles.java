@@ -73,8 +73,8 @@ public final class StartedFiles implements StartedResourceStore {
       Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException e) {
       LOG.warn(
-          "Cannot save the start parameters of '{}' to '{}'; after a service restart, it"
-              + " would be stopped with the parameters configured at that time: {}",
+          "Cannot save the start parameters of '{}' to '{}'; if the service restarts, the resource"
+              + " will be stopped with its configured parameters instead: {}",
           started.resource(),
           file,
           e.toString());

@@ -95,7 +95,7 @@ final class ConnectionDeadlines extends Handler.Wrapper implements SelectorManag
     try {
       ((SocketChannel) channel).shutdownInput().shutdownOutput();
     } catch (IOException e) {
-      LOG.debug("The connection is already closed: {}", e.toString());
+      LOG.debug("Cannot abort an HTTPS connection that is already closed: {}", e.toString());
     }
   }
 }

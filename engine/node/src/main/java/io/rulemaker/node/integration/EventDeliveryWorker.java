@@ -91,9 +91,9 @@ final class EventDeliveryWorker implements AutoCloseable {
 
   /** Returns the delivery progress, followed by a space and the current problem if there is one. */
   synchronized String state() {
-    String missing = dropped == 0 ? "" : " (" + dropped + " events dropped)";
+    String missing = dropped == 0 ? "" : " (" + dropped + " event(s) dropped)";
     String all =
-        problem + (problem.isEmpty() ? "" : "; " + queue.size() + " events queued") + missing;
+        problem + (problem.isEmpty() ? "" : "; " + queue.size() + " event(s) queued") + missing;
     return delivered.text() + (all.isEmpty() ? "" : " " + all.strip());
   }
 

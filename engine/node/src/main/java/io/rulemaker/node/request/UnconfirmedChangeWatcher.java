@@ -102,7 +102,7 @@ public final class UnconfirmedChangeWatcher {
             : Command.ChangeConfiguration.of(
                 cib,
                 configuration,
-                "the change to version " + expired.after() + " was reverted: not confirmed in time",
+                "the change (version " + expired.after() + ") was reverted: not confirmed in time",
                 "rulemaker on " + node,
                 Command.ChangeConfiguration.REVERTS_UNCONFIRMED);
     member.ask(command, result -> onResult(expired, result));
@@ -117,9 +117,14 @@ public final class UnconfirmedChangeWatcher {
 
   private void onResult(UnconfirmedChange expired, Reply result) {
     if (result instanceof Reply.Done) {
-      LOG.warn("Reverted the change to version {}: it was not confirmed in time", expired.after());
+      LOG.warn(
+          "Reverted the unconfirmed change (version {}): the confirmation period expired",
+          expired.after());
     } else if (result instanceof Reply.Refused refused) {
-      LOG.warn("Cannot revert the change to version {} yet: {}", expired.after(), refused.text());
+      LOG.warn(
+          "Cannot revert the unconfirmed change (version {}) yet: {}",
+          expired.after(),
+          refused.text());
       // If reverting only this change is invalid, the next attempt also reverts later changes.
       revertLaterChanges |= refused.kind() == Reply.Kind.INVALID;
     }

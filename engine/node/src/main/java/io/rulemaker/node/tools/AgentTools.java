@@ -110,7 +110,8 @@ public final class AgentTools implements AutoCloseable {
     } catch (IOException e) {
       if (!closed) {
         LOG.error(
-            "Cannot read the agent tool pipe; tool calls from agents will fail: {}",
+            "Cannot read the request pipe; agents' calls to tools such as crm_attribute will fail:"
+                + " {}",
             e.getMessage());
       }
     }
@@ -158,7 +159,8 @@ public final class AgentTools implements AutoCloseable {
         to.write(head.getBytes(StandardCharsets.UTF_8));
       }
     } catch (IOException e) {
-      LOG.warn("Failed to reply to an agent's tool call: {}", e.getMessage());
+      LOG.warn(
+          "Failed to send the result of a cluster tool to the calling agent: {}", e.getMessage());
     }
   }
 

@@ -169,7 +169,7 @@ class IntegrationsTest {
       member.reconcile();
     }
     String problem = IntegrationStates.problems(cluster.cib).get("hook");
-    assertTrue(problem.contains("503") && problem.contains("1 events queued"), problem);
+    assertTrue(problem.contains("503") && problem.contains("1 event(s) queued"), problem);
     httpStatus = 204;
     assertEquals("demo/3-7-0 n3 was lost", next());
     while (!IntegrationStates.problems(cluster.cib).isEmpty()) {
@@ -189,7 +189,7 @@ class IntegrationsTest {
     long tookMs = (System.nanoTime() - begin) / 1_000_000;
     assertTrue(tookMs < 5_000, tookMs + " ms");
     String state = CibWriter.write(cluster.cib);
-    assertTrue(state.contains("events dropped)"), state);
+    assertTrue(state.contains("event(s) dropped)"), state);
   }
 
   @Test

@@ -50,7 +50,7 @@ record DocumentBuilder(
     }
     Optional<UnconfirmedChange> unconfirmed = UnconfirmedChange.of(active);
     if (change.undoAfterMs != 0 && change.undoAfterMs > 0 == unconfirmed.isPresent()) {
-      String pending = "the change to version %s is not confirmed yet; confirm it or undo it first";
+      String pending = "the change (version %s) is not confirmed yet; confirm it or undo it first";
       return refused(
           Kind.INVALID,
           unconfirmed
